@@ -1,6 +1,7 @@
 /**
- * Reads finalised blocks, for clients that follow the chain without keeping its state. How long the chain is, is one peer's word. The content of a
- * block is certified by a quorum: the certificate signs the header, and the header has the root of the transactions.
+ * Reads finalised blocks, for clients that follow the chain without keeping its state. How long the chain is,
+ * is one peer's word. The content of a block is certified by a quorum: the certificate signs the header, and
+ * the header has the root of the transactions.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
 import { decodeBlock, encodeHeader, transactionsRoot } from '../core/ledger/index.ts'
@@ -26,8 +27,9 @@ export interface VerifiedBlock extends FinalisedBlock {
 type PeerChoice = Pick<Question<unknown>, 'askedLast' | 'onAsk' | 'timeoutMs'>
 
 /**
- * Reads certified blocks in order, beginning at height `from`. Asks one peer, which sends as many as fit into an answer. The list is empty if the peer does not
- * have that height. With `choice`, the caller can avoid a peer that has stopped.
+ * Reads certified blocks in order, beginning at height `from`. Asks one peer, which sends as many as fit into
+ * an answer. The list is empty if the peer does not have that height. With `choice`, the caller can avoid a
+ * peer that has stopped.
  */
 export function readBlocks(
   reader: Reader,

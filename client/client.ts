@@ -24,9 +24,15 @@ export type Client = { readonly [K in keyof typeof methods]: Method<(typeof meth
   ): Promise<Result<PreparedBallot, ClientError>>
 }
 
-/** A ballot that is encrypted, but neither signed nor sent. Either cast it or challenge it; asking for both fails an assertion. */
+/**
+ * A ballot that is encrypted, but neither signed nor sent. Either cast it or challenge it; asking for both
+ * fails an assertion.
+ */
 export interface PreparedBallot extends Omit<api.PreparedBallot, 'cast'> {
-  /** Gets this ballot final, after earlier ones that the device still keeps. After a failure, call it again: it sends the same ballot. */
+  /**
+   * Gets this ballot final, after earlier ones that the device still keeps. After a failure, call it again:
+   * it sends the same ballot.
+   */
   cast(timeoutMs?: number, options?: api.CastOptions): Promise<Result<api.CastBallot, ClientError>>
 }
 

@@ -19,7 +19,9 @@ export interface ConnectDependencies extends Omit<ClientDependencies, 'transport
   readonly createTransport: (networkId: Uint8Array, send?: Fetch) => Promise<Transport>
   /** Sends requests to web addresses. Default: the platform's `fetch`. */
   readonly send?: Fetch | undefined
-  /** Opens the database for trusted heads, and for ballots until they are final. Replaces `store` and `shelf`. */
+  /**
+   * Opens the database for trusted heads, and for ballots until they are final. Replaces `store` and `shelf`.
+   */
   readonly openDatabase?: (() => Promise<Database>) | undefined
 }
 
@@ -32,7 +34,10 @@ export interface Connection {
   close(): Promise<void>
 }
 
-/** Connects to a network. Throws a `PsephosError` if the database is damaged or of another network, and all other errors unchanged. */
+/**
+ * Connects to a network. Throws a `PsephosError` if the database is damaged or of another network, and all
+ * other errors unchanged.
+ */
 export async function connect(
   options: ClientOptions,
   { createTransport, openDatabase, send, ...dependencies }: ConnectDependencies,

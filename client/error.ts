@@ -21,7 +21,10 @@ export type PsephosErrorCode =
   | 'rewritten'
   /** A quorum certified a result that does not follow from the partial decryptions. */
   | 'result-wrong'
-  /** A quorum certified a board that lacks ballots of voters who were not struck off, or contains ballots of voters who were. */
+  /**
+   * A quorum certified a board that lacks ballots of voters who were not struck off, or contains ballots of
+   * voters who were.
+   */
   | 'urn-wrong'
   /** The election has no result yet. */
   | 'not-tallied'
@@ -43,9 +46,15 @@ export type PsephosErrorCode =
   | 'answers-invalid'
   /** The peers refuse the transaction; the message has their reason. */
   | 'refused'
-  /** The ballot was not final in time, but may still become final; the message names the peers that accepted it. */
+  /**
+   * The ballot was not final in time, but may still become final; the message names the peers that accepted
+   * it.
+   */
   | 'not-final-in-time'
-  /** An earlier ballot could still override the new one, so the new one was not cast. Cast again through other peers. */
+  /**
+   * An earlier ballot could still override the new one, so the new one was not cast. Cast again through other
+   * peers.
+   */
   | 'earlier-not-final'
   /** The text is not a well-formed receipt. */
   | 'receipt-malformed'
@@ -62,11 +71,16 @@ export type PsephosErrorCode =
   /** A method was called after `close`. */
   | 'closed'
 
-/** The error that every method of `psephos/client` fails with. `message` tells people what is wrong and what they can do. */
+/**
+ * The error that every method of `psephos/client` fails with. `message` tells people what is wrong and what
+ * they can do.
+ */
 export class PsephosError extends Error {
   override readonly name = 'PsephosError'
   readonly code: PsephosErrorCode
-  /** Whether the text cannot be a credential at all, so that the voter must compare it with the letter again. */
+  /**
+   * Whether the text cannot be a credential at all, so that the voter must compare it with the letter again.
+   */
   readonly isTypingError: boolean
 
   constructor(code: PsephosErrorCode, message: string, cause?: unknown, isTypingError = false) {

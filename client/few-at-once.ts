@@ -1,9 +1,12 @@
 /**
- * Limits the requests of a client that run at once. A peer refuses further ones, so a program that asks a hundred questions together would read that no peer
- * answers. Here the others wait for their turn.
+ * Limits the requests of a client that run at once. A peer refuses further ones, so a program that asks a
+ * hundred questions together would read that no peer answers. Here the others wait for their turn.
  */
 
-/** Calls `work` as soon as fewer than `most` with the same key are under way, in the order of the calls. Rejects with the signal's reason if that comes first. */
+/**
+ * Calls `work` as soon as fewer than `most` with the same key are under way, in the order of the calls.
+ * Rejects with the signal's reason if that comes first.
+ */
 export type FewAtOnce = <T>(
   key: string,
   most: number,

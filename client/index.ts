@@ -1,4 +1,7 @@
-/** The client of `node/` and `apps/cli/`: certified reads, submission and receipts, through peers that may lie. No `node:` imports. */
+/**
+ * The client of `node/` and `apps/cli/`: certified reads, submission and receipts, through peers that may
+ * lie. No `node:` imports.
+ */
 export type { CastBallot, CastProgress, Standing } from './api.ts'
 export { archivedBallots } from './archive/ballots.ts'
 export type { CheckShuffle } from './archive/count.ts'

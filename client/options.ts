@@ -12,13 +12,24 @@ export interface ClientOptions {
   readonly trust: Trust
   /** Web addresses or multiaddrs of peers. The client asks them in this order. */
   readonly peers: readonly string[]
-  /** Whether each question begins with the next peer. Otherwise the same two, which may conceal something, answer a client for months. */
+  /**
+   * Whether each question begins with the next peer. Otherwise the same two, which may conceal something,
+   * answer a client for months.
+   */
   readonly rotates?: boolean | undefined
-  /** Whether an address can be dialled. If given, the client also asks validators that joined later, as soon as `peers` are too few. */
+  /**
+   * Whether an address can be dialled. If given, the client also asks validators that joined later, as soon
+   * as `peers` are too few.
+   */
   readonly canDial?: ((address: string) => boolean) | undefined
-  /** How long the client may continue from a trusted head, in milliseconds of `wallClock`. Default: no limit. */
+  /**
+   * How long the client may continue from a trusted head, in milliseconds of `wallClock`. Default: no limit.
+   */
   readonly trustingPeriodMs?: number | undefined
-  /** How many validators of a trusted set must have signed a header of a later set. Default: `third`, which means more than a third of them. */
+  /**
+   * How many validators of a trusted set must have signed a header of a later set. Default: `third`, which
+   * means more than a third of them.
+   */
   readonly overlap?: Overlap | undefined
 }
 
@@ -33,9 +44,15 @@ export interface ClientDependencies {
   readonly sleep?: ((ms: number) => Promise<void>) | undefined
   /** Sets the timers that end the wait for a slow peer. Default: the system's. */
   readonly setTimer?: SetTimer | undefined
-  /** Milliseconds since 1970, used to refuse heads from the future. Without it, no head is refused for its time. */
+  /**
+   * Milliseconds since 1970, used to refuse heads from the future. Without it, no head is refused for its
+   * time.
+   */
   readonly wallClock?: (() => number) | undefined
-  /** Stands in for `wallClock`, but only to tell whether a head is fresh. `connect` uses the system's by default. */
+  /**
+   * Stands in for `wallClock`, but only to tell whether a head is fresh. `connect` uses the system's by
+   * default.
+   */
   readonly timeOfDay?: (() => number) | undefined
   /** Stores trusted heads. Default: in memory, starting from the genesis. */
   readonly store?: LightStore | undefined

@@ -1,4 +1,7 @@
-/** What web pages import as `psephos/client`; Node.js programs get `programs.ts`, which exports the same names. A page reaches peers over HTTP and WebSockets. */
+/**
+ * What web pages import as `psephos/client`; Node.js programs get `programs.ts`, which exports the same
+ * names. A page reaches peers over HTTP and WebSockets.
+ */
 import { loadArithmetic, loadSecrets } from '../core/crypto/index.ts'
 import { createPageTransport } from '../network/browser.ts'
 import { isWebAddress } from '../network/index.ts'
@@ -15,12 +18,15 @@ const WEB_SOCKET = /^\/.+\/wss?(?:\/|$)/
 
 const BROWSER: Platform = {
   createTransport: createPageTransport,
-  // No Web Locks here: they would keep out a second tab. Each write is one transaction, and each entry is checked when it is read.
+  // No Web Locks here: they would keep out a second tab. Each write is one transaction, and each entry is
+  // checked when it is read.
   openDatabase: (name) => openIndexedDatabase(name, { indexedDB, IDBKeyRange }),
-  // Without the kernel, the first multiplication by a secret takes a telephone half a second. A server may never send it.
+  // Without the kernel, the first multiplication by a secret takes a telephone half a second. A server may
+  // never send it.
   loadSecrets: (hasNumbers = false) =>
     Promise.race([
-      // Finding the point for some numbers takes thirty times as long without this kernel, and a time that depends on them.
+      // Finding the point for some numbers takes thirty times as long without this kernel, and a time that
+      // depends on them.
       Promise.all([loadSecrets(), hasNumbers && loadArithmetic()]),
       new Promise((resolve) => setTimeout(resolve, SECRETS_WAIT_MS)),
     ]),

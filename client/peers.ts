@@ -1,8 +1,10 @@
 /**
- * The peers of a client. The client dials them when it needs them, asks several at once, and never again asks a peer that has lied.
+ * The peers of a client. The client dials them when it needs them, asks several at once, and never again asks
+ * a peer that has lied.
  *
- * Two addresses of the same peer count as one peer, because "two peers said so" must mean two. A peer that does not answer comes after the others in
- * the next question, and for a while if it has kept the client waiting.
+ * Two addresses of the same peer count as one peer, because "two peers said so" must mean two. A peer that
+ * does not answer comes after the others in the next question, and for a while if it has kept the client
+ * waiting.
  */
 import { type PeerName, PROTOCOL_LIMITS, type Transport } from '../network/index.ts'
 import type { ClientError } from './error.ts'
@@ -38,28 +40,36 @@ export interface Answers<T> {
   readonly answers: readonly Answer<T>[]
   readonly lies: readonly Fault[]
   readonly silent: readonly Fault[]
-  /** If this is set, no answer counts: the network uses a protocol version that this release does not know. */
+  /**
+   * If this is set, no answer counts: the network uses a protocol version that this release does not know.
+   */
   readonly unknownVersion?: string
 }
 
 /** The peers that a client talks to. */
 export interface Peers {
   /**
-   * Asks `enough` peers at a time until there are `enough` credible answers or no peer is left that answers in time.
+   * Asks `enough` peers at a time until there are `enough` credible answers or no peer is left that answers
+   * in time.
    */
   ask<T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>>
   /** Collects the answer of one peer. It waits for its turn, so that the peer need not answer "busy". */
   collect(peer: PeerName, question: ShortQuestion): Promise<readonly Uint8Array[]>
-  /** Connects to this many peers, so that a later question to them does not wait for it. Returns at once and never fails. */
+  /**
+   * Connects to this many peers, so that a later question to them does not wait for it. Returns at once and
+   * never fails.
+   */
   greet(count: number): void
   /** Never asks this peer again. */
   leaveOut(peer: PeerName, detail: string): void
   /**
-   * Discards this peer's answer to the current question, because the peer did not send what is needed to verify it.
-   * Returns the undo.
+   * Discards this peer's answer to the current question, because the peer did not send what is needed to
+   * verify it. Returns the undo.
    */
   doubt(peer: PeerName, detail: string): () => void
-  /** Waits for a short answer of one peer on behalf of another. Rejects after the grace; the request goes on. */
+  /**
+   * Waits for a short answer of one peer on behalf of another. Rejects after the grace; the request goes on.
+   */
   promptly<T>(answer: Promise<T>): Promise<T>
 }
 
@@ -75,13 +85,19 @@ interface Entry {
 export interface PeersOptions {
   /** Whether each question begins with the next peer. */
   readonly rotates?: boolean | undefined
-  /** Finds further addresses. Called when all known peers are too few for a question: once, or with `rotates` once in each round. */
+  /**
+   * Finds further addresses. Called when all known peers are too few for a question: once, or with `rotates`
+   * once in each round.
+   */
   readonly more?: (() => Promise<readonly string[]>) | undefined
   readonly now?: (() => number) | undefined
   readonly setTimer?: SetTimer | undefined
 }
 
-/** What came of asking one peer. `ahead`: its certified head has an unknown protocol version. `again`: it was asked before, at another address. */
+/**
+ * What came of asking one peer. `ahead`: its certified head has an unknown protocol version. `again`: it was
+ * asked before, at another address.
+ */
 type Outcome<T> =
   | ({ readonly kind: 'answer' } & Answer<T>)
   | { readonly kind: 'lie' | 'silent' | 'ahead'; readonly fault: Fault }
@@ -105,7 +121,10 @@ export function createPeers(
   let paceMs = 0
   const wasLate = ({ lateAt }: Entry): boolean => lateAt !== undefined && now() - lateAt < LATE_FOR_MS
 
-  /** Returns the entries in the order of the next question. With `rotates`, each round forgets which peers did not answer. */
+  /**
+   * Returns the entries in the order of the next question. With `rotates`, each round forgets which peers did
+   * not answer.
+   */
   const inOrder = (askedLast: ReadonlySet<PeerName> = new Set()): Entry[] => {
     const first = rotates && entries.length > 0 ? turn++ % entries.length : 0
     if (rotates && first === 0) {
@@ -166,7 +185,8 @@ export function createPeers(
       leaveOut(peer, detail)
       return { kind: 'lie', fault: { peer, detail } }
     } catch (error) {
-      // The transport's reason may begin with the address or the name, which are mentioned already, or with the protocol, which tells people nothing.
+      // The transport's reason may begin with the address or the name, which are mentioned already, or with
+      // the protocol, which tells people nothing.
       const reason = error instanceof Error ? error.message : 'does not answer'
       const detail = [entry.address, peer, question.protocol].reduce(
         (text, name) => text.replace(`${name}: `, ''),
@@ -290,7 +310,10 @@ export function unanswered({ lies, silent, unknownVersion }: Answers<unknown>): 
   return { code: 'no-peer', detail: `no peer answers; check the connection and the addresses: ${tried}` }
 }
 
-/** Formats faults for people, in one line. Groups peers with the same fault, and omits the peer ids at the end of addresses. */
+/**
+ * Formats faults for people, in one line. Groups peers with the same fault, and omits the peer ids at the end
+ * of addresses.
+ */
 function faultList(faults: readonly Fault[]): string {
   const peers = new Map<string, string[]>()
   for (const { peer, detail } of faults) {

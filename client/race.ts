@@ -1,8 +1,9 @@
 /**
  * Puts one question to several peers, so that a slow one does not hold up the answers of the others.
  *
- * A peer that is late is never the reason for failing: while no answer settles the question, it may go on, and one more
- * peer is asked beside it. Once an answer settles the question, a late peer is replaced, and is no longer waited for.
+ * A peer that is late is never the reason for failing: while no answer settles the question, it may go on,
+ * and one more peer is asked beside it. Once an answer settles the question, a late peer is replaced, and is
+ * no longer waited for.
  */
 import { GRACE_MS, LINGER_MS, READ_PEERS } from './limits.ts'
 
@@ -38,7 +39,10 @@ interface Runner<P> {
   hasArrived?: boolean
 }
 
-/** Asks until no answer is missing or no peer is worth waiting for. Returns the late peers that have not answered. */
+/**
+ * Asks until no answer is missing or no peer is worth waiting for. Returns the late peers that have not
+ * answered.
+ */
 export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
   const { waiting, setTimer } = rules
   const running = new Set<Runner<P>>()

@@ -1,6 +1,7 @@
 /**
- * Certified reads. The client asks two peers, if there are two, and uses the answer with the newest certified head. A proof shows either that
- * something exists or that it does not, so one honest peer is enough. A peer whose answer proves neither has lied, and is not asked again.
+ * Certified reads. The client asks two peers, if there are two, and uses the answer with the newest certified
+ * head. A proof shows either that something exists or that it does not, so one honest peer is enough. A peer
+ * whose answer proves neither has lied, and is not asked again.
  *
  * All reads throw a `PsephosError` if they fail.
  */
@@ -37,7 +38,10 @@ import { ANSWER_BYTES_MAX, READ_PEERS } from './limits.ts'
 import { type Answers, type Peers, type Question, unanswered } from './peers.ts'
 import type { CertifiedElection, ElectionWithCeremony, Trust } from './types.ts'
 
-/** What all questions to a network need: its peers, and the light client that verifies the heads of their answers. */
+/**
+ * What all questions to a network need: its peers, and the light client that verifies the heads of their
+ * answers.
+ */
 export interface Reader {
   readonly trust: Trust
   readonly peers: Peers
@@ -51,7 +55,10 @@ export interface Reader {
 export interface ProofCheck<P, T> {
   readonly decode: (bytes: Uint8Array) => Result<P, Refusal>
   readonly verify: (head: SignedHead, proof: P) => Result<T, Refusal>
-  /** Whether anything depends on the answer. If not, the client verifies its head, but does not compare it with the heads of other peers. */
+  /**
+   * Whether anything depends on the answer. If not, the client verifies its head, but does not compare it
+   * with the heads of other peers.
+   */
   readonly matters?: (proof: P) => boolean
 }
 
@@ -127,7 +134,10 @@ export async function askNewest<T extends Proved<unknown>>(
   return best!
 }
 
-/** Returns the answers to a question. Throws if there are none, or if a fork is known: then no earlier verification counts either. */
+/**
+ * Returns the answers to a question. Throws if there are none, or if a fork is known: then no earlier
+ * verification counts either.
+ */
 export function credible<T>({ light }: Reader, found: Answers<T>): T[] {
   const fork = light.fork()
   if (fork !== undefined) throw errorOf(forkError(fork))
@@ -141,14 +151,20 @@ export function requireUuid(uuid: string): void {
     throw new PsephosError('unknown-election', `"${uuid.slice(0, 64)}" is not the id of an election`)
 }
 
-/** Returns a proved value with its height and time. Throws if it is undefined, because the election is proved not to exist. */
+/**
+ * Returns a proved value with its height and time. Throws if it is undefined, because the election is proved
+ * not to exist.
+ */
 export function existing<T extends object>(uuid: string, { head, value }: Proved<T | undefined>): T & ReadAt {
   const { height, time } = head.header
   if (value !== undefined) return { ...value, height, time }
   throw new PsephosError('unknown-election', `there is no election ${uuid} at height ${height}`)
 }
 
-/** How to verify the proof of an election. The election that follows from the record must have the hash that the record names. */
+/**
+ * How to verify the proof of an election. The election that follows from the record must have the hash that
+ * the record names.
+ */
 export function electionCheck(uuid: string): ProofCheck<ElectionProof, ElectionWithCeremony | undefined> {
   return {
     decode: decodeElectionProof,
@@ -163,13 +179,19 @@ export function electionCheck(uuid: string): ProofCheck<ElectionProof, ElectionW
   }
 }
 
-/** Reads an election as certified by a quorum. Asks two peers if there are two, and returns the answer with the newest head. */
+/**
+ * Reads an election as certified by a quorum. Asks two peers if there are two, and returns the answer with
+ * the newest head.
+ */
 export async function readElection(reader: Reader, uuid: string): Promise<CertifiedElection> {
   requireUuid(uuid)
   return existing(uuid, await askProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid)))
 }
 
-/** Reads a transaction, finalised or waiting, by its id, which also verifies its bytes. Undefined if none of the peers asked has it. */
+/**
+ * Reads a transaction, finalised or waiting, by its id, which also verifies its bytes. Undefined if none of
+ * the peers asked has it.
+ */
 export async function readTransaction(reader: Reader, id: Uint8Array): Promise<Transaction | undefined> {
   const question: Question<Transaction | undefined> = {
     protocol: 'transactions',
@@ -189,7 +211,10 @@ export async function readTransaction(reader: Reader, id: Uint8Array): Promise<T
   return found.find((transaction) => transaction !== undefined)
 }
 
-/** The proved status of a ballot and a credential, from which receipts are made. The value is undefined if there is no such election. */
+/**
+ * The proved status of a ballot and a credential, from which receipts are made. The value is undefined if
+ * there is no such election.
+ */
 export type ProvedBallot = ProvedAnswer<BallotProof, BallotStanding | undefined>
 
 /** Reads the status of a ballot and a credential. */
@@ -204,7 +229,10 @@ function ballotCheck(question: BallotQuestion): ProofCheck<BallotProof, BallotSt
   }
 }
 
-/** Asks one peer whether a ballot is on the board. Peers in `askedLast` come last. Returns the proof if the ballot is there. */
+/**
+ * Asks one peer whether a ballot is on the board. Peers in `askedLast` come last. Returns the proof if the
+ * ballot is there.
+ */
 export async function readFinal(
   reader: Reader,
   question: Required<BallotQuestion>,

@@ -18,8 +18,8 @@ interface AnyQuestion<T> {
 }
 
 /**
- * A request, and the check that makes an answer credible. A refusal means that the peer lies; if the check throws, the
- * peer counts as silent.
+ * A request, and the check that makes an answer credible. A refusal means that the peer lies; if the check
+ * throws, the peer counts as silent.
  */
 export interface Question<T> extends AnyQuestion<T> {
   readonly chunksMax: number
@@ -37,13 +37,17 @@ export interface Question<T> extends AnyQuestion<T> {
 export type ShortQuestion = Omit<Question<unknown>, 'check' | 'onAnswer' | 'settles'>
 
 /**
- * A question whose answer is too long to keep in memory. It is checked while it arrives, and `read` limits its time.
+ * A question whose answer is too long to keep in memory. It is checked while it arrives, and `read` limits
+ * its time.
  */
 export interface LongQuestion<T> extends AnyQuestion<T> {
   readonly read: (chunks: AsyncIterator<Uint8Array>, peer: PeerName) => Promise<Result<T, Refusal>>
 }
 
-/** Collects all chunks of an answer. Rejects if the peer does not answer, too slowly, or at too great a length. */
+/**
+ * Collects all chunks of an answer. Rejects if the peer does not answer, too slowly, or at too great a
+ * length.
+ */
 export async function collect(
   transport: Pick<Transport, 'request'>,
   peer: PeerName,

@@ -1,6 +1,6 @@
 /**
- * What a page knows of the place that serves it: the file `site.json` beside it. All other files of the pages are the same on every server, so that anybody
- * can compare them with a release.
+ * What a page knows of the place that serves it: the file `site.json` beside it. All other files of the pages
+ * are the same on every server, so that anybody can compare them with a release.
  */
 
 /** The name of the file, beside the pages. */
@@ -15,9 +15,15 @@ export interface Office {
 
 /** The settings of one site. */
 export interface Site {
-  /** The network id, 64 hexadecimal digits. The page refuses a genesis file (`genesis.json`) of another network. */
+  /**
+   * The network id, 64 hexadecimal digits. The page refuses a genesis file (`genesis.json`) of another
+   * network.
+   */
   readonly network: string
-  /** Web addresses of nodes that answer the page's questions; any of them may lie, so name several institutions. The page's own folder is `./`. */
+  /**
+   * Web addresses of nodes that answer the page's questions; any of them may lie, so name several
+   * institutions. The page's own folder is `./`.
+   */
   readonly hosts: readonly string[]
   readonly office?: Office | undefined
   /** Web addresses of enrolment desks, at which voters log in to get on a roll. Missing if there are none. */

@@ -48,7 +48,9 @@ export interface Electorate {
   readonly paper?: PaperTotals
 }
 
-/** A poll over several electorates, none of them left out. They are read one by one, so their heights differ. */
+/**
+ * A poll over several electorates, none of them left out. They are read one by one, so their heights differ.
+ */
 export interface CertifiedPoll {
   readonly id: string
   readonly name: string
@@ -95,7 +97,10 @@ export interface CertifiedValidators extends api.ReadAt {
   readonly convictions: readonly Conviction[]
 }
 
-/** The validators' decisions and open motions. They refer to validators by their position in `keys`, the validators of the next block. */
+/**
+ * The validators' decisions and open motions. They refer to validators by their position in `keys`, the
+ * validators of the next block.
+ */
 export interface CertifiedGovernance extends api.ReadAt {
   readonly keys: readonly Uint8Array[]
   readonly governance: Governance
@@ -109,9 +114,15 @@ export interface CertifiedGenesis extends api.ReadAt {
   readonly next: Genesis
   /** The amended genesis at a height. For a future height, it includes only what is already decided. */
   at(height: number): Genesis
-  /** All holders of an office at the next height and before. An election keeps the parties that its draft named, even after they leave office. */
+  /**
+   * All holders of an office at the next height and before. An election keeps the parties that its draft
+   * named, even after they leave office.
+   */
   everyone(office: Office): readonly Party[]
-  /** The name under which a key holds an office at a height, or last held it before. `height` defaults to that of the next block. */
+  /**
+   * The name under which a key holds an office at a height, or last held it before. `height` defaults to that
+   * of the next block.
+   */
   nameOf(office: Office, key: Uint8Array, height?: number): string | undefined
 }
 
@@ -146,6 +157,9 @@ export interface ChallengeContent {
   readonly ballot: UnsignedAnyBallot
   /** The chosen answers of each question, as text. */
   readonly choices: readonly { readonly question: string; readonly chosen: readonly string[] }[]
-  /** Height of the head at which the file proves the election. Absent if no genesis file was given to check it. */
+  /**
+   * Height of the head at which the file proves the election. Absent if no genesis file was given to check
+   * it.
+   */
   readonly certifiedAt?: number
 }

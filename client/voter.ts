@@ -46,8 +46,8 @@ export interface Platform
   /** Whether this platform can dial an address. */
   readonly canDial: (address: string) => boolean
   /**
-   * Loads what makes computing with a credential fast, if it is not there already; and what encrypting rankings or grades needs, if there are some. Never rejects,
-   * and takes a second at most.
+   * Loads what makes computing with a credential fast, if it is not there already; and what encrypting
+   * rankings or grades needs, if there are some. Never rejects, and takes a second at most.
    */
   readonly loadSecrets?: (hasNumbers?: boolean) => Promise<unknown>
   /** The kinds of addresses that it can dial, for error messages. */
@@ -293,7 +293,10 @@ function trustIn({ genesis, network }: OpenOptions): Trust {
   return { genesis: parsed.value, networkId }
 }
 
-/** Parses a network id as people copy it. A shortened one is refused: somebody can create another network whose id begins with the same digits. */
+/**
+ * Parses a network id as people copy it. A shortened one is refused: somebody can create another network
+ * whose id begins with the same digits.
+ */
 export function parseNetworkId(text: string): Uint8Array | undefined {
   const digits = text
     .normalize('NFKC')

@@ -1,14 +1,18 @@
 /**
- * Authenticates messages for the core: every author must be a validator, and every signature, nested ones included, must be valid.
- * Cheap checks come first. The core itself judges whether the justification is sufficient (quorums of distinct authors, the right
- * block) [R6] [R14]; nothing here depends on the state of a height.
+ * Authenticates messages for the core: every author must be a validator, and every signature, nested ones
+ * included, must be valid. Cheap checks come first. The core itself judges whether the justification is
+ * sufficient (quorums of distinct authors, the right block) [R6] [R14]; nothing here depends on the state of
+ * a height.
  */
 import { ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
 import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'
 import { statementBytes, statementFlaw } from './statement.ts'
 import type { AuthenticMessage, Message, Signed, StatementKind, ValidatorSet } from './types.ts'
 
-/** Verifies all signatures of a message. `inconsistent`: parts do not belong together (kinds, heights, more nested votes than validators). */
+/**
+ * Verifies all signatures of a message. `inconsistent`: parts do not belong together (kinds, heights, more
+ * nested votes than validators).
+ */
 export function authenticate(
   message: Message,
   validators: ValidatorSet,
@@ -68,7 +72,8 @@ function nestedFlaw(
   height: number,
   n: number,
 ): string | undefined {
-  // Checked before any signature, so that a message cannot make us verify more signatures than there are validators.
+  // Checked before any signature, so that a message cannot make us verify more signatures than there are
+  // validators.
   if (list.length > n) return `more nested ${kind}s than validators`
   for (const { statement } of list) {
     if (statement.kind !== kind) return `not a ${kind} in the list of them`

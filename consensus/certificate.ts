@@ -1,4 +1,7 @@
-/** A certificate is a quorum of commits for one block, which convinces any third party. Decoding one verifies nothing. */
+/**
+ * A certificate is a quorum of commits for one block, which convinces any third party. Decoding one verifies
+ * nothing.
+ */
 import { assert, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../core/crypto/index.ts'
@@ -8,7 +11,9 @@ import { quorum } from './quorum.ts'
 import { statementFlaw } from './statement.ts'
 import type { BlockId, Certificate, StatementOf, ValidatorSet } from './types.ts'
 
-/** Size of the largest certificate: height, round, block id, one offset, and a signature of each validator. */
+/**
+ * Size of the largest certificate: height, round, block id, one offset, and a signature of each validator.
+ */
 export const MAX_CERTIFICATE_BYTES: number = 8 + 4 + 32 + 4 + MAX_VALIDATORS * (2 + SIGNATURE_BYTES)
 
 const certificates: ssz.Codec<Certificate> = ssz.codecOf(
@@ -33,11 +38,17 @@ function bytesOf(id: BlockId): Uint8Array {
   return bytes
 }
 
-/** Encodes a certificate. Its fields must be valid, as in those that `verifyCertificate` accepts and `finalise` carries. */
+/**
+ * Encodes a certificate. Its fields must be valid, as in those that `verifyCertificate` accepts and
+ * `finalise` carries.
+ */
 export const encodeCertificate: ssz.Encode<Certificate> = certificates.encode
 export const decodeCertificate: ssz.Decode<Certificate> = certificates.decode
 
-/** Verifies that a quorum signed a commit for this block in this round [R1] [R11]. The authors must ascend, so that each counts once. */
+/**
+ * Verifies that a quorum signed a commit for this block in this round [R1] [R11]. The authors must ascend, so
+ * that each counts once.
+ */
 export function verifyCertificate(
   certificate: Certificate,
   validators: ValidatorSet,

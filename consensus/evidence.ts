@@ -1,4 +1,7 @@
-/** Evidence of equivocation [R18] needs no history of the height, because an honest validator signs only one statement for each slot. */
+/**
+ * Evidence of equivocation [R18] needs no history of the height, because an honest validator signs only one
+ * statement for each slot.
+ */
 import { type Refusal, type Result, refuse } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'
 import { verifySigned } from './authenticate.ts'

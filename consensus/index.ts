@@ -1,4 +1,6 @@
-/** Agreement on one opaque block id for each height, by QBFT. README.md in this folder has the numbered rules. */
+/**
+ * Agreement on one opaque block id for each height, by QBFT. README.md in this folder has the numbered rules.
+ */
 export { authenticate, signaturesOf, verifySigned } from './authenticate.ts'
 export {
   decodeCertificate,

@@ -1,6 +1,7 @@
 /**
- * QBFT's justification predicates [R5] [R6] [R14]: whether the attached signatures justify a round change or a proposal. The predicates
- * for received messages look at the message alone, so all validators come to the same result.
+ * QBFT's justification predicates [R5] [R6] [R14]: whether the attached signatures justify a round change or
+ * a proposal. The predicates for received messages look at the message alone, so all validators come to the
+ * same result.
  */
 import { maxFaulty, proposerOf, quorum } from './quorum.ts'
 import { preparedKey, type State } from './state.ts'
@@ -66,7 +67,10 @@ export interface Justification {
   readonly blockId?: BlockId
 }
 
-/** The justification for a proposal in this round: exactly a quorum of round changes, with the highest prepared round that we know [R5]. */
+/**
+ * The justification for a proposal in this round: exactly a quorum of round changes, with the highest
+ * prepared round that we know [R5].
+ */
 export function justificationOf(state: State, round: number): Justification | undefined {
   const needed = quorum(state.n)
   const known = ascending(votesOf(state, round).roundChanges.values())
@@ -83,7 +87,10 @@ export function justificationOf(state: State, round: number): Justification | un
   }
 }
 
-/** The prepared block with the highest round among these round changes. If several have that round, the first one. */
+/**
+ * The prepared block with the highest round among these round changes. If several have that round, the first
+ * one.
+ */
 export function highestPrepared(roundChanges: readonly Signed<'roundChange'>[]): Claim | undefined {
   let highest: Claim | undefined
   for (const { statement } of roundChanges) {
@@ -93,14 +100,20 @@ export function highestPrepared(roundChanges: readonly Signed<'roundChange'>[]):
   return highest
 }
 
-/** The smallest of the f + 1 highest rounds that validators asked to enter, if it is above ours. At least one of these is honest [R15]. */
+/**
+ * The smallest of the f + 1 highest rounds that validators asked to enter, if it is above ours. At least one
+ * of these is honest [R15].
+ */
 export function roundToFollow(state: State): number | undefined {
   const descending = [...state.askedRounds].sort((a, b) => b - a)
   const round = descending[maxFaulty(state.n)]
   return round !== undefined && round > state.round ? round : undefined
 }
 
-/** Whether a quorum of validators is known to have asked for this round or a higher one [R13]. Round 0 needs no support. */
+/**
+ * Whether a quorum of validators is known to have asked for this round or a higher one [R13]. Round 0 needs
+ * no support.
+ */
 export function hasSupport(state: State, round: number): boolean {
   return round === 0 || state.askedRounds.filter((asked) => asked >= round).length >= quorum(state.n)
 }

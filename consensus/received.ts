@@ -20,7 +20,10 @@ import {
 import type { Certificate, Message, Signed } from './types.ts'
 import { decidedBlock, votesOf, withEntry, withVotes } from './votes.ts'
 
-/** Accepts the first justified proposal of a round, however far ahead: of a quorum of round changes, at least one is by an honest validator [R16]. */
+/**
+ * Accepts the first justified proposal of a round, however far ahead: of a quorum of round changes, at least
+ * one is by an honest validator [R16].
+ */
 export function onProposal(turn: Turn, message: Message & { kind: 'proposal' }, isLate: boolean): void {
   const { signed } = message
   const { height, round, blockId } = signed.statement
@@ -58,7 +61,10 @@ export function onProposal(turn: Turn, message: Message & { kind: 'proposal' }, 
   turn.effects.push({ type: 'checkBlock', blockId })
 }
 
-/** [R23] A block that a quorum prepared is never late, because an honest validator found it in time when it was new. */
+/**
+ * [R23] A block that a quorum prepared is never late, because an honest validator found it in time when it
+ * was new.
+ */
 function standingOf(message: Message & { kind: 'proposal' }, isLate: boolean): RoundVotes['standing'] {
   if (message.prepares.length > 0) return 'prepared'
   return isLate ? 'late' : undefined
@@ -85,7 +91,10 @@ export function onVote(turn: Turn, signed: Signed<'prepare'> | Signed<'commit'>)
   }
 }
 
-/** [R11] A quorum of commits for one block in any one round makes the block final, even if we have not seen the block. */
+/**
+ * [R11] A quorum of commits for one block in any one round makes the block final, even if we have not seen
+ * the block.
+ */
 function finalise(turn: Turn, round: number): void {
   const { state } = turn
   const decided = decidedBlock(votesOf(state, round).commits, quorum(state.n))
@@ -97,7 +106,10 @@ function finalise(turn: Turn, round: number): void {
   turn.effects.push({ type: 'finalise', certificate })
 }
 
-/** Keeps a justified round change. Above the window, it keeps only the highest of each validator, which bounds the memory [R15] [R19]. */
+/**
+ * Keeps a justified round change. Above the window, it keeps only the highest of each validator, which bounds
+ * the memory [R15] [R19].
+ */
 export function onRoundChange(turn: Turn, message: Message & { kind: 'roundChange' }): void {
   const { signed } = message
   const { round } = signed.statement
@@ -142,9 +154,10 @@ function keepCertificate(turn: Turn, message: Message & { kind: 'roundChange' })
 }
 
 /**
- * Enters the next round if a quorum is known to have reached ours. Otherwise we repeat our round change and start the timer again. The
- * exception is a validator whose own round change never came back as input because the last-signed record refused to sign it. It enters
- * the next round at once, because the others cannot learn that it is in this one.
+ * Enters the next round if a quorum is known to have reached ours. Otherwise we repeat our round change and
+ * start the timer again. The exception is a validator whose own round change never came back as input because
+ * the last-signed record refused to sign it. It enters the next round at once, because the others cannot
+ * learn that it is in this one.
  */
 export function onTimeout(turn: Turn, round: number): void {
   const { state } = turn

@@ -1,4 +1,7 @@
-/** The rules that depend on the state alone. `step` applies them after every input. The state remembers what each has asked for [R17]. */
+/**
+ * The rules that depend on the state alone. `step` applies them after every input. The state remembers what
+ * each has asked for [R17].
+ */
 import { hasSupport, justificationOf, roundToFollow } from './justification.ts'
 import { proposerOf, quorum } from './quorum.ts'
 import { askForRound, enterRound, fire, sign, startTimer, type Turn } from './turn.ts'
@@ -24,7 +27,10 @@ function followOthers(turn: Turn): void {
   askForRound(turn)
 }
 
-/** [R13] Once a quorum has reached our round, its timer starts, at all honest validators at about the same moment. */
+/**
+ * [R13] Once a quorum has reached our round, its timer starts, at all honest validators at about the same
+ * moment.
+ */
 function noticeSupport(turn: Turn): void {
   const { state } = turn
   if (state.isSupported || !hasSupport(state, state.round)) return
@@ -33,7 +39,10 @@ function noticeSupport(turn: Turn): void {
   startTimer(turn)
 }
 
-/** [R4] [R5] If we are the proposer: proposes the prepared block if there is one, otherwise asks for a new block. */
+/**
+ * [R4] [R5] If we are the proposer: proposes the prepared block if there is one, otherwise asks for a new
+ * block.
+ */
 function propose(turn: Turn): void {
   const { state } = turn
   if (!mayPropose(turn)) return
@@ -50,7 +59,10 @@ function propose(turn: Turn): void {
   turn.effects.push({ type: 'buildBlock', round: state.round })
 }
 
-/** Whether we are the proposer of this round and may still propose: not after our own proposal, prepare or commit in it [R17]. */
+/**
+ * Whether we are the proposer of this round and may still propose: not after our own proposal, prepare or
+ * commit in it [R17].
+ */
 export function mayPropose(turn: Turn): boolean {
   const { isBegun, self, height, round, n, signedKinds } = turn.state
   if (!isBegun || self === undefined || self !== proposerOf(height, round, n)) return false
@@ -72,7 +84,10 @@ export function proposeBlock(turn: Turn, blockId: BlockId): void {
   })
 }
 
-/** [R8] Prepares the proposal of our round if its block is valid and came in time [R23], unless we already prepared or committed. */
+/**
+ * [R8] Prepares the proposal of our round if its block is valid and came in time [R23], unless we already
+ * prepared or committed.
+ */
 function prepare(turn: Turn): void {
   const { self, height, round, signedKinds, blocks } = turn.state
   const { proposal, standing } = votesOf(turn.state, round)

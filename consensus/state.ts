@@ -12,11 +12,17 @@ import type {
   ValidatorSet,
 } from './types.ts'
 
-/** The votes of one round. The first statement of each kind by each validator counts; a different second one is evidence [R18]. */
+/**
+ * The votes of one round. The first statement of each kind by each validator counts; a different second one
+ * is evidence [R18].
+ */
 export interface RoundVotes {
   /** The first justified proposal [R6]. */
   readonly proposal?: Signed<'proposal'>
-  /** `prepared`: the proposal came with a quorum of prepares for its block. `late`: its block is new and came too late [R23]. */
+  /**
+   * `prepared`: the proposal came with a quorum of prepares for its block. `late`: its block is new and came
+   * too late [R23].
+   */
   readonly standing?: 'prepared' | 'late'
   readonly prepares: ReadonlyMap<number, Signed<'prepare'>>
   readonly commits: ReadonlyMap<number, Signed<'commit'>>

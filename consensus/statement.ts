@@ -1,16 +1,20 @@
 /**
  * Statements that validators sign: when one is well-formed, when two are equal, and their two encodings.
  *
- * `statementBytes` is the canonical form that gets signed. It differs from the wire form: it contains a domain tag and the network id, so that
- * statements of other networks, purposes or kinds never have the same bytes. Fields that a kind does not use are zero, and decoding refuses
- * other values there, so that each statement has only one encoding.
+ * `statementBytes` is the canonical form that gets signed. It differs from the wire form: it contains a
+ * domain tag and the network id, so that statements of other networks, purposes or kinds never have the same
+ * bytes. Fields that a kind does not use are zero, and decoding refuses other values there, so that each
+ * statement has only one encoding.
  */
 import { assert, fromHex, toHex, utf8 } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'
 import { MAX_HEIGHT, MAX_ROUND } from './limits.ts'
 import type { BlockId, Statement, StatementKind } from './types.ts'
 
-/** The domain tag of these signatures, padded with zero bytes to 32. Its number changes when the protocol changes. */
+/**
+ * The domain tag of these signatures, padded with zero bytes to 32. Its number changes when the protocol
+ * changes.
+ */
 export const STATEMENT_DOMAIN: string = 'psephos/consensus/statement/1'
 
 interface AllFields {
@@ -57,7 +61,10 @@ const NO_BLOCK = new Uint8Array(32)
 const domain = new Uint8Array(32)
 domain.set(utf8(STATEMENT_DOMAIN))
 
-/** The canonical bytes that get signed: domain tag, network id (32 bytes), statement. The statement must be well-formed. */
+/**
+ * The canonical bytes that get signed: domain tag, network id (32 bytes), statement. The statement must be
+ * well-formed.
+ */
 export function statementBytes(networkId: Uint8Array, statement: Statement): Uint8Array {
   assert(networkId.length === 32, 'a network id has 32 bytes')
   return signedForm.encode({ domain, networkId, ...toFields(statement) })

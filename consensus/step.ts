@@ -1,4 +1,7 @@
-/** The core: takes one input and returns the new state and the effects. Pure, and never throws on an authentic message [R21]. */
+/**
+ * The core: takes one input and returns the new state and the effects. Pure, and never throws on an authentic
+ * message [R21].
+ */
 import { assert, unreachable } from '../core/base/index.ts'
 import { onProposal, onRoundChange, onTimeout, onVote } from './received.ts'
 import type { Rule } from './rule-numbers.ts'
@@ -8,7 +11,10 @@ import { isBlockId } from './statement.ts'
 import { begin, fire, refuseMessage, rememberBlock, type Turn } from './turn.ts'
 import type { AuthenticMessage, BlockId, Effect, Input } from './types.ts'
 
-/** Returns the state after an input, the effects in the order in which the runner must carry them out, and the rules that fired. */
+/**
+ * Returns the state after an input, the effects in the order in which the runner must carry them out, and the
+ * rules that fired.
+ */
 export function step(
   state: State,
   input: Input,
@@ -41,7 +47,8 @@ function onMessage(turn: Turn, message: AuthenticMessage, isLate: boolean): void
     return
   }
   if (signed.validator >= n) {
-    // The message was authenticated against the larger validator set of another height, so it is not for this one.
+    // The message was authenticated against the larger validator set of another height, so it is not for this
+    // one.
     refuseMessage(turn, signed, 'wrong-height', `no validator ${signed.validator} at height ${height}`)
     return
   }

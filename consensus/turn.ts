@@ -1,4 +1,7 @@
-/** One turn of the core, which exists only while `step` handles one input. The turn itself is mutable, but its states are not. */
+/**
+ * One turn of the core, which exists only while `step` handles one input. The turn itself is mutable, but its
+ * states are not.
+ */
 import { type Refusal, refuse } from '../core/base/index.ts'
 import { hasSupport } from './justification.ts'
 import { MAX_BLOCKS_REMEMBERED, MAX_ROUNDS_AHEAD, MAX_ROUNDS_BEHIND } from './limits.ts'
@@ -25,7 +28,10 @@ export function refuseMessage(turn: Turn, signed: Signed, code: MessageRefusalCo
   turn.effects.push({ type: 'refuse', validator: signed.validator, reason })
 }
 
-/** Whether a statement counts: its round is not too old [R19], and it is its author's first in its slot. Reports a contradiction as evidence [R18]. */
+/**
+ * Whether a statement counts: its round is not too old [R19], and it is its author's first in its slot.
+ * Reports a contradiction as evidence [R18].
+ */
 export function counts(turn: Turn, signed: Signed): boolean {
   if (signed.statement.round < turn.state.round - MAX_ROUNDS_BEHIND) {
     fire(turn, 'R19')
@@ -37,7 +43,9 @@ export function counts(turn: Turn, signed: Signed): boolean {
   return false
 }
 
-/** Reports evidence once for each validator and kind, so that a validator cannot flood us with contradictions. */
+/**
+ * Reports evidence once for each validator and kind, so that a validator cannot flood us with contradictions.
+ */
 function reportEvidence(turn: Turn, first: Signed, second: Signed): void {
   const key = `${second.statement.kind}/${second.validator}`
   fire(turn, 'R18')
@@ -91,7 +99,10 @@ export function begin(turn: Turn): void {
   startTimer(turn)
 }
 
-/** Enters a later round: starts its timer, allows new statements, and drops votes outside the new window [R12] [R15] [R16] [R19]. */
+/**
+ * Enters a later round: starts its timer, allows new statements, and drops votes outside the new window [R12]
+ * [R15] [R16] [R19].
+ */
 export function enterRound(turn: Turn, round: number): void {
   turn.state = withinWindow({
     ...turn.state,
@@ -104,7 +115,10 @@ export function enterRound(turn: Turn, round: number): void {
   startTimer(turn)
 }
 
-/** Sends a round change for the round that we just entered, with our prepared certificate if we have one [R12] [R15]. */
+/**
+ * Sends a round change for the round that we just entered, with our prepared certificate if we have one [R12]
+ * [R15].
+ */
 export function askForRound(turn: Turn): void {
   const { self, height, round, prepared } = turn.state
   if (self === undefined) {

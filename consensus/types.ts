@@ -1,7 +1,13 @@
-/** The types of agreement on one opaque block id for each height. The core knows no ballot, clock, socket or disk. */
+/**
+ * The types of agreement on one opaque block id for each height. The core knows no ballot, clock, socket or
+ * disk.
+ */
 import type { Refusal } from '../core/base/index.ts'
 
-/** 64 lower-case hexadecimal digits. The id does not depend on the round or its proposer, so a block that is proposed again keeps it. */
+/**
+ * 64 lower-case hexadecimal digits. The id does not depend on the round or its proposer, so a block that is
+ * proposed again keeps it.
+ */
 export type BlockId = string
 
 /** The validators of one height, by index. All have equal power. */
@@ -10,7 +16,10 @@ export interface ValidatorSet {
   readonly keys: readonly Uint8Array[]
 }
 
-/** A statement that a validator signs. An honest validator signs at most one of each kind for a (height, round). */
+/**
+ * A statement that a validator signs. An honest validator signs at most one of each kind for a (height,
+ * round).
+ */
 export type Statement =
   | { readonly kind: 'proposal'; readonly height: number; readonly round: number; readonly blockId: BlockId }
   | { readonly kind: 'prepare'; readonly height: number; readonly round: number; readonly blockId: BlockId }
@@ -43,7 +52,10 @@ export type Message =
       readonly signed: Signed<'proposal'>
       /** After round 0: a quorum of round changes for this round. In round 0: empty. */
       readonly roundChanges: readonly Signed<'roundChange'>[]
-      /** If any of these round changes names a prepared block: a quorum of prepares for the highest prepared round and its block. Otherwise empty. */
+      /**
+       * If any of these round changes names a prepared block: a quorum of prepares for the highest prepared
+       * round and its block. Otherwise empty.
+       */
       readonly prepares: readonly Signed<'prepare'>[]
     }
   | { readonly kind: 'prepare'; readonly signed: Signed<'prepare'> }
@@ -56,10 +68,16 @@ export type Message =
     }
 
 declare const authentic: unique symbol
-/** A message whose signatures, nested ones included, were all verified by `authenticate`. The core accepts no other messages. */
+/**
+ * A message whose signatures, nested ones included, were all verified by `authenticate`. The core accepts no
+ * other messages.
+ */
 export type AuthenticMessage = Message & { readonly [authentic]: true }
 
-/** One of our own messages before it is signed. The `sign` effect carries it, and the signed message comes back as an input. */
+/**
+ * One of our own messages before it is signed. The `sign` effect carries it, and the signed message comes
+ * back as an input.
+ */
 export type Draft = {
   readonly [M in Message as M['kind']]: Omit<M, 'signed'> & { readonly statement: StatementOf<M['kind']> }
 }[StatementKind]
@@ -80,29 +98,44 @@ export interface Evidence {
 export type Input =
   /** Transactions are waiting for a block, or the heartbeat interval has passed: the height may begin. */
   | { readonly type: 'work' }
-  /** A message from a validator, or our own after it was signed. `isLate`: the time of a proposed block is too old by our clock [R23]. */
+  /**
+   * A message from a validator, or our own after it was signed. `isLate`: the time of a proposed block is too
+   * old by our clock [R23].
+   */
   | { readonly type: 'message'; readonly message: AuthenticMessage; readonly isLate?: true }
   | { readonly type: 'blockBuilt'; readonly round: number; readonly blockId: BlockId }
   | { readonly type: 'blockChecked'; readonly blockId: BlockId; readonly isValid: boolean }
   | { readonly type: 'timeout'; readonly round: number }
 
 /**
- * An effect that the core asks for. The runner carries effects out in the given order. Safety depends on one duty of the runner: before
- * it carries out a `sign` or a `finalise`, all inputs up to and including the one that caused it must be durable in the journal
- * (persist, then speak).
+ * An effect that the core asks for. The runner carries effects out in the given order. Safety depends on one
+ * duty of the runner: before it carries out a `sign` or a `finalise`, all inputs up to and including the one
+ * that caused it must be durable in the journal (persist, then speak).
  */
 export type Effect =
   /** Build a block for this height: we are the proposer and may choose its content. Answer: `blockBuilt`. */
   | { readonly type: 'buildBlock'; readonly round: number }
-  /** Execute this proposed block. Answer: `blockChecked`. The core remembers the answer and does not ask again in later rounds. */
+  /**
+   * Execute this proposed block. Answer: `blockChecked`. The core remembers the answer and does not ask again
+   * in later rounds.
+   */
   | { readonly type: 'checkBlock'; readonly blockId: BlockId }
-  /** Sign through the last-signed record, send the message to all validators, and return it as an input. If the record refuses, drop the draft. */
+  /**
+   * Sign through the last-signed record, send the message to all validators, and return it as an input. If
+   * the record refuses, drop the draft.
+   */
   | { readonly type: 'sign'; readonly draft: Draft }
-  /** Send our signed message again, because too few validators responded to it [R13]. A transport must not drop all repetitions as duplicates. */
+  /**
+   * Send our signed message again, because too few validators responded to it [R13]. A transport must not
+   * drop all repetitions as duplicates.
+   */
   | { readonly type: 'resend'; readonly message: Message }
   /** Start the timer of this round; it replaces any earlier timer. Answer when it runs out: `timeout`. */
   | { readonly type: 'setTimer'; readonly round: number; readonly afterMs: number }
-  /** The block is final. The runner stores it with the certificate and starts the next height with a new state. */
+  /**
+   * The block is final. The runner stores it with the certificate and starts the next height with a new
+   * state.
+   */
   | { readonly type: 'finalise'; readonly certificate: Certificate }
   | { readonly type: 'evidence'; readonly evidence: Evidence }
   /** The message was refused and had no other effect. The peer that delivered it gets a lower score. */
@@ -123,7 +156,10 @@ export interface HeightOptions {
   readonly timing: Timing
 }
 
-/** Round timeouts in milliseconds: base + round * step, at most cap. The genesis file sets them, the same for all validators. */
+/**
+ * Round timeouts in milliseconds: base + round * step, at most cap. The genesis file sets them, the same for
+ * all validators.
+ */
 export interface Timing {
   readonly roundTimeoutMs: number
   readonly roundTimeoutStepMs: number

@@ -1,4 +1,7 @@
-/** Counts votes. Only a validator's first statement for a slot counts; a different second one becomes evidence [R18]. */
+/**
+ * Counts votes. Only a validator's first statement for a slot counts; a different second one becomes evidence
+ * [R18].
+ */
 
 import type { RoundVotes, State } from './state.ts'
 import type { BlockId, Signed } from './types.ts'
@@ -25,7 +28,10 @@ export function withEntry<K, V>(map: ReadonlyMap<K, V>, key: K, value: V): Reado
   return new Map(map).set(key, value)
 }
 
-/** Whether a quorum is known to have prepared a block. An honest validator then found its time acceptable, so we do not judge it again [R23]. */
+/**
+ * Whether a quorum is known to have prepared a block. An honest validator then found its time acceptable, so
+ * we do not judge it again [R23].
+ */
 export function wasPrepared(state: State, blockId: BlockId): boolean {
   if (state.prepared?.blockId === blockId) return true
   return [...state.rounds.values()].some(
@@ -37,7 +43,9 @@ export function withVotes(state: State, round: number, votes: RoundVotes): State
   return { ...state, rounds: withEntry(state.rounds, round, votes) }
 }
 
-/** The block for which at least `needed` of these votes are, with those votes in ascending order of validator. */
+/**
+ * The block for which at least `needed` of these votes are, with those votes in ascending order of validator.
+ */
 export function decidedBlock<K extends 'prepare' | 'commit'>(
   votes: ReadonlyMap<number, Signed<K>>,
   needed: number,

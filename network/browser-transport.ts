@@ -1,6 +1,7 @@
 /**
- * The transport for browsers. It dials WebSockets and sends requests, but does not listen. A page loaded over HTTPS can dial only `wss`
- * addresses, and only those that its content security policy allows (`connect-src`).
+ * The transport for browsers. It dials WebSockets and sends requests, but does not listen. A page loaded over
+ * HTTPS can dial only `wss` addresses, and only those that its content security policy allows
+ * (`connect-src`).
  */
 // Must be the first import, because libp2p uses functions that older browsers lack.
 import './patches/older-engines.ts'

@@ -1,4 +1,7 @@
-/** Time limits: deadlines that can be restarted, and waits that end when a deadline passes or the caller gives up. */
+/**
+ * Time limits: deadlines that can be restarted, and waits that end when a deadline passes or the caller gives
+ * up.
+ */
 import { NetworkError } from './types.ts'
 
 /** Calls `callback` once after `afterMs` milliseconds, unless the timer is cancelled. */
@@ -9,9 +12,15 @@ export const systemTimer: SetTimer = (afterMs, callback) => {
   return { cancel: () => clearTimeout(timer) }
 }
 
-/** A time limit of `ms` milliseconds since the last restart. It also ends if one of its parent signals is aborted. */
+/**
+ * A time limit of `ms` milliseconds since the last restart. It also ends if one of its parent signals is
+ * aborted.
+ */
 export interface Deadline {
-  /** Aborted with a `NetworkError`: `timeout`, `aborted` if a parent was aborted, or the error passed to `end`. */
+  /**
+   * Aborted with a `NetworkError`: `timeout`, `aborted` if a parent was aborted, or the error passed to
+   * `end`.
+   */
   readonly signal: AbortSignal
   restart(): void
   /** Stops the clock until `restart`, for time that is not the other side's fault. */
@@ -34,7 +43,10 @@ export function deadlinesBy(setTimer: SetTimer): CreateDeadline {
   return (ms, what, ...parents) => startDeadline(setTimer, ms, what, parents)
 }
 
-/** Does not use `AbortSignal.any`, because each call leaks memory in a parent signal that lives as long as the host. */
+/**
+ * Does not use `AbortSignal.any`, because each call leaks memory in a parent signal that lives as long as the
+ * host.
+ */
 function startDeadline(
   setTimer: SetTimer,
   ms: number,
@@ -85,7 +97,10 @@ export function orAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<
   })
 }
 
-/** Yields the items of a source. Throws the signal's reason if the signal is aborted, even if the source hangs. */
+/**
+ * Yields the items of a source. Throws the signal's reason if the signal is aborted, even if the source
+ * hangs.
+ */
 export async function* untilAborted<T>(source: AsyncIterable<T>, signal: AbortSignal): AsyncGenerator<T> {
   const iterator = source[Symbol.asyncIterator]()
   let isDone = false

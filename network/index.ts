@@ -1,4 +1,7 @@
-/** The Transport port with its libp2p adapter, and the encodings of all requests, responses and gossip messages. */
+/**
+ * The Transport port with its libp2p adapter, and the encodings of all requests, responses and gossip
+ * messages.
+ */
 export type { Libp2pOptions, Libp2pTransport } from './hosts/host.ts'
 export { createLibp2pTransport } from './hosts/libp2p-transport.ts'
 export { type Answerer, answerBody, endsAnswer, WEB_PROTOCOLS, withAnswerer } from './http/answering.ts'

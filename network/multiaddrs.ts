@@ -1,4 +1,7 @@
-/** Questions about multiaddrs. Apart from `index.ts`, because pages that ask only web addresses should not load libp2p's parser. */
+/**
+ * Questions about multiaddrs. Apart from `index.ts`, because pages that ask only web addresses should not
+ * load libp2p's parser.
+ */
 export {
   isWebSocket,
   listenSocket,

@@ -1,6 +1,6 @@
 /**
- * The names of all protocols and topics. They contain the first 8 bytes of the network id, so that peers of different networks do not understand each other (T15).
- * Signed data contain the whole id.
+ * The names of all protocols and topics. They contain the first 8 bytes of the network id, so that peers of
+ * different networks do not understand each other (T15). Signed data contain the whole id.
  */
 import { assert, toHex } from '../core/base/index.ts'
 import { questionPath } from './http/question.ts'
@@ -14,7 +14,10 @@ export function networkTag(networkId: Uint8Array): string {
 export function protocolId(networkId: Uint8Array, protocol: Protocol): string {
   return `/${questionPath(networkTag(networkId), protocol)}`
 }
-/** Version 2 has blocks by reference, and accelerators beside transactions. Peers with another version do not receive each other's gossip. */
+/**
+ * Version 2 has blocks by reference, and accelerators beside transactions. Peers with another version do not
+ * receive each other's gossip.
+ */
 const TOPIC_VERSION = 2
 export function topicName(networkId: Uint8Array, topic: Topic): string {
   return `psephos/${networkTag(networkId)}/${topic}/${TOPIC_VERSION}`

@@ -1,5 +1,6 @@
 /**
- * The limits of all protocols and topics. A request is one frame. The answer is a series of frames, of which the last says that it is complete.
+ * The limits of all protocols and topics. A request is one frame. The answer is a series of frames, of which
+ * the last says that it is complete.
  */
 import { assert } from '../core/base/index.ts'
 import * as limits from './limits.ts'
@@ -13,9 +14,14 @@ export interface ProtocolLimits {
   readonly chunkBytes: number
   readonly chunks: number
   readonly answerBytes: number
-  /** A list ends early if it would exceed its limits, and the peer asks again for the rest. Other answers are refused. */
+  /**
+   * A list ends early if it would exceed its limits, and the peer asks again for the rest. Other answers are
+   * refused.
+   */
   readonly isList: boolean
-  /** The longest silence allowed: until the request has arrived, between chunks, and until a chunk is taken. */
+  /**
+   * The longest silence allowed: until the request has arrived, between chunks, and until a chunk is taken.
+   */
   readonly idleMs: number
   /** Requests that are answered at once: of all peers that are not kept, and of each peer. */
   readonly streams: number
@@ -39,7 +45,9 @@ function one(requestBytes: number, chunkBytes: number, more: Partial<ProtocolLim
   return { requestBytes, chunkBytes, answerBytes: chunkBytes, ...defaults, ...more }
 }
 
-/** Limits for a list of large items from disk: few requests run at once, and a peer asks again for the rest. */
+/**
+ * Limits for a list of large items from disk: few requests run at once, and a peer asks again for the rest.
+ */
 function list(
   requestBytes: number,
   chunkBytes: number,
@@ -68,7 +76,8 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   }),
   // The answer comes only after the ballots' proofs are verified, so it may take a while.
   submit: one(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
-  // Enough for 1,000 elections at the same time, each with an outline and a branch. A client asks again for past elections.
+  // Enough for 1,000 elections at the same time, each with an outline and a branch. A client asks again for
+  // past elections.
   elections: list(questions.ELECTIONS_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES, 4096, {
     answerBytes: 16 * MIB,
     idleMs: 10_000,
@@ -81,8 +90,8 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   ballot: one(questions.BALLOT_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES),
   // Heights are read from an index on disk, a limited number at a time.
   acts: one(questions.PAGE_REQUEST.maxBytes, questions.HEIGHTS.maxBytes, { streams: 16, streamsPerPeer: 4 }),
-  // Voters can make an archive grow, so a fixed limit would let them stop a recount. The client limits its size
-  // and its time by the certified record (client/archive/pace.ts).
+  // Voters can make an archive grow, so a fixed limit would let them stop a recount. The client limits its
+  // size and its time by the certified record (client/archive/pace.ts).
   archive: one(questions.UUID.maxBytes, questions.ANSWER.maxBytes, {
     chunks: Number.MAX_SAFE_INTEGER,
     answerBytes: Number.MAX_SAFE_INTEGER,
@@ -109,7 +118,10 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   diagnostics: one(0, MIB, { streams: 4, streamsPerPeer: 2 }),
 }
 
-/** The limits of each topic. Topics have separate queues, so that a flood of transactions does not delay consensus. */
+/**
+ * The limits of each topic. Topics have separate queues, so that a flood of transactions does not delay
+ * consensus.
+ */
 export const TOPIC_LIMITS: Readonly<Record<Topic, TopicLimits>> = {
   transactions: {
     payloadBytes: limits.MAX_BATCH_BYTES,

@@ -7,8 +7,8 @@
  * Each peer has a line for each kind of work. The line that has used the least time goes next, so costly work
  * delays only its own line. Peer ids cost nothing, so all peers that are not kept share one half of the time.
  *
- * A turn lasts until no promise is ready to go on. So it covers all that the work causes before it waits for a
- * socket, the disk or another thread. Costly work after such a wait must take another turn.
+ * A turn lasts until no promise is ready to go on. So it covers all that the work causes before it waits for
+ * a socket, the disk or another thread. Costly work after such a wait must take another turn.
  */
 import { RecentMap } from '../core/base/index.ts'
 import { abortedBy } from './deadline.ts'

@@ -1,4 +1,6 @@
-/** Values that replace the default limits of a transport, for tests that cannot wait for the real time limits. */
+/**
+ * Values that replace the default limits of a transport, for tests that cannot wait for the real time limits.
+ */
 import type { SetTimer } from './deadline.ts'
 import type { ScoreOptions } from './peers/scores.ts'
 import { PROTOCOL_LIMITS, type ProtocolLimits } from './protocols.ts'
@@ -11,7 +13,10 @@ export interface Tuning {
   /** How many connections may be open, and how many of them one host may have before it loses some first. */
   readonly maxConnections?: number
   readonly shareOfHost?: number
-  /** A clock in milliseconds that never goes back, for scores and seen messages. The system's clock by default. */
+  /**
+   * A clock in milliseconds that never goes back, for scores and seen messages. The system's clock by
+   * default.
+   */
   readonly now?: () => number
   /** The timer for all time limits of a memory transport. The system's timers by default. */
   readonly setTimer?: SetTimer

@@ -1,7 +1,10 @@
 /** The Transport port: gossip topics and request/response between peers. Payloads are opaque bytes. */
 
 export type Topic = 'transactions' | 'consensus' | 'blocks'
-/** `accept` forwards a gossip message, `ignore` drops it, and `reject` also lowers the score of the peer that delivered it. */
+/**
+ * `accept` forwards a gossip message, `ignore` drops it, and `reject` also lowers the score of the peer that
+ * delivered it.
+ */
 export type Verdict = 'accept' | 'ignore' | 'reject'
 export type Protocol =
   | 'status'
@@ -26,7 +29,10 @@ export type Protocol =
 /** A peer id in its text form. */
 export type PeerName = string
 
-/** Whether this host keeps a connection to a peer, as it does to validators. A stranger cannot become such a peer. */
+/**
+ * Whether this host keeps a connection to a peer, as it does to validators. A stranger cannot become such a
+ * peer.
+ */
 export type IsKept = (peer: PeerName) => boolean
 
 /** The kinds of work that a peer causes. `answers` are its answers to our requests. */
@@ -44,7 +50,10 @@ export interface Peer {
 
 /** Judges a gossip message. `from` is the peer that delivered it, not its author. */
 export type GossipHandler = (from: PeerName, payload: Uint8Array) => Promise<Verdict>
-/** Answers a request with chunks. The peer learns the message of a NetworkError, and nothing about others. The signal ends with the request or host. */
+/**
+ * Answers a request with chunks. The peer learns the message of a NetworkError, and nothing about others. The
+ * signal ends with the request or host.
+ */
 export type RequestHandler = (
   from: PeerName,
   request: Uint8Array,
@@ -53,7 +62,10 @@ export type RequestHandler = (
   host?: string,
 ) => AsyncIterable<Uint8Array>
 
-/** The connection to other peers. `publish` may reach nobody, and a request may fail with a `NetworkError`. Each call has limits (`limits.ts`). */
+/**
+ * The connection to other peers. `publish` may reach nobody, and a request may fail with a `NetworkError`.
+ * Each call has limits (`limits.ts`).
+ */
 export interface Transport {
   readonly self: PeerName
   /** The addresses at which other peers can dial this host, with its peer id. */
@@ -69,14 +81,20 @@ export interface Transport {
   subscribe(topic: Topic, handler: GossipHandler): void
   publish(topic: Topic, payload: Uint8Array): Promise<void>
   handle(protocol: Protocol, handler: RequestHandler): void
-  /** Sends a request to a peer and yields the chunks of the response. Throws if the peer is silent for the protocol's time limit. */
+  /**
+   * Sends a request to a peer and yields the chunks of the response. Throws if the peer is silent for the
+   * protocol's time limit.
+   */
   request(
     peer: PeerName,
     protocol: Protocol,
     request: Uint8Array,
     signal?: AbortSignal,
   ): AsyncIterable<Uint8Array>
-  /** Lowers the score of a peer that broke a rule. At the threshold, the peer is disconnected and refused for a while. */
+  /**
+   * Lowers the score of a peer that broke a rule. At the threshold, the peer is disconnected and refused for
+   * a while.
+   */
   penalise(peer: PeerName, points: number, reason: string): void
 }
 

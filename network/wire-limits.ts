@@ -43,5 +43,7 @@ export const MAX_MISSING_PIECE_BYTES: number = 256 * MIN_BODY_PIECE_BYTES
 export const MAX_UPGRADE_BYTES: number = 32 * 1024
 /** Gossipsub's records of who delivered a message. They serve only to score the senders of later copies. */
 export const MAX_DELIVERY_RECORDS = 10_000
-/** The ids by which gossipsub recognises a repeated message. Subscribers ignore the repeats that it misses. */
+/**
+ * The ids by which gossipsub recognises a repeated message. Subscribers ignore the repeats that it misses.
+ */
 export const MAX_SEEN_IDS = 100_000

@@ -1,13 +1,22 @@
-/** The Clock port: the only source of time and pauses. Time passes in tests and simulators only when they advance it. */
+/**
+ * The Clock port: the only source of time and pauses. Time passes in tests and simulators only when they
+ * advance it.
+ */
 
 export interface Timer {
   cancel(): void
 }
 
 export interface Clock {
-  /** The wall clock: milliseconds since 1970. It may jump in either direction, so use it to date blocks and messages, never to measure a duration. */
+  /**
+   * The wall clock: milliseconds since 1970. It may jump in either direction, so use it to date blocks and
+   * messages, never to measure a duration.
+   */
   now(): number
-  /** Milliseconds since some moment in the past. Never goes back, even if the wall clock is changed. Use it for durations and deadlines. */
+  /**
+   * Milliseconds since some moment in the past. Never goes back, even if the wall clock is changed. Use it
+   * for durations and deadlines.
+   */
   monotonic(): number
   /** Calls back once, after `afterMs` milliseconds. */
   setTimer(afterMs: number, callback: () => void): Timer

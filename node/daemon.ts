@@ -46,7 +46,10 @@ export interface Daemon extends Pick<Lifetime, 'stop' | 'done'> {
   reload(): Promise<void>
 }
 
-/** Runs the node of a home directory until the signal is aborted or `stop` is called. Rejects with a `NodeError` if the node cannot start. */
+/**
+ * Runs the node of a home directory until the signal is aborted or `stop` is called. Rejects with a
+ * `NodeError` if the node cannot start.
+ */
 export async function startDaemon(options: {
   readonly home: Home
   /** Multiaddrs of further peers to stay connected with, besides those in the settings. */
@@ -125,7 +128,10 @@ export async function startDaemon(options: {
   }
 }
 
-/** Opens all or nothing. Without a validator key there is nothing to guard, so journal and last-signed record stay closed. */
+/**
+ * Opens all or nothing. Without a validator key there is nothing to guard, so journal and last-signed record
+ * stay closed.
+ */
 async function openPorts(
   home: Home,
   addresses: () => readonly string[],
@@ -178,7 +184,10 @@ async function openPorts(
   }
 }
 
-/** The addresses to keep, the operator's first. Skips unusable ones of validators, because the ledger accepts them. */
+/**
+ * The addresses to keep, the operator's first. Skips unusable ones of validators, because the ledger accepts
+ * them.
+ */
 function bootstrapOf(
   { genesis, keys, settings }: Pick<Home, 'genesis' | 'keys' | 'settings'>,
   logger: RootLogger,
@@ -197,7 +206,10 @@ function bootstrapOf(
   return [...new Set([...more, ...settings.peers, ...validatorAddresses(usable)])]
 }
 
-/** Removes clients from the fields of a network log line and keeps nodes, because no log may link a client's connection to the arrival of a ballot (T38). */
+/**
+ * Removes clients from the fields of a network log line and keeps nodes, because no log may link a client's
+ * connection to the arrival of a ballot (T38).
+ */
 export function withoutClients(
   fields: Readonly<Record<string, unknown>>,
   nodes: readonly string[],

@@ -1,4 +1,7 @@
-/** The report that `psephos status` shows, as JSON. A node makes it about itself, so other nodes never rely on it. */
+/**
+ * The report that `psephos status` shows, as JSON. A node makes it about itself, so other nodes never rely on
+ * it.
+ */
 
 import { awaitedExchanges, missingNames, waitingText } from '../client/index.ts'
 import type { HeightReport } from '../consensus/index.ts'
@@ -72,7 +75,10 @@ export interface Diagnostics {
   })[]
   readonly protocol: ProtocolStanding
   readonly isCatchingUp: boolean
-  /** This node has verified the proofs of all ballots up to this height. Above it, it relies on the validators' certificates for now. */
+  /**
+   * This node has verified the proofs of all ballots up to this height. Above it, it relies on the
+   * validators' certificates for now.
+   */
   readonly proofsVerifiedTo: number
   /** The height under way. Absent while the node catches up. */
   readonly consensus?: HeightReport
@@ -82,9 +88,15 @@ export interface Diagnostics {
   readonly situations: readonly Situation[]
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
   readonly elections: Readonly<Record<Phase, number>>
-  /** Elections whose key or result waits for trustees, those that are being decrypted first. At most `MAX_WAITING_ELECTIONS`. */
+  /**
+   * Elections whose key or result waits for trustees, those that are being decrypted first. At most
+   * `MAX_WAITING_ELECTIONS`.
+   */
   readonly waitingElections: readonly WaitingElection[]
-  /** Why no block is being finalised, or otherwise what an election waits for, in words. Absent if there is neither. */
+  /**
+   * Why no block is being finalised, or otherwise what an election waits for, in words. Absent if there is
+   * neither.
+   */
   readonly waiting?: string
 }
 
@@ -172,7 +184,10 @@ export function diagnose(sources: Sources): Diagnostics {
   })
 }
 
-/** The report without the free disk space. Anyone can connect as a peer, so only the operator sees that value, over HTTP. */
+/**
+ * The report without the free disk space. Anyone can connect as a peer, so only the operator sees that value,
+ * over HTTP.
+ */
 export function reportForPeers(report: Diagnostics): Diagnostics {
   const checks = report.checks.map((check) => {
     const { value: _, ...rest } = check
@@ -181,7 +196,10 @@ export function reportForPeers(report: Diagnostics): Diagnostics {
   return { ...report, checks }
 }
 
-/** Elections that wait for their trustees. Results come before the keys of future elections, because voters are waiting for them. */
+/**
+ * Elections that wait for their trustees. Results come before the keys of future elections, because voters
+ * are waiting for them.
+ */
 export function waitingElectionsOf(
   state: State,
   records: readonly ElectionRecord[] = elections(state),

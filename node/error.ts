@@ -32,9 +32,13 @@ export type NodeErrorCode =
   | 'storage-failed'
   | 'storage-damaged'
   | 'storage-missing'
-  /** Another node signs with this validator's key, or this home is an old copy: see `agreement/own-key.ts`. */
+  /**
+   * Another node signs with this validator's key, or this home is an old copy: see `agreement/own-key.ts`.
+   */
   | 'key-in-use'
-  /** The next block has a protocol version that this release does not know: see `chain/protocol-upgrade.ts`. */
+  /**
+   * The next block has a protocol version that this release does not know: see `chain/protocol-upgrade.ts`.
+   */
   | 'upgrade-needed'
   /** Two certified blocks exist at one height, so more than f validators are faulty. */
   | 'fork'
@@ -42,7 +46,9 @@ export type NodeErrorCode =
   | 'divergence'
   | 'failed'
 
-/** An operating error of a node. `message` is one line without secrets that says what is wrong and what to do. */
+/**
+ * An operating error of a node. `message` is one line without secrets that says what is wrong and what to do.
+ */
 export class NodeError extends Error {
   override readonly name = 'NodeError'
   readonly code: NodeErrorCode

@@ -1,6 +1,7 @@
 /**
- * Places finished files and directories under their final names, on every platform and file system that clerks use. Windows cannot sync a directory, and
- * sometimes refuses to replace a file or an empty directory. FAT and some network drives have no hard links.
+ * Places finished files and directories under their final names, on every platform and file system that
+ * clerks use. Windows cannot sync a directory, and sometimes refuses to replace a file or an empty directory.
+ * FAT and some network drives have no hard links.
  */
 import { constants, copyFile, link, mkdir, mkdtemp, open, readdir, rename, rm, rmdir } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
@@ -30,7 +31,10 @@ const SYSTEM: FileSystem = {
   sync,
 }
 
-/** How often, and after which pause, a rename is tried again on Windows when another program, usually a virus scanner, has the file open. */
+/**
+ * How often, and after which pause, a rename is tried again on Windows when another program, usually a virus
+ * scanner, has the file open.
+ */
 const RENAME_ATTEMPTS = 20
 const RENAME_WAIT_MS = 100
 
@@ -57,7 +61,10 @@ export async function placeOver(draft: string, path: string, system: FileSystem 
   }
 }
 
-/** Renames the directory `draft` to `path`. Replaces an empty directory there, and fails with `ENOTEMPTY` or `EEXIST` if it is not empty. */
+/**
+ * Renames the directory `draft` to `path`. Replaces an empty directory there, and fails with `ENOTEMPTY` or
+ * `EEXIST` if it is not empty.
+ */
 export async function placeDirectory(
   draft: string,
   path: string,
@@ -75,7 +82,10 @@ export async function placeDirectory(
   }
 }
 
-/** Creates a directory that only its owner may read, completely or not at all. Fails with `code` if it exists and is not empty. */
+/**
+ * Creates a directory that only its owner may read, completely or not at all. Fails with `code` if it exists
+ * and is not empty.
+ */
 export async function createDirectory<T>(
   path: string,
   code: 'home-exists' | 'file-exists',
@@ -99,7 +109,10 @@ export async function createDirectory<T>(
   }
 }
 
-/** Makes the names in a directory durable. Windows has no such call: it writes names to the file system's journal. */
+/**
+ * Makes the names in a directory durable. Windows has no such call: it writes names to the file system's
+ * journal.
+ */
 export async function syncDirectory(path: string, system: FileSystem = SYSTEM): Promise<void> {
   if (system.platform !== 'win32') await system.sync(path, 'r')
 }

@@ -1,4 +1,7 @@
-/** Runs a node, the only part with time, processes and configuration. Commands import single files instead, to load no more than they need. */
+/**
+ * Runs a node, the only part with time, processes and configuration. Commands import single files instead, to
+ * load no more than they need.
+ */
 export { type Clock, sleep, systemClock, type Timer } from './clock.ts'
 export type { Diagnostics } from './diagnostics.ts'
 export { NodeError, type NodeErrorCode } from './error.ts'

@@ -14,7 +14,10 @@ export interface Lifetime {
   fail(error: unknown): void
 }
 
-/** Creates the lifetime of what `close` closes. `name` is for the log, and `directory` is the home for {@link nodeError}. */
+/**
+ * Creates the lifetime of what `close` closes. `name` is for the log, and `directory` is the home for
+ * {@link nodeError}.
+ */
 export function createLifetime(
   name: string,
   close: () => Promise<void>,
@@ -53,7 +56,10 @@ export async function stopWith(signal: AbortSignal | undefined, { stop }: Lifeti
   else signal?.addEventListener('abort', () => void stop().catch(() => undefined), { once: true })
 }
 
-/** Converts any error to a `NodeError`. If `directory` is given and `psephos repair` can help, the message names that command. */
+/**
+ * Converts any error to a `NodeError`. If `directory` is given and `psephos repair` can help, the message
+ * names that command.
+ */
 export function nodeError(error: unknown, directory?: string): NodeError {
   const failure = codedError(error)
   if (directory === undefined || !REPAIRABLE.has(failure.code)) return failure

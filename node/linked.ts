@@ -1,4 +1,7 @@
-/** `AbortSignal.any` leaks memory in Node.js 20 at every call if a parent lives as long as the node. Here `letGo` prevents that. */
+/**
+ * `AbortSignal.any` leaks memory in Node.js 20 at every call if a parent lives as long as the node. Here
+ * `letGo` prevents that.
+ */
 
 export interface Linked {
   readonly signal: AbortSignal

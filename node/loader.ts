@@ -1,6 +1,7 @@
 /**
- * Loads the built program: each module is a function in a file of its own (`scripts/build/program.ts`), with V8's compiled code beside it. So a node starts in
- * two thirds of the time. V8 rejects compiled code of another version or with other flags, and then compiles the text.
+ * Loads the built program: each module is a function in a file of its own (`scripts/build/program.ts`), with
+ * V8's compiled code beside it. So a node starts in two thirds of the time. V8 rejects compiled code of
+ * another version or with other flags, and then compiles the text.
  */
 import { isAscii } from 'node:buffer'
 import { readFileSync } from 'node:fs'

@@ -1,4 +1,6 @@
-/** The settings of the log. Apart from `log.ts`, because commands that read a node's settings need no logger. */
+/**
+ * The settings of the log. Apart from `log.ts`, because commands that read a node's settings need no logger.
+ */
 
 /** Log levels of the settings, from the fewest lines to the most. */
 export const LOG_LEVELS = ['silent', 'error', 'warn', 'info', 'debug'] as const

@@ -1,6 +1,7 @@
 /**
- * The Logger port and its adapters. A log line is one constant message with structured fields. It never contains a key, a choice, or a link between a ballot
- * and a connection (T38). Levels: error means that an operator must act; info is about one line a height; debug is about one line a message.
+ * The Logger port and its adapters. A log line is one constant message with structured fields. It never
+ * contains a key, a choice, or a link between a ballot and a connection (T38). Levels: error means that an
+ * operator must act; info is about one line a height; debug is about one line a message.
  */
 import { type DestinationStream, type Logger as PinoLogger, pino } from 'pino'
 import { LOG_LEVELS, type LogFormat, type LogLevel } from './log-levels.ts'
@@ -38,7 +39,10 @@ export function createLogger(level: LogLevel, destination: DestinationStream): R
   }
 }
 
-/** Logs to stderr, because commands print results to stdout. Writes are synchronous, so that a crash loses no lines. */
+/**
+ * Logs to stderr, because commands print results to stdout. Writes are synchronous, so that a crash loses no
+ * lines.
+ */
 export async function logStream(format: LogFormat): Promise<DestinationStream> {
   const stream = pino.destination({ fd: process.stderr.fd, sync: true })
   if (format === 'json' || (format === 'auto' && !process.stderr.isTTY)) return stream
@@ -46,7 +50,9 @@ export async function logStream(format: LogFormat): Promise<DestinationStream> {
   return { write: (line) => void stream.write(pretty(line)) }
 }
 
-/** Formats JSON lines for people. Control characters, which a peer may have sent, must not reach the terminal. */
+/**
+ * Formats JSON lines for people. Control characters, which a peer may have sent, must not reach the terminal.
+ */
 export async function prettyLine(hasColors: boolean): Promise<(line: string) => string> {
   // Loaded on demand, because most commands never log.
   const { prettyFactory } = await import('pino-pretty')

@@ -1,4 +1,7 @@
-/** The Meter port: events that a node reports for metrics. A meter returns nothing, so a node behaves the same without metrics. */
+/**
+ * The Meter port: events that a node reports for metrics. A meter returns nothing, so a node behaves the same
+ * without metrics.
+ */
 import type { HeightReport, StatementKind } from '../consensus/index.ts'
 import type { PoolOutcome } from './pool/entry.ts'
 import type { Urgency } from './verifier/verifier.ts'

@@ -1,6 +1,7 @@
 /**
- * Hashes Merkle trees with a native library if it has a build for this machine and gives the same result. It was measured nine times as fast as the portable
- * WebAssembly, and even a small ballot needs 26 hashes in its block's root.
+ * Hashes Merkle trees with a native library if it has a build for this machine and gives the same result. It
+ * was measured nine times as fast as the portable WebAssembly, and even a small ballot needs 26 hashes in its
+ * block's root.
  */
 import { setHasher } from '@chainsafe/persistent-merkle-tree'
 import { hasher as portable } from '@chainsafe/persistent-merkle-tree/hasher/as-sha256'

@@ -1,6 +1,6 @@
 /**
- * A node on top of ports: clock, transport, storage, randomness, logger. The daemon passes the real adapters. Tests and simulators run the same code with a
- * manual clock and memory adapters.
+ * A node on top of ports: clock, transport, storage, randomness, logger. The daemon passes the real adapters.
+ * Tests and simulators run the same code with a manual clock and memory adapters.
  */
 import { toHex } from '../core/base/index.ts'
 import { arithmetic, createSigner, type Random } from '../core/crypto/index.ts'
@@ -43,7 +43,9 @@ export interface NodeOptions {
   readonly genesis: Genesis
   readonly networkId: Uint8Array
   readonly keys: Pick<NodeKeys, 'validator' | 'trusteeSeed'>
-  /** The trustee decrypts the tally of fewer voters only after asking the operator. Default: 0, any number. */
+  /**
+   * The trustee decrypts the tally of fewer voters only after asking the operator. Default: 0, any number.
+   */
   readonly trusteeMinVoters?: number
   /** The protocol versions that this node can execute. Default: those of this release. */
   readonly release?: Release
@@ -81,7 +83,10 @@ export interface RunningNode {
   stop(): Promise<void>
 }
 
-/** Starts a node. If it cannot start, closes the ports and rejects. A later failure calls `onFailure` once, and the caller must then stop the node. */
+/**
+ * Starts a node. If it cannot start, closes the ports and rejects. A later failure calls `onFailure` once,
+ * and the caller must then stop the node.
+ */
 export async function startNode(
   options: NodeOptions,
   ports: NodePorts,
@@ -204,7 +209,10 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   }
 }
 
-/** Everything that happens in this node when a block has become final, in this order. Metrics and the daemon follow (`Chain.onCommit`). */
+/**
+ * Everything that happens in this node when a block has become final, in this order. Metrics and the daemon
+ * follow (`Chain.onCommit`).
+ */
 function afterCommit(parts: Parts, committed: Committed): void {
   const { height, round, block } = committed
   const transactions = block.transactions.length

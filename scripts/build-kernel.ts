@@ -1,7 +1,9 @@
 /**
- * Compiles the kernel (`core/crypto/kernel/assembly`, AssemblyScript) to WebAssembly in three variants: without 128-bit vectors, with them, and with fused
- * multiply-add. Also compiles the kernel for secrets, which needs vectors. Writes `binaries.json` and `secrets.json` in `core/crypto/kernel`, which are in the repository so
- * that psephos runs without compiling them. `npm run build:kernel`; a test compares the files with their source.
+ * Compiles the kernel (`core/crypto/kernel/assembly`, AssemblyScript) to WebAssembly in three variants:
+ * without 128-bit vectors, with them, and with fused multiply-add. Also compiles the kernel for secrets,
+ * which needs vectors. Writes `binaries.json` and `secrets.json` in `core/crypto/kernel`, which are in the
+ * repository so that psephos runs without compiling them. `npm run build:kernel`; a test compares the files
+ * with their source.
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
@@ -14,11 +16,23 @@ import { allowRelaxedVectors } from '../core/crypto/kernel/relaxed-vectors.ts'
 const ROOT = join(import.meta.dirname, '..')
 const OPTIONS = [
   // No allocator and no garbage collector, because the caller manages the memory.
-  ...['--runtime', 'stub', '--use', 'abort=', '--noAssert', '--initialMemory', '16'],
-  ...['--disableWarning', '201', '--disable', 'mutable-globals'],
+  '--runtime',
+  'stub',
+  '--use',
+  'abort=',
+  '--noAssert',
+  '--initialMemory',
+  '16',
+  '--disableWarning',
+  '201',
+  '--disable',
+  'mutable-globals',
 ]
 
-/** An option for tests of what the source computes: the compiler needs a third of the time, and the binary is slower. */
+/**
+ * An option for tests of what the source computes: the compiler needs a third of the time, and the binary is
+ * slower.
+ */
 export const HARDLY_OPTIMISED = '-O1'
 
 /** The entry of the kernel for secrets. */
@@ -30,7 +44,10 @@ const FEATURES: Readonly<Record<KernelKind, readonly string[]>> = {
   scalar: ['--disable', 'simd'],
 }
 
-/** Returns the binary of a kind. `more` are further options of the compiler; the binary exports what the file `entry` exports. */
+/**
+ * Returns the binary of a kind. `more` are further options of the compiler; the binary exports what the file
+ * `entry` exports.
+ */
 export async function compileKernel(
   kind: KernelKind,
   more: readonly string[] = [],
@@ -46,7 +63,8 @@ export async function compileKernel(
       `core/crypto/kernel/assembly/${entry}`,
       ...OPTIONS,
       ...(isQuick ? [] : ['-O3']),
-      // The compiler repeats all passes until the code is small. Passes that add instructions would never end.
+      // The compiler repeats all passes until the code is small. Passes that add instructions would never
+      // end.
       ...(isQuick || more.includes('--runPasses') ? [] : ['--converge']),
       // Every voter's page loads this one. It is as fast, and a quarter smaller.
       ...(entry === SECRETS_ENTRY ? ['--shrinkLevel', '1'] : []),

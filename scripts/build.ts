@@ -1,4 +1,7 @@
-/** Deletes and rebuilds `dist/`: the command, the library with its types, the web pages, what the clerk's desk loads, and the licences of everything in them. `npm run build`. */
+/**
+ * Deletes and rebuilds `dist/`: the command, the library with its types, the web pages, what the clerk's desk
+ * loads, and the licences of everything in them. `npm run build`.
+ */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { buildDesk } from './build/desk.ts'

@@ -1,6 +1,7 @@
 /**
- * Makes the picture of the README from the real web pages: a question, the end of a vote, and the result, on three telephones side by side. It holds an election on a
- * network of its own, which takes some minutes. `npm run build && npx tsx scripts/pictures.ts`; it needs Chromium.
+ * Makes the picture of the README from the real web pages: a question, the end of a vote, and the result, on
+ * three telephones side by side. It holds an election on a network of its own, which takes some minutes.
+ * `npm run build && npx tsx scripts/pictures.ts`; it needs Chromium.
  */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

@@ -1,13 +1,17 @@
 /**
- * The keys of the chain store. Each kind of entry has a numbered bucket, and the number is the first byte of its keys. A number is never
- * reused for another kind. A change of this layout raises `SCHEMA_VERSION` and adds a step to `migrations.ts`.
+ * The keys of the chain store. Each kind of entry has a numbered bucket, and the number is the first byte of
+ * its keys. A number is never reused for another kind. A change of this layout raises `SCHEMA_VERSION` and
+ * adds a step to `migrations.ts`.
  */
 import { assert, concat } from '../core/base/index.ts'
 
 /** The version of the layout below. */
 export const SCHEMA_VERSION = 6
 
-/** The buckets, each with its keys and values. Numbers in keys are big-endian, so that the order of keys is the order of heights. */
+/**
+ * The buckets, each with its keys and values. Numbers in keys are big-endian, so that the order of keys is
+ * the order of heights.
+ */
 export const BUCKET = {
   /** nothing -> schema version (4 bytes) */
   schemaVersion: 0,
@@ -27,7 +31,10 @@ export const BUCKET = {
   proofsVerified: 7,
   /** subject (32 bytes), height (8 bytes) of a block about this subject -> nothing */
   subject: 8,
-  /** nothing -> height up to which the current migration is done (8 bytes); absent when no migration is under way (`migrations.ts`) */
+  /**
+   * nothing -> height up to which the current migration is done (8 bytes); absent when no migration is under
+   * way (`migrations.ts`)
+   */
   migrated: 9,
 } as const
 

@@ -1,9 +1,11 @@
 /**
- * The finalised chain in a Database: blocks, certificates, an index of transactions, an index of subjects, and the state after the last
- * block. Each height is written in one batch, so that a crash leaves either the whole height or nothing of it.
+ * The finalised chain in a Database: blocks, certificates, an index of transactions, an index of subjects,
+ * and the state after the last block. Each height is written in one batch, so that a crash leaves either the
+ * whole height or nothing of it.
  *
- * The caller must have verified block, certificate and changes, which are opaque here. The store itself checks the schema version and the
- * network id before anything else, that heights have no gap, and that all required entries exist (otherwise `damaged`).
+ * The caller must have verified block, certificate and changes, which are opaque here. The store itself
+ * checks the schema version and the network id before anything else, that heights have no gap, and that all
+ * required entries exist (otherwise `damaged`).
  */
 import { assert, concat, equalBytes, toHex } from '../core/base/index.ts'
 import {
@@ -23,12 +25,18 @@ import { pack, unpack } from './packing.ts'
 import type { ChainStore, Database, FinalisedHeight, Operation, Place, Range } from './types.ts'
 
 const ID_BYTES = 32
-/** The index keeps 8 bytes of an id. Among a billion ids, two share them with a probability of 1 in 40. To make many that do costs 2^64 hashes. */
+/**
+ * The index keeps 8 bytes of an id. Among a billion ids, two share them with a probability of 1 in 40. To
+ * make many that do costs 2^64 hashes.
+ */
 const INDEXED_BYTES = 8
 /** Greater than every encoded height, because no height begins with the byte 255. */
 const LAST: Uint8Array = Uint8Array.of(255)
 
-/** Opens the chain store in a database, which the store owns from then on. An `upgrade` converts that of an older release (`migrations.ts`). */
+/**
+ * Opens the chain store in a database, which the store owns from then on. An `upgrade` converts that of an
+ * older release (`migrations.ts`).
+ */
 export async function openChainStore(
   database: Database,
   networkId: Uint8Array,
@@ -204,7 +212,10 @@ function operationsOf(finalised: FinalisedHeight): Operation[] {
   return operations
 }
 
-/** The keys of a block's transactions in the index. They share one buffer, because LevelDB would get a new one for each separate array. */
+/**
+ * The keys of a block's transactions in the index. They share one buffer, because LevelDB would get a new one
+ * for each separate array.
+ */
 function placeKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uint8Array[] {
   const blank = keyIn(BUCKET.transaction, new Uint8Array(INDEXED_BYTES), height, uint32(0))
   const keys = new Uint8Array(ids.length * blank.length)
@@ -235,7 +246,10 @@ async function isEmpty(database: Database): Promise<boolean> {
   return true
 }
 
-/** Returns the schema version if this program can read it or upgrade from it; otherwise throws. Changes nothing. */
+/**
+ * Returns the schema version if this program can read it or upgrade from it; otherwise throws. Changes
+ * nothing.
+ */
 async function checkSchema(database: Database, upgrade: Upgrade | undefined): Promise<number> {
   const version = await schemaOf(database)
   const oldest = upgrade === undefined ? SCHEMA_VERSION : OLDEST_SCHEMA

@@ -3,12 +3,15 @@
 /**
  * The code of a storage error:
  * - `closed`: used after `close`;
- * - `failed`: the disk or the operating system refused (full, no permission, I/O error), so the storage can no longer be trusted;
+ * - `failed`: the disk or the operating system refused (full, no permission, I/O error), so the storage can
+ *   no longer be trusted;
  * - `damaged`: the stored data is inconsistent in a way that a power cut does not explain;
- * - `missing`: the journal or the last-signed record, which guard against double signing, is missing although it must exist;
+ * - `missing`: the journal or the last-signed record, which guard against double signing, is missing although
+ *   it must exist;
  * - `locked`: another process has it open;
  * - `full`: a journal has reached its limit (`MAX_JOURNAL_BYTES`);
- * - `wrong-schema`, `wrong-network`: the database is intact but belongs to another release or another network.
+ * - `wrong-schema`, `wrong-network`: the database is intact but belongs to another release or another
+ *   network.
  */
 export type StorageErrorCode =
   | 'closed'
@@ -20,7 +23,10 @@ export type StorageErrorCode =
   | 'wrong-schema'
   | 'wrong-network'
 
-/** A storage failure. `message` says what is wrong, where, and what an operator can do; `cause` is the original error. */
+/**
+ * A storage failure. `message` says what is wrong, where, and what an operator can do; `cause` is the
+ * original error.
+ */
 export class StorageError extends Error {
   override readonly name = 'StorageError'
   readonly code: StorageErrorCode

@@ -1,6 +1,7 @@
 /**
- * The Files port on the system's disk. It follows the rules of POSIX for files that survive a power cut. A new file is durable once both
- * its bytes and the directory that names it are synced. To replace a file, a complete new file is renamed over it.
+ * The Files port on the system's disk. It follows the rules of POSIX for files that survive a power cut. A
+ * new file is durable once both its bytes and the directory that names it are synced. To replace a file, a
+ * complete new file is renamed over it.
  */
 import { closeSync, fsync, openSync, writeFileSync } from 'node:fs'
 import { constants, copyFile, type FileHandle, mkdir, open, readFile, rename, stat } from 'node:fs/promises'
@@ -35,7 +36,8 @@ async function prepare(path: string): Promise<void> {
   const directory = dirname(path)
   const made = await mkdir(directory, { recursive: true, mode: 0o700 })
   if (made !== undefined) await syncDirectory(dirname(made))
-  // If a process was killed after a rename but before the sync, a power cut could still undo the rename. This sync prevents that.
+  // If a process was killed after a rename but before the sync, a power cut could still undo the rename. This
+  // sync prevents that.
   await syncDirectory(directory)
 }
 
@@ -49,8 +51,9 @@ async function replace(path: string, bytes: Uint8Array): Promise<void> {
 const syncDescriptor = promisify(fsync)
 
 /**
- * Opens a file or directory, writes the bytes if there are any, and makes it durable. Only the wait for the disk runs on another thread. The other calls
- * take microseconds, less than handing them to a thread does, and a validator replaces three files for each block.
+ * Opens a file or directory, writes the bytes if there are any, and makes it durable. Only the wait for the
+ * disk runs on another thread. The other calls take microseconds, less than handing them to a thread does,
+ * and a validator replaces three files for each block.
  */
 async function syncFile(path: string, flags: string, bytes?: Uint8Array): Promise<void> {
   const descriptor = openSync(path, flags, 0o600)
@@ -121,7 +124,10 @@ export function syncDirectory(path: string): Promise<void> {
   return syncFile(path, 'r')
 }
 
-/** Copies a file durably to a new name. The original stays until it is replaced, so that a crash in between loses nothing. */
+/**
+ * Copies a file durably to a new name. The original stays until it is replaced, so that a crash in between
+ * loses nothing.
+ */
 export function copyAside(path: string, aside: string): Promise<void> {
   return withFailure(aside, async () => {
     await copyFile(path, aside, constants.COPYFILE_EXCL)

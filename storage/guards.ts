@@ -1,10 +1,11 @@
 /**
- * Opens the two guards against double signing, the journal and the last-signed record, and detects if one was lost. Each file is created
- * on the first start of a home, before anything is signed. Later it is replaced but never removed. So a missing file was lost, unless the
- * home is still new: the chain has no block, and the other guard is empty. Such a home had a first start that was interrupted.
+ * Opens the two guards against double signing, the journal and the last-signed record, and detects if one was
+ * lost. Each file is created on the first start of a home, before anything is signed. Later it is replaced
+ * but never removed. So a missing file was lost, unless the home is still new: the chain has no block, and
+ * the other guard is empty. Such a home had a first start that was interrupted.
  *
- * A home that lost all its files looks like a new one, and nothing on this disk tells them apart. `node/agreement/own-key.ts` asks the
- * peers whether they have heard of the key.
+ * A home that lost all its files looks like a new one, and nothing on this disk tells them apart.
+ * `node/agreement/own-key.ts` asks the peers whether they have heard of the key.
  */
 import { StorageError } from './errors.ts'
 import { systemFiles } from './files.ts'
@@ -17,7 +18,10 @@ export interface GuardPaths {
   readonly lastSigned: string
 }
 
-/** Opens both guards of a validator whose chain has this height, or creates them in a new home. Rejects with `missing` or `damaged`. */
+/**
+ * Opens both guards of a validator whose chain has this height, or creates them in a new home. Rejects with
+ * `missing` or `damaged`.
+ */
 export async function openGuards(
   paths: GuardPaths,
   chainHeight: number,
@@ -31,7 +35,8 @@ export async function openGuards(
   if (!isNew && content === undefined)
     throw missing(paths.journal, '', 'what this validator knew when it signed last')
   const signedAt = record?.recorded?.slot.height ?? 0
-  // The journal starts a height before anything is signed there, so an older journal is not the latest one. `openJournal` reports damage.
+  // The journal starts a height before anything is signed there, so an older journal is not the latest one.
+  // `openJournal` reports damage.
   if (content?.ok && signedAt > content.height)
     throw missing(paths.journal, `of height ${signedAt}`, 'what this validator knew when it signed last')
   if (record === undefined) await saveLastSigned(paths.lastSigned, undefined, files)

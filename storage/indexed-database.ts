@@ -1,13 +1,13 @@
 /**
  * The Database port on IndexedDB (W3C Indexed Database API 3.0), for browsers.
  *
- * Keys are IndexedDB's binary keys, which have the order that the port requires. A batch is one transaction with durability `strict`. An
- * iteration reads its whole range at once, because IndexedDB ends a transaction that has no pending request. Pages store little data, so
- * this fits in memory.
+ * Keys are IndexedDB's binary keys, which have the order that the port requires. A batch is one transaction
+ * with durability `strict`. An iteration reads its whole range at once, because IndexedDB ends a transaction
+ * that has no pending request. Pages store little data, so this fits in memory.
  *
- * A Web Lock ensures that only one page has the database open. Pages loaded over plain HTTP, except from localhost, have no Web Locks and
- * must ensure this themselves. A browser may delete the database if the disk is full or its user asks for it, so the program must be able to start
- * again without it.
+ * A Web Lock ensures that only one page has the database open. Pages loaded over plain HTTP, except from
+ * localhost, have no Web Locks and must ensure this themselves. A browser may delete the database if the disk
+ * is full or its user asks for it, so the program must be able to start again without it.
  */
 import { compareBytes, reasonOf } from '../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from './checks.ts'
@@ -23,7 +23,10 @@ export interface IndexedDb extends Pick<typeof globalThis, 'indexedDB' | 'IDBKey
 const STORE = 'bytes'
 const VERSION = 1
 
-/** Opens the database with this name, or creates it. Rejects with `locked` if another page has it open, and with `failed` if the browser refuses. */
+/**
+ * Opens the database with this name, or creates it. Rejects with `locked` if another page has it open, and
+ * with `failed` if the browser refuses.
+ */
 export async function openIndexedDatabase(name: string, browser: IndexedDb = globalThis): Promise<Database> {
   const unlock = await lock(name, browser.navigator?.locks)
   try {
@@ -67,7 +70,8 @@ class IndexedDatabase implements Database {
     this.#indexed = indexed
     this.#keyRange = keyRange
     this.#unlock = unlock
-    // Another page wants to delete the database, or the browser has closed it. Later calls then fail as after `close`.
+    // Another page wants to delete the database, or the browser has closed it. Later calls then fail as after
+    // `close`.
     indexed.onversionchange = () => void this.close()
     indexed.onclose = () => void this.close()
   }

@@ -6,11 +6,13 @@
  *     frame  = length of the body, 4 bytes | checksum of those 4 bytes | checksum of the body | body
  *     body   = (length of the record, 4 bytes | record)+
  *
- * One `sync` writes one frame, so a power cut can damage only the last frame. The file may then end early, or some sectors of the frame
- * may never have been written; they contain zeros. Decoding drops such a torn frame. All other errors are damage:
+ * One `sync` writes one frame, so a power cut can damage only the last frame. The file may then end early, or
+ * some sectors of the frame may never have been written; they contain zeros. Decoding drops such a torn
+ * frame. All other errors are damage:
  *
- * - A length that does not match its checksum is damage, unless its sector was never written and no intact frame follows. Lengths have
- *   checksums of their own because a wrong length would make the intact frames after it look like a torn end.
+ * - A length that does not match its checksum is damage, unless its sector was never written and no intact
+ *   frame follows. Lengths have checksums of their own because a wrong length would make the intact frames
+ *   after it look like a torn end.
  * - A body that does not match its checksum is damage if another frame follows it.
  */
 import { crc32 } from 'node:zlib'

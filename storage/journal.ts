@@ -1,11 +1,11 @@
 /**
- * The journal in a file. Appended records wait in memory until `sync` writes them as one frame and forces it to disk. Starting another
- * height replaces the file. After a failed write the journal accepts no more records, because the content of the disk is then unknown
- * until the journal is opened again.
+ * The journal in a file. Appended records wait in memory until `sync` writes them as one frame and forces it
+ * to disk. Starting another height replaces the file. After a failed write the journal accepts no more
+ * records, because the content of the disk is then unknown until the journal is opened again.
  *
- * Only one process may open the journal at a time; the lock of the database in the same home ensures this. If the last frame is damaged
- * after it was written completely, it looks like a frame that a power cut tore, and is dropped too. The last-signed record protects against
- * double signing in this case.
+ * Only one process may open the journal at a time; the lock of the database in the same home ensures this. If
+ * the last frame is damaged after it was written completely, it looks like a frame that a power cut tore, and
+ * is dropped too. The last-signed record protects against double signing in this case.
  */
 import { assert, concat, Turns } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
@@ -22,7 +22,10 @@ import {
 import { MAX_JOURNAL_BYTES, MAX_JOURNAL_RECORD_BYTES } from './limits.ts'
 import type { Files, Journal, OpenFile } from './types.ts'
 
-/** Opens the journal in a file, or creates one for height 0. Drops a torn last frame; any other inconsistency is `damaged`. */
+/**
+ * Opens the journal in a file, or creates one for height 0. Drops a torn last frame; any other inconsistency
+ * is `damaged`.
+ */
 export function openJournal(path: string, files: Files = systemFiles): Promise<Journal> {
   return withFailure(path, async () => {
     await files.prepare(path)
@@ -34,7 +37,8 @@ export function openJournal(path: string, files: Files = systemFiles): Promise<J
     const file = await files.open(path)
     try {
       if (content.intactBytes < bytes.length) await file.truncate(content.intactBytes)
-      // If a process was killed between writing and syncing, its last records may exist only in the system's memory.
+      // If a process was killed between writing and syncing, its last records may exist only in the system's
+      // memory.
       await file.sync()
     } catch (error) {
       await file.close().catch(() => undefined)
@@ -57,7 +61,10 @@ export function readJournal(path: string, files: Files = systemFiles): Promise<J
   })
 }
 
-/** Replaces the journal file by one of this height with these records. The new file is durable when the promise resolves. */
+/**
+ * Replaces the journal file by one of this height with these records. The new file is durable when the
+ * promise resolves.
+ */
 export async function saveJournal(
   path: string,
   height: number,

@@ -1,11 +1,13 @@
 /**
  * The last-signed record in a file: one line of JSON, which is replaced as a whole before each signature.
  *
- * First the slot and the hash of the bytes become durable, then the record signs, then it releases the signature. After a crash in between,
- * the file has a slot whose signature was never released. If asked for the same bytes again, the record signs them again and gets
- * the same signature, because Ed25519 is deterministic (RFC 8032 section 5.1.6). So the file needs no signature, and it contains no secret.
+ * First the slot and the hash of the bytes become durable, then the record signs, then it releases the
+ * signature. After a crash in between, the file has a slot whose signature was never released. If asked for
+ * the same bytes again, the record signs them again and gets the same signature, because Ed25519 is
+ * deterministic (RFC 8032 section 5.1.6). So the file needs no signature, and it contains no secret.
  *
- * If the validator has signed nothing yet, the file exists but has no slot. So a missing file was lost (`guards.ts`).
+ * If the validator has signed nothing yet, the file exists but has no slot. So a missing file was lost
+ * (`guards.ts`).
  */
 import { crc32 } from 'node:zlib'
 import {
@@ -40,7 +42,10 @@ export interface LastSignedContent {
   readonly recorded: SignedSlot | undefined
 }
 
-/** Reads the record without changing it; undefined if the file is missing. Rejects with `damaged` if the file is not a valid record. */
+/**
+ * Reads the record without changing it; undefined if the file is missing. Rejects with `damaged` if the file
+ * is not a valid record.
+ */
 export function readLastSigned(
   path: string,
   files: Files = systemFiles,
@@ -51,7 +56,9 @@ export function readLastSigned(
   })
 }
 
-/** Replaces the record; durable when the promise resolves. `recorded` is undefined if nothing was signed yet. */
+/**
+ * Replaces the record; durable when the promise resolves. `recorded` is undefined if nothing was signed yet.
+ */
 export function saveLastSigned(
   path: string,
   recorded: SignedSlot | undefined,
@@ -63,7 +70,10 @@ export function saveLastSigned(
   })
 }
 
-/** Opens the record in a file. A missing file means that nothing was signed yet. Rejects with `damaged` if the file is not a valid record. */
+/**
+ * Opens the record in a file. A missing file means that nothing was signed yet. Rejects with `damaged` if the
+ * file is not a valid record.
+ */
 export function openLastSigned(path: string, files: Files = systemFiles): Promise<LastSigned> {
   return withFailure(path, async () => {
     await files.prepare(path)

@@ -1,18 +1,21 @@
 /**
- * Makes a consistent copy of a LevelDB database while another process writes to it. It uses only the database's files.
+ * Makes a consistent copy of a LevelDB database while another process writes to it. It uses only the
+ * database's files.
  *
  * This relies on how LevelDB treats its files (LevelDB, doc/impl.md):
  * - A complete table never changes.
  * - The MANIFEST lists the current tables and logs, and it only grows.
  * - Logs only grow, and a log is complete when a newer one appears.
- * - LevelDB removes a file only after it has appended the change that makes the file superfluous to the MANIFEST.
+ * - LevelDB removes a file only after it has appended the change that makes the file superfluous to the
+ *   MANIFEST.
  *
- * So if CURRENT and the length of the MANIFEST are the same before and after the copy, all files that the MANIFEST lists existed in between. The
- * copy is then the database as a power cut at that moment would have left it: it has all batches up to some point, and a torn end of the
- * last log does no harm.
+ * So if CURRENT and the length of the MANIFEST are the same before and after the copy, all files that the
+ * MANIFEST lists existed in between. The copy is then the database as a power cut at that moment would have
+ * left it: it has all batches up to some point, and a torn end of the last log does no harm.
  *
- * Tables are hard-linked first, which is fast however large they are, and copied from the links afterwards. Nobody may open a database
- * on the links: they are the same files as the writer's, and LevelDB reuses file numbers and would write into them.
+ * Tables are hard-linked first, which is fast however large they are, and copied from the links afterwards.
+ * Nobody may open a database on the links: they are the same files as the writer's, and LevelDB reuses file
+ * numbers and would write into them.
  */
 import * as fs from 'node:fs/promises'
 import { join } from 'node:path'
@@ -31,7 +34,10 @@ export interface LevelCopy {
   readonly onCopied?: (bytes: number) => void
 }
 
-/** Copies a database, even if another process has it open. Rejects with `failed` if LevelDB reorganised it during every attempt. */
+/**
+ * Copies a database, even if another process has it open. Rejects with `failed` if LevelDB reorganised it
+ * during every attempt.
+ */
 export async function copyLevelDatabase({ from, staging, to, onSize, onCopied }: LevelCopy): Promise<void> {
   try {
     await stage(from, staging)

@@ -1,8 +1,9 @@
 /**
  * The Database port on LevelDB (classic-level 3).
  *
- * Every batch is written with `sync: true`, because `write` promises to survive a power cut. If the file `CURRENT` is missing, LevelDB
- * itself would start with an empty database and delete the tables that it finds. So this adapter checks for that file first.
+ * Every batch is written with `sync: true`, because `write` promises to survive a power cut. If the file
+ * `CURRENT` is missing, LevelDB itself would start with an empty database and delete the tables that it
+ * finds. So this adapter checks for that file first.
  */
 import { readdir } from 'node:fs/promises'
 import { ClassicLevel } from 'classic-level'
@@ -24,7 +25,10 @@ export async function openLevelDatabase(path: string): Promise<Database & Upkeep
   return new LevelDatabase(level, path)
 }
 
-/** Rebuilds a database from the files that LevelDB can read; the others move to `lost`. Check the content afterwards: the latest writes may be lost. */
+/**
+ * Rebuilds a database from the files that LevelDB can read; the others move to `lost`. Check the content
+ * afterwards: the latest writes may be lost.
+ */
 export async function mendLevelDatabase(path: string): Promise<void> {
   await ClassicLevel.repair(path).catch(failAt(path))
 }
@@ -47,7 +51,8 @@ class LevelDatabase implements Database, Upkeep {
   async write(batch: readonly Operation[]): Promise<void> {
     checkBatch(batch)
     try {
-      // Takes a third of the time of an array of operations, which the library copies one by one together with the options.
+      // Takes a third of the time of an array of operations, which the library copies one by one together
+      // with the options.
       const chained = this.#level.batch()
       for (const operation of batch) {
         if (operation.type === 'put') chained.put(operation.key, operation.value)
@@ -87,12 +92,18 @@ class LevelDatabase implements Database, Upkeep {
   }
 }
 
-/** The same bytes as a plain `Uint8Array`, because some methods of `Buffer` (such as `slice`) behave differently. */
+/**
+ * The same bytes as a plain `Uint8Array`, because some methods of `Buffer` (such as `slice`) behave
+ * differently.
+ */
 function plain(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
 }
 
-/** Throws if there are tables or logs but no `CURRENT`. LevelDB would delete them and start with an empty database. */
+/**
+ * Throws if there are tables or logs but no `CURRENT`. LevelDB would delete them and start with an empty
+ * database.
+ */
 async function refuseHeadless(path: string): Promise<void> {
   let names: readonly string[]
   try {
@@ -105,7 +116,10 @@ async function refuseHeadless(path: string): Promise<void> {
   throw new StorageError('damaged', `${path}: the file CURRENT is missing although there are data files`)
 }
 
-/** LevelDB's message when a file of its index, which may be damaged, is missing. LOCK and LOG are only missing if LevelDB cannot write. */
+/**
+ * LevelDB's message when a file of its index, which may be damaged, is missing. LOCK and LOG are only missing
+ * if LevelDB cannot write.
+ */
 const LOST_FILE = /\/(?!LOCK:|LOG:)[^/]+: No such file or directory/
 
 function failAt(path: string): (error: unknown) => never {

@@ -1,8 +1,8 @@
 /**
- * Upgrades the database of an older release to the present layout. Each step leads from one schema version to the next and works in
- * pieces. A piece is one batch, which also records how far the step has come, so that a killed process continues there. The last batch of a
- * step raises the version. Until then the older release can still read the database, so a step may only add entries that the older
- * release ignores.
+ * Upgrades the database of an older release to the present layout. Each step leads from one schema version to
+ * the next and works in pieces. A piece is one batch, which also records how far the step has come, so that a
+ * killed process continues there. The last batch of a step raises the version. Until then the older release
+ * can still read the database, so a step may only add entries that the older release ignores.
  *
  * The tests keep a database of each version from which an upgrade is possible (`test/fixtures`).
  */
@@ -27,7 +27,10 @@ export interface UpgradeProgress {
   readonly total: number
 }
 
-/** An upgrade from schema version `from` to the next. `piece` returns the changes for the heights above `done`, up to `upTo`. */
+/**
+ * An upgrade from schema version `from` to the next. `piece` returns the changes for the heights above
+ * `done`, up to `upTo`.
+ */
 interface Step {
   readonly from: number
   readonly piece: (
@@ -43,7 +46,10 @@ const STEPS: readonly Step[] = [{ from: 5, piece: indexSubjects }]
 /** The oldest schema version from which an upgrade is possible. */
 export const OLDEST_SCHEMA: number = STEPS[0]!.from
 
-/** Upgrades a database from a version, at least `OLDEST_SCHEMA`, to the present one. Rejects with `damaged` if a block cannot be read. */
+/**
+ * Upgrades a database from a version, at least `OLDEST_SCHEMA`, to the present one. Rejects with `damaged` if
+ * a block cannot be read.
+ */
 export async function migrate(database: Database, version: number, upgrade: Upgrade): Promise<void> {
   assert(version >= OLDEST_SCHEMA && version <= SCHEMA_VERSION, 'there is a way from this version')
   const total = (await count(database, keyIn(BUCKET.lastHeight))) ?? 0

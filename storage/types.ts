@@ -1,4 +1,7 @@
-/** The ports of this folder. Each has a durable adapter and a memory adapter, and both pass the same contract tests. */
+/**
+ * The ports of this folder. Each has a durable adapter and a memory adapter, and both pass the same contract
+ * tests.
+ */
 import type { Refusal, Result } from '../core/base/index.ts'
 
 /** One operation of a batch. Removing an absent key does nothing. */
@@ -17,14 +20,17 @@ export interface Range {
 }
 
 /**
- * An ordered map from bytes to bytes. Every method rejects with a `StorageError` (codes `closed`, `failed`, `damaged`) if it fails; opening
- * a database may also fail with `locked`. A failing database stops the node. Keys have 1 to `MAX_KEY_BYTES` bytes and values at most
- * `MAX_VALUE_BYTES`; a caller that exceeds this made a mistake. The database copies the bytes that it gets, and the caller owns those
- * that it returns.
+ * An ordered map from bytes to bytes. Every method rejects with a `StorageError` (codes `closed`, `failed`,
+ * `damaged`) if it fails; opening a database may also fail with `locked`. A failing database stops the node.
+ * Keys have 1 to `MAX_KEY_BYTES` bytes and values at most `MAX_VALUE_BYTES`; a caller that exceeds this made
+ * a mistake. The database copies the bytes that it gets, and the caller owns those that it returns.
  */
 export interface Database {
   get(key: Uint8Array): Promise<Uint8Array | undefined>
-  /** Applies a batch completely or not at all, in order: the last operation on a key wins. Durable when the promise resolves. */
+  /**
+   * Applies a batch completely or not at all, in order: the last operation on a key wins. Durable when the
+   * promise resolves.
+   */
   write(batch: readonly Operation[]): Promise<void>
   /** Iterates over the entries as they are at the start; later writes do not appear. */
   entries(range: Range): AsyncIterable<readonly [Uint8Array, Uint8Array]>
@@ -36,11 +42,17 @@ export interface Database {
 export interface Upkeep {
   /** The approximate size on disk of a range, in bytes. The latest writes may not count yet. */
   sizeOf(range: Pick<Range, 'from' | 'to'>): Promise<number>
-  /** Removes overwritten and deleted entries from the files. This takes a while, and temporarily as much free space as the database uses. */
+  /**
+   * Removes overwritten and deleted entries from the files. This takes a while, and temporarily as much free
+   * space as the database uses.
+   */
   compact(): Promise<void>
 }
 
-/** A finalised height, which is written in one atomic and durable batch. Blocks, certificates and values are opaque bytes here. */
+/**
+ * A finalised height, which is written in one atomic and durable batch. Blocks, certificates and values are
+ * opaque bytes here.
+ */
 export interface FinalisedHeight {
   readonly height: number
   readonly block: Uint8Array
@@ -51,7 +63,10 @@ export interface FinalisedHeight {
   readonly subjects: readonly Uint8Array[]
   /** New values in the saved state; undefined removes the key. */
   readonly changes: readonly { readonly key: Uint8Array; readonly value: Uint8Array | undefined }[]
-  /** True if the node accepted the ballots' proofs because of the certificate and will verify them later. Otherwise it has verified them. */
+  /**
+   * True if the node accepted the ballots' proofs because of the certificate and will verify them later.
+   * Otherwise it has verified them.
+   */
   readonly areProofsDeferred?: boolean
 }
 
@@ -64,35 +79,58 @@ export interface Place {
 export interface ChainStore {
   /** The last height; 0 before the first block. */
   height(): number
-  /** Stores the next height. It is complete and durable when the promise resolves; after a failure, nothing of it is stored. One call at a time. */
+  /**
+   * Stores the next height. It is complete and durable when the promise resolves; after a failure, nothing of
+   * it is stored. One call at a time.
+   */
   append(finalised: FinalisedHeight): Promise<void>
-  /** The height up to which this node has verified the proofs of all ballots. `append` raises it if no proofs were deferred. */
+  /**
+   * The height up to which this node has verified the proofs of all ballots. `append` raises it if no proofs
+   * were deferred.
+   */
   proofsVerifiedTo(): number
-  /** Records that the proofs up to a height, at most `height()`, were verified. Durable. A lower height changes nothing. */
+  /**
+   * Records that the proofs up to a height, at most `height()`, were verified. Durable. A lower height
+   * changes nothing.
+   */
   markProofsVerified(height: number): Promise<void>
   /** A finalised block with its certificate; undefined if the height is above `height()` or below 1. */
   block(height: number): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
-  /** The possible places of a transaction, hardly ever more than one. The index keeps only a part of each id, so the caller must check them. */
+  /**
+   * The possible places of a transaction, hardly ever more than one. The index keeps only a part of each id,
+   * so the caller must check them.
+   */
   places(id: Uint8Array): Promise<readonly Place[]>
   /**
    * The height of each transaction whose id begins with these bytes (8 at most), in ascending order, for at
    * most `limit` transactions.
    */
   heightsWithId(beginning: Uint8Array, limit: number): Promise<readonly number[]>
-  /** The heights of blocks about a subject in ascending order, starting at `from`, at most `limit` of them. */
+  /**
+   * The heights of blocks about a subject in ascending order, starting at `from`, at most `limit` of them.
+   */
   heightsOf(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]>
   /** The saved state, in the order of its keys. */
   stateEntries(): AsyncIterable<readonly [Uint8Array, Uint8Array]>
   close(): Promise<void>
 }
 
-/** The file operations of the journal and the last-signed record. They reject with the system's errors, and `read` with `damaged` above `maxBytes`. */
+/**
+ * The file operations of the journal and the last-signed record. They reject with the system's errors, and
+ * `read` with `damaged` above `maxBytes`.
+ */
 export interface Files {
   /** All bytes of a file; undefined if the file is missing. */
   read(path: string, maxBytes: number): Promise<Uint8Array | undefined>
-  /** Creates the directory of a file if it is missing. All names in that directory are durable when the promise resolves. */
+  /**
+   * Creates the directory of a file if it is missing. All names in that directory are durable when the
+   * promise resolves.
+   */
   prepare(path: string): Promise<void>
-  /** Creates or replaces a file. Durable when the promise resolves. After a crash the file is either the old or the new one, complete. */
+  /**
+   * Creates or replaces a file. Durable when the promise resolves. After a crash the file is either the old
+   * or the new one, complete.
+   */
   replace(path: string, bytes: Uint8Array): Promise<void>
   /** Opens an existing file for writing. */
   open(path: string): Promise<OpenFile>
@@ -107,13 +145,19 @@ export interface OpenFile {
   close(): Promise<void>
 }
 
-/** The write-ahead journal of one height. Opening it drops a last batch of records that a power cut tore; any other inconsistency is `damaged`. */
+/**
+ * The write-ahead journal of one height. Opening it drops a last batch of records that a power cut tore; any
+ * other inconsistency is `damaged`.
+ */
 export interface Journal {
   /** The height of the records; 0 in a new journal. */
   height(): number
   /** All records of this height in order, including those from before the journal was opened. */
   records(): readonly Uint8Array[]
-  /** Appends a record of at most `MAX_JOURNAL_RECORD_BYTES`, which is not yet durable. Rejects with `full` at `MAX_JOURNAL_BYTES`. */
+  /**
+   * Appends a record of at most `MAX_JOURNAL_RECORD_BYTES`, which is not yet durable. Rejects with `full` at
+   * `MAX_JOURNAL_BYTES`.
+   */
   append(record: Uint8Array): Promise<void>
   /** Makes all appended records durable. */
   sync(): Promise<void>
@@ -123,7 +167,10 @@ export interface Journal {
   close(): Promise<void>
 }
 
-/** A position in which a validator signs at most one statement. Slots are ordered by height, then round, then step. */
+/**
+ * A position in which a validator signs at most one statement. Slots are ordered by height, then round, then
+ * step.
+ */
 export interface SigningSlot {
   readonly height: number
   readonly round: number
@@ -131,16 +178,25 @@ export interface SigningSlot {
   readonly step: number
 }
 
-/** The second guard against double signing, independent of the journal. It saves a slot durably before it signs there, and signs one statement in each. */
+/**
+ * The second guard against double signing, independent of the journal. It saves a slot durably before it
+ * signs there, and signs one statement in each.
+ */
 export interface LastSigned {
-  /** Signs in this slot. Calls run one after the other, in order. If `sign` throws, the error passes through and the slot stays taken. */
+  /**
+   * Signs in this slot. Calls run one after the other, in order. If `sign` throws, the error passes through
+   * and the slot stays taken.
+   */
   sign(
     slot: SigningSlot,
     bytes: Uint8Array,
     sign: (bytes: Uint8Array) => Uint8Array,
   ): Promise<Result<Uint8Array, Refusal<'slot-regression' | 'conflicting-statement'>>>
   last(): SigningSlot | undefined
-  /** Whether this record may have signed these bytes: any bytes in lower slots, only the recorded ones in the last slot, none above it. */
+  /**
+   * Whether this record may have signed these bytes: any bytes in lower slots, only the recorded ones in the
+   * last slot, none above it.
+   */
   mayHaveSigned(slot: SigningSlot, bytes: Uint8Array): boolean
   /** Waits for running calls, then refuses further ones. */
   close(): Promise<void>

@@ -1,4 +1,7 @@
-/** The import rule and the purity of the pure folders, checked on the source itself; first the checks are checked. */
+/**
+ * The import rule and the purity of the pure folders, checked on the source itself; first the checks are
+ * checked.
+ */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -24,20 +27,25 @@ import {
 const PRODUCT: readonly SourceFile[] = sourceFiles(SOURCE_FOLDERS)
 /** Packages that make or test psephos, and are in no program of it. */
 const TOOLS: ReadonlySet<string> = new Set([
-  ...[
-    '@biomejs/biome',
-    '@types/mocha',
-    '@types/node',
-    '@types/oidc-provider',
-    '@types/ws',
-    'assemblyscript',
-    'axe-core',
-    'c8',
-    'esbuild',
-    'fake-indexeddb',
-  ],
-  ...['fast-check', 'html-validate', 'mocha', 'node-api-headers', 'oidc-provider', 'playwright-core'],
-  ...['smtp-server', 'tsx', 'typescript'],
+  '@biomejs/biome',
+  '@types/mocha',
+  '@types/node',
+  '@types/oidc-provider',
+  '@types/ws',
+  'assemblyscript',
+  'axe-core',
+  'c8',
+  'esbuild',
+  'fake-indexeddb',
+  'fast-check',
+  'html-validate',
+  'mocha',
+  'node-api-headers',
+  'oidc-provider',
+  'playwright-core',
+  'smtp-server',
+  'tsx',
+  'typescript',
 ])
 /** Files that no other file imports, because a process, a thread or a package starts with them. */
 const ENTRIES: readonly string[] = [

@@ -1,4 +1,6 @@
-/** What operators run nodes with, as far as it can be judged without a service manager and a container engine. */
+/**
+ * What operators run nodes with, as far as it can be judged without a service manager and a container engine.
+ */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'

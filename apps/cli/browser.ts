@@ -1,7 +1,10 @@
 /** Opens a page in the browser of the person at this machine. */
 import { spawn } from 'node:child_process'
 
-/** Returns the program that opens addresses and files on this machine's desktop, or undefined if there is no desktop, as on a server or over SSH. */
+/**
+ * Returns the program that opens addresses and files on this machine's desktop, or undefined if there is no
+ * desktop, as on a server or over SSH.
+ */
 export function desktopOpener(
   platform: NodeJS.Platform,
   environment: Readonly<Record<string, string | undefined>>,

@@ -24,7 +24,10 @@ export class Command extends Base {
     return new Command(name, this.#contextOf)
   }
 
-  /** Sets the function that runs the command. `load` imports it when the command runs, so that `--help` stays fast. */
+  /**
+   * Sets the function that runs the command. `load` imports it when the command runs, so that `--help` stays
+   * fast.
+   */
   runs(load: () => Promise<Body>): this {
     return this.action(async (...given) => {
       const body = await load()
@@ -46,7 +49,10 @@ export class Command extends Base {
     return this.#peers().addOption(passphrase('of the keys in the home').hideHelp())
   }
 
-  /** Like {@link network}, for a command that signs with an office's key and waits until its transaction is final. */
+  /**
+   * Like {@link network}, for a command that signs with an office's key and waits until its transaction is
+   * final.
+   */
   networkWithKey(key: string): this {
     return this.#peers().requiredOption('--key <file>', key).passphrase('of the key, if it is encrypted')
   }
@@ -60,7 +66,10 @@ export class Command extends Base {
       )
   }
 
-  /** Adds the option that names the file with the passphrase of encrypted keys. Without it, the command asks at the terminal. */
+  /**
+   * Adds the option that names the file with the passphrase of encrypted keys. Without it, the command asks
+   * at the terminal.
+   */
   passphrase(of: string): this {
     return this.addOption(passphrase(of))
   }
@@ -73,7 +82,10 @@ export class Command extends Base {
       .option('--encoding <name>', 'the encoding of a text file, such as windows-1252')
   }
 
-  /** Adds the options that protect new keys. The user must choose one of them, or type a passphrase at the terminal. */
+  /**
+   * Adds the options that protect new keys. The user must choose one of them, or type a passphrase at the
+   * terminal.
+   */
   protection(): this {
     return this.passphrase('for the new keys').option('--unencrypted', 'leave the new keys unencrypted')
   }

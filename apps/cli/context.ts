@@ -5,7 +5,10 @@ import type { Screen } from './operating/screen.ts'
 import type { Output } from './output.ts'
 
 export interface Terminal {
-  /** Asks a question and returns the line that the person types; rejects with `interrupted` if the input ends, or if the signal withdraws the question. */
+  /**
+   * Asks a question and returns the line that the person types; rejects with `interrupted` if the input ends,
+   * or if the signal withdraws the question.
+   */
   ask(question: string, typing: 'shown' | 'hidden', signal?: AbortSignal): Promise<string>
 }
 
@@ -18,7 +21,10 @@ export interface Surroundings extends Pick<Prompter, 'signal'> {
   readonly screen?: Screen
   /** The cost of new keystores (scrypt's n), set by tests that need another cost than the default. */
   readonly scryptN?: number
-  /** Calls `act` at each SIGHUP, which tells a daemon that its settings changed. Undefined on systems without signals. */
+  /**
+   * Calls `act` at each SIGHUP, which tells a daemon that its settings changed. Undefined on systems without
+   * signals.
+   */
   readonly onHangUp?: (act: () => void) => void
   /** Threads that were started for `audit` before its options were parsed. */
   readonly auditThreads?: AuditThreads

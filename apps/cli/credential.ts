@@ -4,7 +4,10 @@ import { OfficeError } from '../office/error.ts'
 import type { Context } from './context.ts'
 import { readSecret } from './passphrase.ts'
 
-/** Reads a credential from a file, or from standard input (`-`). The text can also be the link of a voter's letter for this election. */
+/**
+ * Reads a credential from a file, or from standard input (`-`). The text can also be the link of a voter's
+ * letter for this election.
+ */
 export async function readCredential(
   file: string,
   uuid: string,

@@ -1,6 +1,8 @@
 /** How any error becomes one line, a code and an exit code. */
 
-/** 1: refused, or a check failed. 2: wrong usage. 75 (EX_TEMPFAIL): a daemon ended, and a restart may help. */
+/**
+ * 1: refused, or a check failed. 2: wrong usage. 75 (EX_TEMPFAIL): a daemon ended, and a restart may help.
+ */
 export type ExitCode = 1 | 2 | 75
 
 export interface Failure {
@@ -13,11 +15,21 @@ export interface Failure {
 /** Classes of operating errors: each has a stable code and a message for people. */
 const KNOWN: ReadonlySet<string> = new Set(['OfficeError', 'NodeError', 'StorageError', 'NetworkError'])
 
-/** Errors that a restart of a daemon may cure, as its exit code tells a supervisor. After any other error, a person must act first. */
+/**
+ * Errors that a restart of a daemon may cure, as its exit code tells a supervisor. After any other error, a
+ * person must act first.
+ */
 const PASSING: ReadonlySet<string> = new Set([
-  ...['storage-failed', 'failed', 'internal'],
+  'storage-failed',
+  'failed',
+  'internal',
   // Codes of storage and network errors for which a daemon has no code of its own.
-  ...['full', 'closed', 'unreachable', 'timeout', 'aborted', 'stopped'],
+  'full',
+  'closed',
+  'unreachable',
+  'timeout',
+  'aborted',
+  'stopped',
 ])
 
 export function failureOf(error: unknown, isDaemon = false): Failure {
@@ -35,7 +47,10 @@ export function failureOf(error: unknown, isDaemon = false): Failure {
   }
 }
 
-/** Describes an error that no code of a daemon caught, with its place, because it may not come again. A restart reports a permanent cause. */
+/**
+ * Describes an error that no code of a daemon caught, with its place, because it may not come again. A
+ * restart reports a permanent cause.
+ */
 export function crashOf(error: unknown): Failure {
   const [place = ''] = (error instanceof Error && /^ +at .*$/m.exec(error.stack ?? '')) || []
   const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error)

@@ -27,20 +27,35 @@ export const DEMO_MINUTES_MAX = 90
 export const FINALITY_TIMEOUT_S = 60
 /** The longest wait that `--timeout` accepts: a day. */
 export const TIMEOUT_S_MAX = 86_400
-/** How long a daemon may take to start or to stop before the command reports it as stuck. A busy machine may need minutes to start several daemons. */
+/**
+ * How long a daemon may take to start or to stop before the command reports it as stuck. A busy machine may
+ * need minutes to start several daemons.
+ */
 export const DAEMON_START_TIMEOUT_MS = 300_000
 export const DAEMON_STOP_TIMEOUT_MS = 10_000
-/** Seconds between two polls of a trustee that runs without a validator: soon enough for a step of a ceremony, and little work for the peers. */
+/**
+ * Seconds between two polls of a trustee that runs without a validator: soon enough for a step of a ceremony,
+ * and little work for the peers.
+ */
 export const POLL_S = 2
-/** The longest polling interval that can be set: an hour. The steps of a ceremony that is planned days ahead last longer. */
+/**
+ * The longest polling interval that can be set: an hour. The steps of a ceremony that is planned days ahead
+ * last longer.
+ */
 export const POLL_S_MAX = 3600
 /** Ballots in one file: one for each voter of the largest roll. */
 export const MAX_PREPARED_BALLOTS = 1_048_576
-/** A file of prepared ballots, which is read as a whole: the maximum number of ballots with one question, or fewer larger ones. */
+/**
+ * A file of prepared ballots, which is read as a whole: the maximum number of ballots with one question, or
+ * fewer larger ones.
+ */
 export const PREPARED_BYTES_MAX: number = 1024 * 1024 * 1024
 /** The uuid in the header of that file. Its length takes one byte; the ledger's uuids are shorter. */
 export const PREPARED_UUID_BYTES_MAX = 255
-/** Voters in one task for a worker that makes ballots: some tenths of a second, so that progress is visible and all workers end together. */
+/**
+ * Voters in one task for a worker that makes ballots: some tenths of a second, so that progress is visible
+ * and all workers end together.
+ */
 export const BALLOTS_PER_ORDER = 32
 /** Ballots per second that can be requested: a hundred times the rate that the network is designed for. */
 export const LOAD_RATE_MAX = 100_000
@@ -54,13 +69,25 @@ export const LOAD_BATCH_BALLOTS = 256
 export const LOAD_BATCH_BYTES: number = 512 * 1024
 /** Simultaneous requests to one peer, fewer than the eight that it answers at once. */
 export const LOAD_REQUESTS_PER_PEER = 6
-/** Milliseconds until a ballot is offered again after a peer was busy or did not answer. By then the peer's queue has moved on. */
+/**
+ * Milliseconds until a ballot is offered again after a peer was busy or did not answer. By then the peer's
+ * queue has moved on.
+ */
 export const LOAD_REST_MS = 250
-/** The longest pause of a peer that was busy or did not answer. It starts at twice {@link LOAD_REST_MS} and doubles with each failure in a row. */
+/**
+ * The longest pause of a peer that was busy or did not answer. It starts at twice {@link LOAD_REST_MS} and
+ * doubles with each failure in a row.
+ */
 export const LOAD_REST_MAX_MS = 1000
-/** Milliseconds between two polls while a block may come: shorter than a block interval, because measured times are up to this much too long. */
+/**
+ * Milliseconds between two polls while a block may come: shorter than a block interval, because measured
+ * times are up to this much too long.
+ */
 export const LOAD_LOOK_MS = 40
-/** A load reads from another peer if this one has had no new block for so long. A network makes one each second, even without ballots. */
+/**
+ * A load reads from another peer if this one has had no new block for so long. A network makes one each
+ * second, even without ballots.
+ */
 export const LOAD_QUIET_MS = 3000
 /** How long a peer may take to send new blocks. Then the load asks another one. */
 export const LOAD_ANSWER_MS = 10_000
@@ -69,11 +96,20 @@ export const LOAD_PROGRESS_MS = 5000
 export const LIGHT_WATCH_MS = 500
 /** The longest trusting period that can be set: ten years. Without the option, there is no limit. */
 export const TRUSTING_DAYS_MAX = 3650
-/** Blocks between a decision of the validators and its effect on a test network, so that a rehearsal takes seconds instead of an hour. */
+/**
+ * Blocks between a decision of the validators and its effect on a test network, so that a rehearsal takes
+ * seconds instead of an hour.
+ */
 export const TESTNET_NOTICE_BLOCKS = 10
-/** How long others can approve a proposal without a height, as a multiple of the network's notice: a day if the notice is an hour. */
+/**
+ * How long others can approve a proposal without a height, as a multiple of the network's notice: a day if
+ * the notice is an hour.
+ */
 export const APPROVAL_NOTICES = 24
-/** Digits of a motion's id that a person must type at least. Among a thousand motions no two share them, unless somebody made them so on purpose. */
+/**
+ * Digits of a motion's id that a person must type at least. Among a thousand motions no two share them,
+ * unless somebody made them so on purpose.
+ */
 export const MOTION_DIGITS_MIN = 8
 /** Digits of an id that need no confirmation: two motions that share them cost 2^80 hashes. */
 export const SAFE_ID_DIGITS = 40
@@ -82,6 +118,9 @@ export const HEIGHT_MAX = 999_999_999
 export const TOP_INTERVAL_MS = 1000
 /** The width of a frame of `top` without a terminal. */
 export const TOP_COLUMNS = 120
-/** Where commands look for free ports, without the second number. Linux gives ports from 32,768 on to programs that ask for any port. */
+/**
+ * Where commands look for free ports, without the second number. Linux gives ports from 32,768 on to programs
+ * that ask for any port.
+ */
 export const FREE_PORTS: readonly [number, number] = [20_000, 32_768]
 export const MAX_PORT_TRIES = 1000

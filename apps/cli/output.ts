@@ -1,6 +1,7 @@
 /**
- * Prints what commands say. Progress goes to stderr. Text for people goes to stdout; with `--json`, stdout gets exactly one JSON object at the end. Control
- * characters are removed from all text, so that a name or a peer cannot control the terminal.
+ * Prints what commands say. Progress goes to stderr. Text for people goes to stdout; with `--json`, stdout
+ * gets exactly one JSON object at the end. Control characters are removed from all text, so that a name or a
+ * peer cannot control the terminal.
  */
 import { assert } from '../../core/base/index.ts'
 import type { Prompter } from '../office/prompter.ts'

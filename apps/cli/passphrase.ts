@@ -1,6 +1,7 @@
 /**
- * Reads passphrases and other secrets from a file, from standard input (`-`) or from a person at the terminal. Arguments and environment variables are not
- * supported, because other programs and users can see them.
+ * Reads passphrases and other secrets from a file, from standard input (`-`) or from a person at the
+ * terminal. Arguments and environment variables are not supported, because other programs and users can see
+ * them.
  */
 import { stat } from 'node:fs/promises'
 import { concat, unicodeText, utf8 } from '../../core/base/index.ts'
@@ -17,7 +18,10 @@ export interface ProtectionOptions {
 
 type Sources = Pick<Context, 'stdin' | 'terminal' | 'warn'>
 
-/** Reads the present passphrase of keys. `of` ends the question, such as `the keys in ./home`; `option` names the file. */
+/**
+ * Reads the present passphrase of keys. `of` ends the question, such as `the keys in ./home`; `option` names
+ * the file.
+ */
 export async function presentPassphrase(
   file: string | undefined,
   of: string,
@@ -60,7 +64,10 @@ async function typed(question: string, { terminal }: Sources, of: string, option
   return normalisePassphrase(await terminal.ask(question, 'hidden'))
 }
 
-/** Decides how the keys of a new home are protected. Unencrypted keys need the explicit option `--unencrypted`. */
+/**
+ * Decides how the keys of a new home are protected. Unencrypted keys need the explicit option
+ * `--unencrypted`.
+ */
 export async function chosenProtection(
   { passphraseFile, unencrypted }: ProtectionOptions,
   context: Sources & Pick<Context, 'scryptN'>,

@@ -4,7 +4,10 @@ import { createServer, type Server } from 'node:net'
 import { OfficeError } from '../office/error.ts'
 import { FREE_PORTS, MAX_PORT_TRIES } from './limits.ts'
 
-/** Finds different ports that no program listens on. Systems do not use this range for outgoing connections, so they stay free for restarts. */
+/**
+ * Finds different ports that no program listens on. Systems do not use this range for outgoing connections,
+ * so they stay free for restarts.
+ */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const held = new Map<number, Server>()
   try {

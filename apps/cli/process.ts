@@ -21,7 +21,10 @@ function signal(): AbortSignal {
   return stop.signal
 }
 
-/** Calls `act` at each SIGHUP, which asks a daemon to reload its settings. If the terminal was closed, SIGHUP ends the process, which is its default effect. */
+/**
+ * Calls `act` at each SIGHUP, which asks a daemon to reload its settings. If the terminal was closed, SIGHUP
+ * ends the process, which is its default effect.
+ */
 function onHangUp(act: () => void): void {
   const terminals = [0, 1, 2].filter(isatty)
   const listen = (): void => {
@@ -36,7 +39,10 @@ function onHangUp(act: () => void): void {
 
 /** Runs the command line of this process, and ends it. */
 export async function runProcess(version: string, auditThreads?: AuditThreads): Promise<void> {
-  /** Rejects with the first error that no code caught, rejected promises included. That ends the run, which prints the error. */
+  /**
+   * Rejects with the first error that no code caught, rejected promises included. That ends the run, which
+   * prints the error.
+   */
   const uncaught = new Promise<never>((_resolve, reject) => {
     process.on('uncaughtException', reject)
   })
@@ -52,7 +58,8 @@ export async function runProcess(version: string, auditThreads?: AuditThreads): 
     stderr: process.stderr,
     // Most commands do not read it, and creating its stream takes some milliseconds.
     stdin: { [Symbol.asyncIterator]: () => process.stdin[Symbol.asyncIterator]() },
-    // The question goes to stderr, because a program may read stdout. So both stdin and stderr must be terminals.
+    // The question goes to stderr, because a program may read stdout. So both stdin and stderr must be
+    // terminals.
     ...(isatty(0) && process.stderr.isTTY ? { terminal: createTerminal(process.stdin, process.stderr) } : {}),
     ...(isatty(0) && process.stdout.isTTY ? { screen: createScreen(process.stdin, process.stdout) } : {}),
     ...(process.stdout.isTTY ? { columns: process.stdout.columns } : {}),

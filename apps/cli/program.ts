@@ -58,8 +58,8 @@ const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
 }
 
 /**
- * Creates the program. When a command starts, it calls `contextOf` with its options. If `wanted` is the name of a command, others may be missing, because defining all
- * of them takes longer than some commands.
+ * Creates the program. When a command starts, it calls `contextOf` with its options. If `wanted` is the name
+ * of a command, others may be missing, because defining all of them takes longer than some commands.
  */
 export function createProgram(
   version: string,

@@ -1,4 +1,6 @@
-/** Wraps help texts to the width of the terminal, because commander does not wrap the texts that commands add. */
+/**
+ * Wraps help texts to the width of the terminal, because commander does not wrap the texts that commands add.
+ */
 
 /** Lines outside these limits are hard to read. */
 const COLUMNS_MIN = 60
@@ -10,7 +12,10 @@ export function helpWidth(columns: number | undefined): number {
   return Math.min(COLUMNS_MAX, Math.max(COLUMNS_MIN, columns ?? COLUMNS_USUAL))
 }
 
-/** Wraps paragraphs, items of lists and rows of two columns that are too long. Commands and JSON to copy stay unchanged. */
+/**
+ * Wraps paragraphs, items of lists and rows of two columns that are too long. Commands and JSON to copy stay
+ * unchanged.
+ */
 export function wrapParagraphs(text: string, columns: number): string {
   const lines: string[] = []
   let paragraph: string[] = []
@@ -38,7 +43,10 @@ function brokenItem(line: string, columns: number): readonly string[] {
   return broken(text, columns - below.length).map((part, i) => (i === 0 ? indent + mark : below) + part)
 }
 
-/** Continues the second column below its beginning, or begins it on a line of its own if the first one is wide. */
+/**
+ * Continues the second column below its beginning, or begins it on a line of its own if the first one is
+ * wide.
+ */
 function brokenRow(line: string, indent: string, columns: number): readonly string[] {
   const [, first = '', second = ''] = /^(.*?\S {2,})(.*)$/.exec(line) ?? []
   // A table with more columns.

@@ -1,4 +1,7 @@
-/** One run of the command line: takes arguments and streams, returns an exit code, and prints any error as one line. */
+/**
+ * One run of the command line: takes arguments and streams, returns an exit code, and prints any error as one
+ * line.
+ */
 import { type Command, CommanderError } from 'commander'
 import { OfficeError } from '../office/error.ts'
 import type { Answers, Context, Surroundings } from './context.ts'
@@ -25,7 +28,11 @@ const DAEMONS: ReadonlySet<string> = new Set([
 /** Commands that run a node or work on its data, their subcommands included. */
 const OF_NODES: readonly string[] = [
   ...DAEMONS,
-  ...['psephos demo', 'psephos backup', 'psephos restore', 'psephos repair', 'psephos db'],
+  'psephos demo',
+  'psephos backup',
+  'psephos restore',
+  'psephos repair',
+  'psephos db',
 ]
 
 /** Runs a command line (without executable and script). Resolves to the exit code and never rejects. */
@@ -92,7 +99,10 @@ function createContext(surroundings: Surroundings, output: Output, answers: Answ
   }
 }
 
-/** Refuses commands of nodes on Windows, which does not make the names of files durable. A validator needs that for what it has signed last. */
+/**
+ * Refuses commands of nodes on Windows, which does not make the names of files durable. A validator needs
+ * that for what it has signed last.
+ */
 export function requirePlatform(command: string, platform: NodeJS.Platform): void {
   if (platform === 'win32' && OF_NODES.some((one) => `${command} `.startsWith(`${one} `)))
     throw new OfficeError(
@@ -105,7 +115,10 @@ function withInner(command: Command): readonly Command[] {
   return [command, ...command.commands.flatMap(withInner)]
 }
 
-/** Commander also throws for help and version, which are no errors. Everything else that it throws is wrong usage. */
+/**
+ * Commander also throws for help and version, which are no errors. Everything else that it throws is wrong
+ * usage.
+ */
 function ofCommander(
   error: CommanderError,
   args: readonly string[],

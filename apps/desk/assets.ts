@@ -1,4 +1,7 @@
-/** The files that the pages of the desk load: style, script and icon, and those of the voters' page for drafts. `scripts/build/desk.ts` makes them. */
+/**
+ * The files that the pages of the desk load: style, script and icon, and those of the voters' page for
+ * drafts. `scripts/build/desk.ts` makes them.
+ */
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'

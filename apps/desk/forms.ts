@@ -19,7 +19,10 @@ export async function readForm(body: Uint8Array, type: string): Promise<Form> {
   return formOf(await new Response(Buffer.from(body), { headers: { 'content-type': type } }).formData())
 }
 
-/** Whether another window has saved something else since a form was filled in. The form says in `before` what was stored then ({@link versionOf}). */
+/**
+ * Whether another window has saved something else since a form was filled in. The form says in `before` what
+ * was stored then ({@link versionOf}).
+ */
 export function isOutdated(sent: Form, stored: unknown, wanted: unknown): boolean {
   const before = sent.text('before')
   const version = versionOf(stored)

@@ -1,4 +1,7 @@
-/** The languages of the desk: the clerk's choice, else that of the browser; and the one of texts for voters, which can be another. */
+/**
+ * The languages of the desk: the clerk's choice, else that of the browser; and the one of texts for voters,
+ * which can be another.
+ */
 import { type Html, html } from '../office/html.ts'
 import { bestLanguage, LANGUAGES, type Language } from '../pages/index.ts'
 import type { LetterSettings } from './folder/election.ts'
@@ -15,13 +18,19 @@ const OTHERS: Readonly<Record<Exclude<Language, 'en'>, () => Promise<{ readonly 
   ru: () => import('./texts/ru.ts'),
 }
 
-/** Returns the texts in the chosen language, or in the first one of the browser's (`Accept-Language`) that the desk has. */
+/**
+ * Returns the texts in the chosen language, or in the first one of the browser's (`Accept-Language`) that the
+ * desk has.
+ */
 export async function textsFor(chosen: string, accepted = ''): Promise<Texts> {
   const language = bestLanguage([chosen, ...accepted.split(',').map((one) => one.split(';')[0]!.trim())])
   return language === 'en' ? ENGLISH : (await OTHERS[language]()).TEXTS
 }
 
-/** Returns the texts for what voters read: in the language that the clerk has chosen on the page, else in that of the letters, else in the clerk's own. */
+/**
+ * Returns the texts for what voters read: in the language that the clerk has chosen on the page, else in that
+ * of the letters, else in the clerk's own.
+ */
 export function votersTexts(
   { texts, query }: Pick<Visit, 'texts' | 'query'>,
   letters?: Pick<LetterSettings, 'language'>,

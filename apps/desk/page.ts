@@ -1,4 +1,7 @@
-/** What a page of the desk is. `pages.ts` lists them; the server calls them, and `frame/` draws what they return. */
+/**
+ * What a page of the desk is. `pages.ts` lists them; the server calls them, and `frame/` draws what they
+ * return.
+ */
 import type { Html } from '../office/html.ts'
 import type { DeskFolder } from './folder/folder.ts'
 import type { Form } from './forms.ts'
@@ -63,7 +66,9 @@ export interface Page {
   readonly needsNoNetwork?: boolean
   /** Shows the page. This changes nothing. */
   readonly show: (visit: Visit) => Promise<Answer>
-  /** Takes a form. If all is well, the browser goes on to a page, so that loading it again repeats nothing. */
+  /**
+   * Takes a form. If all is well, the browser goes on to a page, so that loading it again repeats nothing.
+   */
   readonly take?: (visit: Visit, form: Form) => Promise<Answer>
 }
 

@@ -1,5 +1,6 @@
 /**
- * What the desk's pages do by a script. All of them work without it: then people press "Save" and "Look again" themselves.
+ * What the desk's pages do by a script. All of them work without it: then people press "Save" and "Look
+ * again" themselves.
  */
 
 import { keepTyped } from './frame/typed.ts'
@@ -99,7 +100,10 @@ const STILL_WAITING = 202
 /** Milliseconds between two looks at it. */
 const LOOK_MS = 1000
 
-/** Loads the page again as soon as its work has ended. Until then, the parts with `data-live` show how far it is. */
+/**
+ * Loads the page again as soon as its work has ended. Until then, the parts with `data-live` show how far it
+ * is.
+ */
 async function awaitEnd(): Promise<void> {
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS))

@@ -1,6 +1,7 @@
 /**
- * The desk's server: it listens on 127.0.0.1 alone, lets only the browser in that opened the printed address (`session.ts`), and shows pages that need no scripts. Their
- * policy allows nothing from other places, and no text as code.
+ * The desk's server: it listens on 127.0.0.1 alone, lets only the browser in that opened the printed address
+ * (`session.ts`), and shows pages that need no scripts. Their policy allows nothing from other places, and no
+ * text as code.
  */
 import { homedir } from 'node:os'
 import { join } from 'node:path'
@@ -118,7 +119,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     // If the page stays, the next desk replaces it.
     await releaseLock(folder.path, own).catch(() => {})
   }
-  return { ...{ url, isOther, closed, stop }, folder: folder.path }
+  return { url, isOther, closed, stop, folder: folder.path }
 }
 
 const HEADERS = {
@@ -143,7 +144,10 @@ const HEADERS = {
   'x-content-type-options': 'nosniff',
 }
 
-/** Turns the secret in the address into a cookie. The page that follows is no redirection, because the browser sends a strict cookie only to pages that the desk itself leads to. */
+/**
+ * Turns the secret in the address into a cookie. The page that follows is no redirection, because the browser
+ * sends a strict cookie only to pages that the desk itself leads to.
+ */
 async function open(
   session: Session,
   texts: Texts,
@@ -221,7 +225,11 @@ function handlerOf(service: Service): (request: FastifyRequest, reply: FastifyRe
     const page = place === session.place ? pages.get(path) : undefined
     const texts = await textsOf(folder, request)
     const visit: Visit = {
-      ...{ texts, folder, town, work, now: Date.now() },
+      texts,
+      folder,
+      town,
+      work,
+      now: Date.now(),
       address: `http://${request.headers.host}/${session.place}/`,
       query: request.query as Visit['query'],
       close: () => void reply.raw.once('close', close),
@@ -283,7 +291,10 @@ async function surroundingsOf(
   place: string,
 ): Promise<Surroundings> {
   return {
-    ...{ texts, path, place, now },
+    texts,
+    path,
+    place,
+    now,
     silentSince: town?.silentSince,
     network: town && (town.trust.genesis.network || toHex(town.trust.networkId).slice(0, 8)),
     // A damaged key is reported by the page of keys; the frame must not hide it.

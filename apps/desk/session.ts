@@ -1,11 +1,13 @@
 /**
  * Who may use the desk: the browser that opened the printed address, and no other page in it.
  *
- * The address has a secret, which becomes a cookie at once and leaves the address bar. Browsers send a cookie of 127.0.0.1 to every port of this machine, so another
- * program that listens there could receive it. Therefore the cookie belongs to a path that is different at each start.
+ * The address has a secret, which becomes a cookie at once and leaves the address bar. Browsers send a cookie
+ * of 127.0.0.1 to every port of this machine, so another program that listens there could receive it.
+ * Therefore the cookie belongs to a path that is different at each start.
  *
- * Any website can send requests to local ports, also under a host name of its own that leads to 127.0.0.1. So each request must name the desk's own host, a request that
- * another page caused is refused, and only a form of the desk itself can change anything (Fetch standard, `Origin` and `Sec-Fetch-Site`).
+ * Any website can send requests to local ports, also under a host name of its own that leads to 127.0.0.1. So
+ * each request must name the desk's own host, a request that another page caused is refused, and only a form
+ * of the desk itself can change anything (Fetch standard, `Origin` and `Sec-Fetch-Site`).
  */
 import { timingSafeEqual } from 'node:crypto'
 import type { IncomingHttpHeaders } from 'node:http'
@@ -42,7 +44,10 @@ export function isForHost({ host }: IncomingHttpHeaders, own: string): boolean {
   return host === own
 }
 
-/** Whether the browser that opened the desk sent this request, from the address bar or from a page of the desk. */
+/**
+ * Whether the browser that opened the desk sent this request, from the address bar or from a page of the
+ * desk.
+ */
 export function isAllowed(
   session: Session,
   { method, headers }: { readonly method: string; readonly headers: IncomingHttpHeaders },

@@ -1,4 +1,7 @@
-/** Work that takes longer than a page should: it goes on while pages show that it does. What it has done is in files and on the chain, so it can be repeated after an interruption. */
+/**
+ * Work that takes longer than a page should: it goes on while pages show that it does. What it has done is in
+ * files and on the chain, so it can be repeated after an interruption.
+ */
 import { setTimeout as wait } from 'node:timers/promises'
 import { normalisePassphrase } from '../../node/keys/keystore.ts'
 import type { Prompter } from '../office/prompter.ts'
@@ -21,7 +24,10 @@ export class Work {
   readonly #running = new Set<Promise<void>>()
   readonly #stop = new AbortController()
 
-  /** Begins the work of the page at `place`, unless it is running already, and waits for a moment whether it ends. */
+  /**
+   * Begins the work of the page at `place`, unless it is running already, and waits for a moment whether it
+   * ends.
+   */
   async begin(place: string, run: (prompter: Prompter) => Promise<unknown>, passphrase = ''): Promise<void> {
     if (this.at(place)?.state === 'running') return
     const warnings: string[] = []
@@ -62,7 +68,9 @@ export class Work {
     return this.#desk('', [])
   }
 
-  /** What was asked at a terminal is answered: the page has shown everything, and its form had the passphrase. */
+  /**
+   * What was asked at a terminal is answered: the page has shown everything, and its form had the passphrase.
+   */
   #desk(passphrase: string, warnings: string[]): Prompter {
     return {
       progress: () => {},

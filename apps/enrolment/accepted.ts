@@ -1,7 +1,8 @@
 /**
- * Finds the people on rolls that the network has accepted, because the network holds no names. It looks for choices of
- * files that give these rolls. Such a choice never decides a roll that is still to sign, because a cheating registrar
- * picks the roll that is accepted first. It only keeps the people of an accepted group out of the other groups.
+ * Finds the people on rolls that the network has accepted, because the network holds no names. It looks for
+ * choices of files that give these rolls. Such a choice never decides a roll that is still to sign, because a
+ * cheating registrar picks the roll that is accepted first. It only keeps the people of an accepted group out
+ * of the other groups.
  */
 import { fromHex } from '../../core/base/index.ts'
 import type { Count } from './counts.ts'
@@ -24,9 +25,9 @@ const DETAILS = {
 } as const
 
 /**
- * Replaces each merged roll by the accepted one, if the files give that. `accepted` has the hashes of the accepted
- * rolls by the ids (UUID) of their elections, and `hashOf` computes such a hash. `acceptedEntries` are the entries
- * on these rolls.
+ * Replaces each merged roll by the accepted one, if the files give that. `accepted` has the hashes of the
+ * accepted rolls by the ids (UUID) of their elections, and `hashOf` computes such a hash. `acceptedEntries`
+ * are the entries on these rolls.
  */
 export function withAcceptedRolls(
   { merged, common, verified, counts }: MergedChoices,
@@ -102,11 +103,11 @@ function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<Listed>): reado
 }
 
 /**
- * Names the keys of an accepted roll; undefined if no count gives it. `own` has the entries of the counting files of
- * `desks` desks, and `matching` the entries of each count that gives the roll.
+ * Names the keys of an accepted roll; undefined if no count gives it. `own` has the entries of the counting
+ * files of `desks` desks, and `matching` the entries of each count that gives the roll.
  *
- * Two counts can give one roll with different names, if two people have logged in with one nonce. As in `standing.ts`,
- * the earlier log-in wins, unless most desks hold the entry that stands for the key.
+ * Two counts can give one roll with different names, if two people have logged in with one nonce. As in
+ * `standing.ts`, the earlier log-in wins, unless most desks hold the entry that stands for the key.
  */
 function namedRoll(
   election: string,

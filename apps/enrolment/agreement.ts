@@ -1,4 +1,7 @@
-/** Finds what the first lines of most desks' files agree on: the terms of the election, and the provider's keys. */
+/**
+ * Finds what the first lines of most desks' files agree on: the terms of the election, and the provider's
+ * keys.
+ */
 import type { JWK } from 'jose'
 import { calendarTime } from '../../core/base/index.ts'
 import { OfficeError } from '../office/error.ts'
@@ -19,7 +22,9 @@ export interface HeadFault {
 /** The fields of a public key. */
 const KEY_FIELDS = ['kty', 'n', 'e', 'crv', 'x', 'y'] as const
 
-/** Returns the files with the terms that more than half of all files have; none if there are no such terms. */
+/**
+ * Returns the files with the terms that more than half of all files have; none if there are no such terms.
+ */
 export function agreeingFiles<T extends { readonly head: EvidenceHead }>(files: readonly T[]): readonly T[] {
   const texts = files.map(({ head }) => termsText(head.terms))
   const most = texts.find((text) => 2 * texts.filter((other) => other === text).length > texts.length)

@@ -2,13 +2,14 @@
  * The entries of a desk, in its database. A person has one entry: that of the latest log-in.
  * It says whether it has replaced another one.
  *
- * While a person logs in at a desk, that desk can get further log-ins for tickets of its own, also through other desks.
- * So a log-in replaces an entry only if it was made after that entry had arrived here.
- * If the provider's clock is ahead, two entries out of one log-in can pass this rule. They cancel each other, and both
- * are kept as evidence.
+ * While a person logs in at a desk, that desk can get further log-ins for tickets of its own, also through
+ * other desks. So a log-in replaces an entry only if it was made after that entry had arrived here. If the
+ * provider's clock is ahead, two entries out of one log-in can pass this rule. They cancel each other, and
+ * both are kept as evidence.
  *
- * Any desk can bring a copy of an entry first: without its proofs, or with another person's log-in for the same nonce.
- * So a copy with proofs replaces one without, and no copy keeps it out. `standing.ts` decides between two people.
+ * Any desk can bring a copy of an entry first: without its proofs, or with another person's log-in for the
+ * same nonce. So a copy with proofs replaces one without, and no copy keeps it out. `standing.ts` decides
+ * between two people.
  *
  * A promise resolves when the entry is on the disk. Entries that arrive together are written together.
  */
@@ -85,7 +86,10 @@ export class Book {
     this.#database = database
   }
 
-  /** Opens the book. `placeOf` finds the person of an entry; the list of voters may have changed since the entry was made. */
+  /**
+   * Opens the book. `placeOf` finds the person of an entry; the list of voters may have changed since the
+   * entry was made.
+   */
   static async open(
     database: Database,
     placeOf: (entry: Entry) => number | undefined,
@@ -215,7 +219,10 @@ export class Book {
     return this.standing(place) === nonce ? this.#people.get(place)!.ids[0]! : entryId(nonce, entry)
   }
 
-  /** Notes whether the person has had an entry with another nonce. Proofs that come late do not delay the arrival. */
+  /**
+   * Notes whether the person has had an entry with another nonce. Proofs that come late do not delay the
+   * arrival.
+   */
   #withHistory(entry: NewEntry): NewEntry {
     const { place, nonce, at } = entry
     const known = this.#people.get(place)
@@ -305,8 +312,8 @@ export class Book {
 }
 
 /**
- * The id under which a new entry and its notice are stored. Two people can log in with one nonce, so the id also has
- * the hash of the token, which names the person. Older entries have the nonce alone as their id.
+ * The id under which a new entry and its notice are stored. Two people can log in with one nonce, so the id
+ * also has the hash of the token, which names the person. Older entries have the nonce alone as their id.
  */
 export function entryId(nonce: string, { token }: Entry): string {
   return nonce + sha256Hex(token)

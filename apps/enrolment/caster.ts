@@ -1,7 +1,8 @@
 /**
- * Hands in the ballots of exchanges: each desk has those of all voters, so nobody has to come again. It tries again until every ballot is on the certified board or the
- * exchange closes, also after a restart. Desks of several registrars do the same, and the network takes each ballot once.
- * It also hands in those that its registrar has taken from other desks' evidence (`lone-ballots.ts`).
+ * Hands in the ballots of exchanges: each desk has those of all voters, so nobody has to come again. It tries
+ * again until every ballot is on the certified board or the exchange closes, also after a restart. Desks of
+ * several registrars do the same, and the network takes each ballot once. It also hands in those that its
+ * registrar has taken from other desks' evidence (`lone-ballots.ts`).
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -124,7 +125,9 @@ export class Caster {
       }
     await this.#handIn(client, uuid, waiting, phase === 'open')
     const state = {
-      ...{ ballots, onBoard: onBoard.size, notOnRoll: notOnRoll.size },
+      ballots,
+      onBoard: onBoard.size,
+      notOnRoll: notOnRoll.size,
       isOver: phase !== 'open' || onBoard.size + notOnRoll.size === ballots,
     }
     const before = this.#states[uuid]
@@ -160,7 +163,8 @@ export class Caster {
     )
     for (const [i, { credential }] of missing.entries()) {
       const { takenBy, refusals } = fateOf(submissions, i)
-      // A peer that has too much to do gets the ballot again. All other answers are looked up on the certified board.
+      // A peer that has too much to do gets the ballot again. All other answers are looked up on the
+      // certified board.
       if (takenBy.length > 0 || refusals.some(({ code }) => code !== 'busy')) sent.add(credential)
     }
   }

@@ -20,7 +20,10 @@ export function isOlder(one: EvidenceHead, other: EvidenceHead): boolean {
   return (one.exportedAt ?? -1) < (other.exportedAt ?? -1)
 }
 
-/** Returns warnings about files that are missing, early or without a time. `heads` has those with other terms, too. */
+/**
+ * Returns warnings about files that are missing, early or without a time. `heads` has those with other terms,
+ * too.
+ */
 export function completenessWarnings(
   heads: readonly EvidenceHead[],
   terms: Terms,
@@ -54,7 +57,10 @@ export function completenessWarnings(
   return warnings
 }
 
-/** Names the registrars without a file. One file is enough to name a registrar, so that no desk can conceal another. */
+/**
+ * Names the registrars without a file. One file is enough to name a registrar, so that no desk can conceal
+ * another.
+ */
 function absentRegistrars(heads: readonly EvidenceHead[]): readonly string[] {
   const keys = new Set(heads.flatMap(({ registrars = [] }) => registrars))
   for (const { key } of heads) keys.delete(key.registrar)

@@ -1,6 +1,6 @@
 /**
- * Counts other choices of files. The signers of an accepted roll can have had other files than this registrar: a
- * cheating desk signs several, and a file can be missing.
+ * Counts other choices of files. The signers of an accepted roll can have had other files than this
+ * registrar: a cheating desk signs several, and a file can be missing.
  */
 import { type Found, standingEntries } from './standing.ts'
 
@@ -23,8 +23,8 @@ export interface Count {
 }
 
 /**
- * Yields the count of the counting files, and then the counts of at least two desks in which one or two desks have
- * another file or none. `fitting` returns the entries that have room on the rolls.
+ * Yields the count of the counting files, and then the counts of at least two desks in which one or two desks
+ * have another file or none. `fitting` returns the entries that have room on the rolls.
  */
 export function* countsOf(
   valid: readonly Found[],

@@ -1,4 +1,7 @@
-/** Counts what a desk does, and logs the counts once a day. Single events are not logged, because their times would show who did something. */
+/**
+ * Counts what a desk does, and logs the counts once a day. Single events are not logged, because their times
+ * would show who did something.
+ */
 import type { Logger } from '../../node/log.ts'
 
 /** How often the date is compared. */

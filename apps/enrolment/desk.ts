@@ -1,6 +1,7 @@
 /**
- * An enrolment desk: a registrar's service at which voters log in to get onto a roll. It sends people to the identity provider, checks the entries of their devices, and
- * keeps them as evidence for the other registrars. `server.ts` has its addresses.
+ * An enrolment desk: a registrar's service at which voters log in to get onto a roll. It sends people to the
+ * identity provider, checks the entries of their devices, and keeps them as evidence for the other
+ * registrars. `server.ts` has its addresses.
  */
 
 import {
@@ -82,7 +83,8 @@ const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> 
 export class EnrolmentDesk {
   readonly #parts: DeskParts
   /**
-   * The log-ins that have been charged to their person. Another desk sees them all, and could send one again and again.
+   * The log-ins that have been charged to their person. Another desk sees them all, and could send one again
+   * and again.
    */
   readonly #charged = new RecentMap<true>(PERSONS_REMEMBERED)
   readonly #ofPersons = new Budget({
@@ -104,7 +106,9 @@ export class EnrolmentDesk {
     return { ...notice, key: publicPart(key) }
   }
 
-  /** Returns the address at which a person logs in. `returnTo` must be one that {@link returnAddress} accepts. */
+  /**
+   * Returns the address at which a person logs in. `returnTo` must be one that {@link returnAddress} accepts.
+   */
   async logIn(nonce: string, returnTo: string, isByReference = false): Promise<string> {
     const { passages, provider } = this.#parts
     if (!/^[0-9a-f]{64}$/.test(nonce))
@@ -119,8 +123,8 @@ export class EnrolmentDesk {
   }
 
   /**
-   * Takes the provider's answer. Returns the address with the token or its reference, or with the reason why there is
-   * none. `query` begins with a question mark.
+   * Takes the provider's answer. Returns the address with the token or its reference, or with the reason why
+   * there is none. `query` begins with a question mark.
    */
   async loggedIn(query: string, host = ''): Promise<string> {
     const { passages, provider } = this.#parts
@@ -153,7 +157,10 @@ export class EnrolmentDesk {
     )
   }
 
-  /** Returns the address to which a log-in returns, without its fragment: a page of the settings, or a program on the voter's own machine. */
+  /**
+   * Returns the address to which a log-in returns, without its fragment: a page of the settings, or a program
+   * on the voter's own machine.
+   */
   returnAddress(text: string): string | undefined {
     if (text.length > RETURN_LENGTH_MAX || !URL.canParse(text)) return undefined
     const url = new URL(text)
@@ -270,7 +277,10 @@ function publicPart({ privateKey: _, ...key }: DeskSigner): DeskKey {
   return key
 }
 
-/** Leaves out the proofs and ballots that do not count, which would only need room. The log-in is for all tickets, so these stay. */
+/**
+ * Leaves out the proofs and ballots that do not count, which would only need room. The log-in is for all
+ * tickets, so these stay.
+ */
 function withoutOthers(
   tickets: readonly HandedTicket[],
   own: readonly HandedTicket[],

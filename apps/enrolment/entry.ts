@@ -1,6 +1,6 @@
 /**
- * Checks an entry: a log-in and the tickets that it stands for. Desks do it when a voter hands in, and registrars do it again weeks later when they make the roll.
- * The result depends only on the arguments.
+ * Checks an entry: a log-in and the tickets that it stands for. Desks do it when a voter hands in, and
+ * registrars do it again weeks later when they make the roll. The result depends only on the arguments.
  */
 import * as z from 'zod'
 import type { DeskRefusalCode, Entry, HandedTicket } from '../../client/index.ts'
@@ -106,12 +106,12 @@ export class EntryCheck {
   }
 
   /**
-   * Verifies the tickets that count for a person, and returns only these: the one of the election; or, for the person's number of votes, one of an exchange and one of
-   * an exchange in reserve.
+   * Verifies the tickets that count for a person, and returns only these: the one of the election; or, for
+   * the person's number of votes, one of an exchange and one of an exchange in reserve.
    *
-   * Older devices made no proofs for an exchange, so a desk can strip them from an entry, and older desks stored false
-   * ones. Such tickets come back with all their proofs or with none. Without them, they give way to a copy that has
-   * them (`book.ts`, `standing.ts`).
+   * Older devices made no proofs for an exchange, so a desk can strip them from an entry, and older desks
+   * stored false ones. Such tickets come back with all their proofs or with none. Without them, they give way
+   * to a copy that has them (`book.ts`, `standing.ts`).
    */
   tickets({ entry, nonce, person }: Identified): Result<readonly HandedTicket[], EntryRefusal> {
     const own = entry.tickets.flatMap((ticket) => {
@@ -147,7 +147,8 @@ function rollProblem({ credential }: HandedTicket): string | undefined {
 function proofProblem({ election, credential, proof }: HandedTicket, nonce: string): string | undefined {
   if (proof === undefined) return 'the ticket has no proof'
   const enrolment = {
-    ...{ name: nonce, credential: fromHex(credential, CREDENTIAL_BYTES)! },
+    name: nonce,
+    credential: fromHex(credential, CREDENTIAL_BYTES)!,
     proof: fromHex(proof, PROOF_BYTES)!,
   }
   const verified = verifyEnrolment(election, enrolment)

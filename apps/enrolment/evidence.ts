@@ -1,6 +1,8 @@
 /**
- * The evidence of a desk, in a file for the other registrars: JSON, one object a line. The first line has the terms of the election and the keys of the identity
- * provider, the next ones have the entries, and the last one is the desk's signature. The file has names and log-ins, so it is as confidential as the list of voters.
+ * The evidence of a desk, in a file for the other registrars: JSON, one object a line. The first line has the
+ * terms of the election and the keys of the identity provider, the next ones have the entries, and the last
+ * one is the desk's signature. The file has names and log-ins, so it is as confidential as the list of
+ * voters.
  */
 import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
@@ -27,8 +29,8 @@ export interface EvidenceHead {
   /** The name of the desk's registrar, in the desk's own words. */
   readonly registrar: string
   /**
-   * Public keys of all registrars of the election, in hexadecimal, as the network certified them. Older files have
-   * none.
+   * Public keys of all registrars of the election, in hexadecimal, as the network certified them. Older files
+   * have none.
    */
   readonly registrars?: readonly string[]
   /** The names of these registrars in the genesis file, by their keys. Older files have none. */
@@ -43,19 +45,27 @@ const HEAD: z.ZodType<EvidenceHead> = z.object({
   kind: z.literal('psephos enrolment evidence'),
   version: z.literal(1),
   terms: z.object({
-    ...{ network: z.string().regex(/^[0-9a-f]{64}$/), election: z.string() },
-    ...{ opensAt: z.number(), closesAt: z.number(), issuer: z.string() },
-    ...{ audiences: listOf(z.string()), acr: listOf(z.string()) },
-    ...{ person: recordOf(z.string()), exchanges: listOf(z.string()) },
+    network: z.string().regex(/^[0-9a-f]{64}$/),
+    election: z.string(),
+    opensAt: z.number(),
+    closesAt: z.number(),
+    issuer: z.string(),
+    audiences: listOf(z.string()),
+    acr: listOf(z.string()),
+    person: recordOf(z.string()),
+    exchanges: listOf(z.string()),
     assignsAddresses: z.boolean().exactOptional(),
   }),
-  ...{ electionName: z.string(), registrar: z.string() },
+  electionName: z.string(),
+  registrar: z.string(),
   registrars: listOf(z.string()).exactOptional(),
   names: recordOf(z.string()).exactOptional(),
   exportedAt: z.int().min(0).exactOptional(),
   key: z.object({
-    ...{ publicKey: z.string(), registrar: z.string() },
-    ...{ until: z.number(), signature: z.string() },
+    publicKey: z.string(),
+    registrar: z.string(),
+    until: z.number(),
+    signature: z.string(),
   }),
   providerKeys: listOf(z.looseObject({ kty: z.string(), kid: z.string().exactOptional() })),
 })
@@ -71,7 +81,10 @@ export async function writeEvidence(
   { privateKey, ...key }: DeskSigner,
 ): Promise<number> {
   const first: EvidenceHead = {
-    ...{ kind: 'psephos enrolment evidence', version: 1, ...head, key },
+    kind: 'psephos enrolment evidence',
+    version: 1,
+    ...head,
+    key,
     providerKeys: await book.keys(),
   }
   const hash = createHash('sha256')
@@ -137,7 +150,9 @@ export async function* readEntries(path: string): AsyncGenerator<Kept> {
     throw invalid(path, 'is incomplete or was altered; ask for it again')
 }
 
-/** Returns 160 bits of the hash that the desk has signed, in hexadecimal. It does not verify the signature. */
+/**
+ * Returns 160 bits of the hash that the desk has signed, in hexadecimal. It does not verify the signature.
+ */
 export async function fingerprintOf(path: string): Promise<string> {
   const hash = createHash('sha256')
   let waiting = ''

@@ -1,6 +1,7 @@
 /**
- * What a desk must know from the network: the election, its registrars and its exchanges, as a quorum of the validators certified them. The desk keeps them in its
- * directory, so that it can be restarted while the network is away.
+ * What a desk must know from the network: the election, its registrars and its exchanges, as a quorum of the
+ * validators certified them. The desk keeps them in its directory, so that it can be restarted while the
+ * network is away.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -31,7 +32,9 @@ const FACTS: z.ZodType<ElectionFacts> = z.object({
   exchanges: z.array(z.string()),
 })
 
-/** Reads the facts from the network. Undefined while the trustees are still making the keys of the exchanges. */
+/**
+ * Reads the facts from the network. Undefined while the trustees are still making the keys of the exchanges.
+ */
 export async function readFacts(
   client: Pick<Client, 'election' | 'exchanges' | 'genesis'>,
   uuid: string,
@@ -47,7 +50,10 @@ export async function readFacts(
   const exchanges = preparedExchanges(found)
   return (
     exchanges && {
-      ...{ election: uuid, electionName: draft.name, opensAt: draft.opensAt, exchanges },
+      election: uuid,
+      electionName: draft.name,
+      opensAt: draft.opensAt,
+      exchanges,
       registrars: draft.registrars.map((key) => [toHex(key), nameOf(genesis, 'registrar', key)]),
     }
   )

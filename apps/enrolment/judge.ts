@@ -30,8 +30,8 @@ export class Judge {
   /**
    * Returns a function that judges the entries of one file. Its verdicts do not depend on other files.
    *
-   * An entry is charged to the person whom its token names, before anything is verified. A limit on false signatures
-   * would hit an honest file with a key of the provider that most desks lack.
+   * An entry is charged to the person whom its token names, before anything is verified. A limit on false
+   * signatures would hit an honest file with a key of the provider that most desks lack.
    */
   forFile(): (value: unknown) => Promise<Verdict> {
     const counts = new Map<Listed | undefined, number>()

@@ -1,4 +1,7 @@
-/** Keeps the provider's public keys: in memory to verify tokens, and in the book as evidence, because a provider forgets its old keys. */
+/**
+ * Keeps the provider's public keys: in memory to verify tokens, and in the book as evidence, because a
+ * provider forgets its old keys.
+ */
 import type { Logger } from '../../node/log.ts'
 import type { Book } from './book.ts'
 import { KEYS_INTERVAL_MS, PROVIDER_PAUSE_MS } from './limits.ts'

@@ -1,6 +1,7 @@
 /**
- * The key of an enrolment desk. A registrar makes it on their own machine and signs it for one election and until a date. So the registrar's key is never on a server,
- * and somebody who steals the desk's key can only write receipts.
+ * The key of an enrolment desk. A registrar makes it on their own machine and signs it for one election and
+ * until a date. So the registrar's key is never on a server, and somebody who steals the desk's key can only
+ * write receipts.
  */
 import * as z from 'zod'
 import { deskKeyBytes, isSigned } from '../../client/index.ts'
@@ -41,7 +42,10 @@ export interface DeskKeyOptions extends OfficeOptions {
   readonly until?: string
 }
 
-/** Makes the key of a desk for an election, signed by one of the election's registrars, and writes it into a new file. */
+/**
+ * Makes the key of a desk for an election, signed by one of the election's registrars, and writes it into a
+ * new file.
+ */
 export async function createDeskKey(
   election: string,
   { out, until: text, ...options }: DeskKeyOptions,
@@ -66,7 +70,11 @@ export async function createDeskKey(
     const key = { publicKey: toHex(publicKeyOf(privateKey)), registrar, until }
     const signature = toHex(sign(deskKeyBytes(network, election, key), pen.privateKey))
     const file: z.infer<typeof FILE> = {
-      ...{ kind: 'psephos enrolment desk', network, election, ...key, signature },
+      kind: 'psephos enrolment desk',
+      network,
+      election,
+      ...key,
+      signature,
       privateKey: toHex(privateKey),
     }
     await writeNewFile(out, `${JSON.stringify(file, undefined, 2)}\n`, 0o600)
@@ -87,7 +95,10 @@ export async function readDeskKey(path: string, place: KeyPlace): Promise<DeskSi
   return parseDeskKey(await readKeyFile(path).catch(hint), path, place)
 }
 
-/** Returns a handler for errors of {@link readKeyFile}. If the file is missing, it throws an error with this message instead. */
+/**
+ * Returns a handler for errors of {@link readKeyFile}. If the file is missing, it throws an error with this
+ * message instead.
+ */
 export function missing(message: string): (error: unknown) => never {
   return (error) => {
     if ((error as { readonly code?: unknown }).code !== 'key-missing') throw error

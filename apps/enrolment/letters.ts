@@ -1,6 +1,7 @@
 /**
- * Voters who did not log in and got a letter instead. `psephos credentials generate` made their credentials, or their tickets for an exchange, from the list of those who are
- * missing. The other registrars need only the public parts: the register and the roll.
+ * Voters who did not log in and got a letter instead. `psephos credentials generate` made their credentials,
+ * or their tickets for an exchange, from the list of those who are missing. The other registrars need only
+ * the public parts: the register and the roll.
  */
 import { join } from 'node:path'
 import { listText, toHex } from '../../core/base/index.ts'
@@ -31,8 +32,9 @@ export interface LetterRoll {
 }
 
 /**
- * Reads directories with letters. Each option is a directory, or `UUID=DIRECTORY` if the election has exchanges, or one with a directory for each of them. Refuses letters of people who are on a roll already, because
- * they could vote twice.
+ * Reads directories with letters. Each option is a directory, or `UUID=DIRECTORY` if the election has
+ * exchanges, or one with a directory for each of them. Refuses letters of people who are on a roll already,
+ * because they could vote twice.
  */
 export async function readLetters(
   options: readonly string[],
@@ -138,7 +140,10 @@ function withOwners(
   return letters.map((one) => (one === own ? { ...one, owners } : one))
 }
 
-/** An enrolment desk sees all tickets. With one of them in a letter, its owner would be struck off in another's place. */
+/**
+ * An enrolment desk sees all tickets. With one of them in a letter, its owner would be struck off in
+ * another's place.
+ */
 function requireNewKeys(
   letters: readonly LetterRoll[],
   rolls: ReadonlyMap<string, readonly Enrollee[]>,
@@ -188,7 +193,8 @@ function holderProblem(
 }
 
 /**
- * A reserve has no register of its own, so it takes only as many tickets as the register of its first exchange names.
+ * A reserve has no register of its own, so it takes only as many tickets as the register of its first
+ * exchange names.
  */
 function requireNamedReserves(
   letters: readonly LetterRoll[],

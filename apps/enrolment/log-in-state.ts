@@ -1,6 +1,6 @@
 /**
- * What a desk must remember while a person is at the identity provider. It travels as OpenID Connect's `state`, encrypted, so the desk stores nothing, needs no cookie,
- * and can be restarted meanwhile.
+ * What a desk must remember while a person is at the identity provider. It travels as OpenID Connect's
+ * `state`, encrypted, so the desk stores nothing, needs no cookie, and can be restarted meanwhile.
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
 import { fromJson } from '../../core/base/index.ts'

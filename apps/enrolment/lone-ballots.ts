@@ -1,9 +1,10 @@
 /**
- * The ballots of exchanges that no honest desk may have. An entry counts even if one desk alone holds it, and that desk
- * could withhold its ballot. So the registrar copies these ballots from the evidence into a file for its own
- * desk (`caster.ts`).
+ * The ballots of exchanges that no honest desk may have. An entry counts even if one desk alone holds it, and
+ * that desk could withhold its ballot. So the registrar copies these ballots from the evidence into a file
+ * for its own desk (`caster.ts`).
  *
- * Such an entry must count. Otherwise, if one honest desk misses a voter, a cheating desk could remove that voter.
+ * Such an entry must count. Otherwise, if one honest desk misses a voter, a cheating desk could remove that
+ * voter.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -25,7 +26,10 @@ const fileIn = (directory: string): string => join(directory, 'ballots.json')
 
 const idOf = ({ person, nonce }: Found): string => `${person.place}/${nonce}`
 
-/** Returns the entries with usable copies in at most half of the first `desks` files, in the order of the list. */
+/**
+ * Returns the entries with usable copies in at most half of the first `desks` files, in the order of the
+ * list.
+ */
 export function loneAmong(
   entries: readonly Found[],
   copies: readonly Found[],
@@ -70,7 +74,9 @@ export async function writeLoneBallots(directory: string, ballots: readonly Hand
   return fileIn(directory)
 }
 
-/** Reads the ballots that a registrar has put into the directory of its desk; none if there is no such file. */
+/**
+ * Reads the ballots that a registrar has put into the directory of its desk; none if there is no such file.
+ */
 export async function readLoneBallots(directory: string): Promise<readonly HandedTicket[]> {
   const path = fileIn(directory)
   if (!(await exists(path))) return []

@@ -1,8 +1,8 @@
 /**
- * Merges the evidence of all desks. Each entry has a log-in that the identity provider has signed, so a desk cannot
- * invent or change one. What most desks agree on counts as the terms of the election and as the provider's keys, and
- * decides between entries (`standing.ts`). A file with other terms gives only a note. The result depends only on the
- * files and the list of voters.
+ * Merges the evidence of all desks. Each entry has a log-in that the identity provider has signed, so a desk
+ * cannot invent or change one. What most desks agree on counts as the terms of the election and as the
+ * provider's keys, and decides between entries (`standing.ts`). A file with other terms gives only a note.
+ * The result depends only on the files and the list of voters.
  */
 
 import type { HandedTicket } from '../../client/index.ts'
@@ -73,7 +73,9 @@ export interface Merged {
 export interface MergeSteps {
   /** Called after each entry. */
   readonly onEntry?: (done: number) => void
-  /** Public keys of the election's registrars in hexadecimal, if the caller has read them from the network. */
+  /**
+   * Public keys of the election's registrars in hexadecimal, if the caller has read them from the network.
+   */
   readonly registrars?: readonly string[] | undefined
   /** Names the registrar with this key, if the caller has read the names from the network. */
   readonly registrarName?: ((key: string) => string) | undefined
@@ -105,7 +107,9 @@ export async function mergeEvidence(
   return (await mergeChoices(paths, [], voters, steps)).merged
 }
 
-/** Merges the files of `paths`. `otherPaths` are further signed files of the desks, which only the counts use. */
+/**
+ * Merges the files of `paths`. `otherPaths` are further signed files of the desks, which only the counts use.
+ */
 export async function mergeChoices(
   paths: readonly string[],
   otherPaths: readonly string[],
@@ -142,7 +146,9 @@ export async function mergeChoices(
     faults.push(...replacedAt(heads[file]!.registrar, replaced))
     for (const [reason, count] of [...refused].sort(([a], [b]) => (a < b ? -1 : 1)))
       faults.push({
-        ...{ code: 'entries-invalid', desk: heads[file]!.registrar, people: [] },
+        code: 'entries-invalid',
+        desk: heads[file]!.registrar,
+        people: [],
         detail: `${count === 1 ? 'one entry does' : `${count} entries do`} not count: ${reason}`,
       })
   }
@@ -260,8 +266,8 @@ function refuseDoubles(files: readonly File[]): void {
 }
 
 /**
- * Any key can sign the key of a desk, so one registrar could bring several files and be "most desks". Each file names
- * the registrars of the election, and one honest file is enough to keep out all other keys.
+ * Any key can sign the key of a desk, so one registrar could bring several files and be "most desks". Each
+ * file names the registrars of the election, and one honest file is enough to keep out all other keys.
  */
 function refuseStrangers(files: readonly File[], certified: readonly string[] | undefined): void {
   for (const { path, head } of files) {
@@ -278,7 +284,10 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
   }
 }
 
-/** A desk cannot prove this, so each has its own list: a cheating one cannot hide a name among many false ones. */
+/**
+ * A desk cannot prove this, so each has its own list: a cheating one cannot hide a name among many false
+ * ones.
+ */
 function replacedAt(desk: string, replaced: ReadonlySet<Listed>): readonly MergeFault[] {
   if (replaced.size === 0) return []
   const people = [...replaced].sort((a, b) => a.place - b.place).map(({ name }) => name)
@@ -299,7 +308,9 @@ function missingIn(file: number, desk: string, entries: readonly Found[]): reado
   if (missing.length === 0) return []
   return [
     {
-      ...{ code: 'entries-missing', desk, people: missing.map(({ person }) => person.name) },
+      code: 'entries-missing',
+      desk,
+      people: missing.map(({ person }) => person.name),
       detail:
         `it lacks ${missing.length} of ${entries.length} entries that other desks have: it was away for a ` +
         "while, the voters' devices did not hand in there, or it leaves voters out. They are on the roll",

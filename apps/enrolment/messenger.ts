@@ -1,6 +1,6 @@
 /**
- * Tells people by e-mail that somebody enrolled in their name: a channel that neither the voters' page nor the identity provider controls. Whoever did not do it
- * complains while there is time.
+ * Tells people by e-mail that somebody enrolled in their name: a channel that neither the voters' page nor
+ * the identity provider controls. Whoever did not do it complains while there is time.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Logger } from '../../node/log.ts'
@@ -92,7 +92,10 @@ export class Messenger {
     }
   }
 
-  /** Sends what waits over one connection, until the server refuses something. After that, many servers take nothing more on the same connection. */
+  /**
+   * Sends what waits over one connection, until the server refuses something. After that, many servers take
+   * nothing more on the same connection.
+   */
   async #sendAll(): Promise<void> {
     const { server, password } = this.#messages
     const connection = await MailConnection.open(server, password)

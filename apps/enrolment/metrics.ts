@@ -1,6 +1,7 @@
 /**
- * The metrics of a desk for Prometheus. Only programs on the same machine can read them. They tell nothing about persons: with a reading every few seconds, a count
- * of entries would show when somebody enrolled. So what people did is counted by whole days (UTC), and processor time is left out.
+ * The metrics of a desk for Prometheus. Only programs on the same machine can read them. They tell nothing
+ * about persons: with a reading every few seconds, a count of entries would show when somebody enrolled. So
+ * what people did is counted by whole days (UTC), and processor time is left out.
  */
 
 import { type HttpServer, startHttpServer } from '../../node/http/server.ts'

@@ -1,4 +1,6 @@
-/** Names the desks in a report. A desk writes its own file, so it could bear the name of another registrar. */
+/**
+ * Names the desks in a report. A desk writes its own file, so it could bear the name of another registrar.
+ */
 import { printable } from '../office/text.ts'
 import type { EvidenceHead } from './evidence.ts'
 import { QUOTE_LENGTH_MAX } from './limits.ts'
@@ -13,8 +15,8 @@ export function quoted(text: string): string {
 }
 
 /**
- * Gives each file the name that most files have for its registrar's key. If the files disagree without a majority, or
- * two desks have one name, the key follows the name.
+ * Gives each file the name that most files have for its registrar's key. If the files disagree without a
+ * majority, or two desks have one name, the key follows the name.
  */
 export function withAgreedNames(heads: readonly EvidenceHead[]): readonly EvidenceHead[] {
   const agreed = heads.map((head) => agreedName(head, heads))

@@ -1,4 +1,7 @@
-/** The e-mail that tells people of an entry in their name. It has no link, so that nobody learns to press links in such e-mails. */
+/**
+ * The e-mail that tells people of an entry in their name. It has no link, so that nobody learns to press
+ * links in such e-mails.
+ */
 import { type MailText, writeMail } from '../office/mail/text.ts'
 import type { Messages } from './messenger.ts'
 import type { Confirmation } from './settings.ts'

@@ -1,7 +1,7 @@
 /**
- * Keeps each group of an exchange within the ledger's limit, because the ledger refuses a longer roll as a whole. The
- * device chooses the group, so a desk can fill one: with log-ins that it steals, or by refusing the other entries of
- * older pages.
+ * Keeps each group of an exchange within the ledger's limit, because the ledger refuses a longer roll as a
+ * whole. The device chooses the group, so a desk can fill one: with log-ins that it steals, or by refusing
+ * the other entries of older pages.
  */
 import { MAX_MIXED } from '../../core/ledger/index.ts'
 import type { Found } from './standing.ts'
@@ -14,8 +14,8 @@ export interface Capped {
 }
 
 /**
- * Drops entries until each group fits. An entry is dropped from an exchange and its reserve together, so that the person
- * can get a letter. Letters get only the room that is left, because their maker holds their codes.
+ * Drops entries until each group fits. An entry is dropped from an exchange and its reserve together, so that
+ * the person can get a letter. Letters get only the room that is left, because their maker holds their codes.
  */
 export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchanges'>): Capped {
   const groups = new Map<string, string[]>()
@@ -35,8 +35,8 @@ export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchang
 }
 
 /**
- * Orders entries so that the desks take turns, each with its earliest tokens first. So the list ends with the entries
- * of the desk through which most of them came.
+ * Orders entries so that the desks take turns, each with its earliest tokens first. So the list ends with the
+ * entries of the desk through which most of them came.
  */
 function byTurns(entries: readonly Found[]): readonly Found[] {
   const seen = new Map<string, number>()

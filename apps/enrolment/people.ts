@@ -1,6 +1,7 @@
 /**
- * Finds the person on the list of voters that a log-in belongs to. Every claim that the settings name must be the same as the cell in its column, except for capitals
- * and blanks. If nobody or several people fit, a human decides: there is no closest match.
+ * Finds the person on the list of voters that a log-in belongs to. Every claim that the settings name must be
+ * the same as the cell in its column, except for capitals and blanks. If nobody or several people fit, a
+ * human decides: there is no closest match.
  */
 import type { Voter, VoterList } from '../office/index.ts'
 import { headingKey } from '../office/reading/headings.ts'
@@ -10,7 +11,10 @@ import { CLAIM_LENGTH_MAX } from './limits.ts'
 /** What the provider says about a person. */
 export type Claims = Readonly<Record<string, unknown>>
 
-/** The column of the list that each claim is compared with: its heading, or `name`, `id` and `email` for those that the reader of lists knows. */
+/**
+ * The column of the list that each claim is compared with: its heading, or `name`, `id` and `email` for those
+ * that the reader of lists knows.
+ */
 export type PersonRule = Readonly<Record<string, string>>
 
 /** A voter, and the place in the list, from 0. */
@@ -36,8 +40,8 @@ export class People {
   readonly #empty: Listed[] = []
 
   /**
-   * `rule` names columns that the list has; {@link missingColumn} says which one it does not have. `assignsAddresses`
-   * says that people cannot choose their e-mail addresses at the provider.
+   * `rule` names columns that the list has; {@link missingColumn} says which one it does not have.
+   * `assignsAddresses` says that people cannot choose their e-mail addresses at the provider.
    */
   constructor(list: VoterList, rule: PersonRule, assignsAddresses = false) {
     this.#assignsAddresses = assignsAddresses
@@ -112,10 +116,15 @@ function readerOf(
   return isName ? ({ name }) => name : undefined
 }
 
-/** The claims with a person's name. All others can name an account, whose look-alike may be another person's. */
+/**
+ * The claims with a person's name. All others can name an account, whose look-alike may be another person's.
+ */
 const NAME_CLAIMS: ReadonlySet<string> = new Set(['name', 'given_name', 'middle_name', 'family_name'])
 
-/** Invisible marks and the signs for kelvin, angstrom and ohm, which the comparison drops or takes for letters. */
+/**
+ * Invisible marks and the signs for kelvin, angstrom and ohm, which the comparison drops or takes for
+ * letters.
+ */
 const FOLDED = /[\p{Cf}\u212a\u212b\u2126]/u
 
 function claimText(claims: Claims, claim: string): string {

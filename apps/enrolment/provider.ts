@@ -1,4 +1,7 @@
-/** The identity provider, as a desk talks to it: OpenID Connect's code flow with PKCE, and the provider's public keys. */
+/**
+ * The identity provider, as a desk talks to it: OpenID Connect's code flow with PKCE, and the provider's
+ * public keys.
+ */
 import type { JWK } from 'jose'
 import * as oidc from 'openid-client'
 import { isThisMachine } from '../office/mail/server.ts'
@@ -31,7 +34,10 @@ export interface LogInRequest {
   readonly verifier: string
 }
 
-/** Why there is no token: the provider does not answer, the person did not finish, or the answer makes no sense. */
+/**
+ * Why there is no token: the provider does not answer, the person did not finish, or the answer makes no
+ * sense.
+ */
 export class ProviderError extends Error {
   readonly code: 'provider-down' | 'not-logged-in' | 'token-invalid'
   constructor(code: ProviderError['code'], message: string, cause?: unknown) {
@@ -60,7 +66,10 @@ export class Provider {
       ...Object.fromEntries(claims.filter((claim) => claim !== 'sub').map((claim) => [claim, null])),
     }
     const url = oidc.buildAuthorizationUrl(configuration, {
-      ...{ redirect_uri: redirect, scope: [...new Set(['openid', ...scopes])].join(' '), nonce, state },
+      redirect_uri: redirect,
+      scope: [...new Set(['openid', ...scopes])].join(' '),
+      nonce,
+      state,
       code_challenge: await oidc.calculatePKCECodeChallenge(verifier),
       code_challenge_method: 'S256',
       // The person logs in now, even if the browser still has a session at the provider.
@@ -71,12 +80,17 @@ export class Provider {
     return url.href
   }
 
-  /** Exchanges the provider's answer for the signed token. `address` is the one that the browser was sent to. */
+  /**
+   * Exchanges the provider's answer for the signed token. `address` is the one that the browser was sent to.
+   */
   async token(address: URL, { nonce, state, verifier }: Omit<LogInRequest, 'redirect'>): Promise<string> {
     const configuration = await this.#discover()
     try {
       const answer = await oidc.authorizationCodeGrant(configuration, address, {
-        ...{ pkceCodeVerifier: verifier, expectedNonce: nonce, expectedState: state, idTokenExpected: true },
+        pkceCodeVerifier: verifier,
+        expectedNonce: nonce,
+        expectedState: state,
+        idTokenExpected: true,
       })
       return answer.id_token!
     } catch (error) {
@@ -116,7 +130,10 @@ export class Provider {
     }
   }
 
-  /** Says what the provider offers: its claims, if it lists them; whether its signatures can be verified by others; and how many keys it has. */
+  /**
+   * Says what the provider offers: its claims, if it lists them; whether its signatures can be verified by
+   * others; and how many keys it has.
+   */
   async describe(): Promise<{
     readonly claims?: readonly string[]
     readonly signs: boolean
@@ -156,7 +173,10 @@ function down(cause: unknown): ProviderError {
   return new ProviderError('provider-down', 'the identity provider does not answer', cause)
 }
 
-/** Sends the secret as the provider wants it. `client_secret_basic` is what the standard expects of a provider that says nothing. */
+/**
+ * Sends the secret as the provider wants it. `client_secret_basic` is what the standard expects of a provider
+ * that says nothing.
+ */
 function authentication(secret: string | undefined): oidc.ClientAuth {
   if (secret === undefined) return oidc.None()
   const [basic, post] = [oidc.ClientSecretBasic(secret), oidc.ClientSecretPost(secret)]

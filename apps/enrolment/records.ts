@@ -1,6 +1,6 @@
 /**
- * Reads what a desk has stored, while it runs or when it is stopped. A running desk has its database locked, so a copy is read, which is removed at once: it has names
- * and log-ins.
+ * Reads what a desk has stored, while it runs or when it is stopped. A running desk has its database locked,
+ * so a copy is read, which is removed at once: it has names and log-ins.
  */
 import { randomUUID } from 'node:crypto'
 import { rm, stat } from 'node:fs/promises'

@@ -31,7 +31,9 @@ export interface MakeRollOptions extends VoterOptions {
   readonly format?: TableFormat
   /** Directories with the letters of people who did not log in. */
   readonly letters?: readonly string[]
-  /** Public keys of the election's registrars in hexadecimal, if the caller has read them from the network. */
+  /**
+   * Public keys of the election's registrars in hexadecimal, if the caller has read them from the network.
+   */
   readonly registrars?: readonly string[]
   /** Names the registrar with this key, if the caller has read the names from the network. */
   readonly registrarName?: (key: string) => string
@@ -138,9 +140,14 @@ export async function makeRolls(
   const missing = join(out, `missing.${format}`)
   if (absent.length > 0) await writeMissing(missing, absent, people, list.isWeighted)
   return {
-    ...{ election: terms.election, electionName, isExchange, desks, enrolled },
+    election: terms.election,
+    electionName,
+    isExchange,
+    desks,
+    enrolled,
     ...(await withLoneBallots(choices, merged.acceptedEntries, out, faults)),
-    ...{ eligible: people.all.length, rolls: written },
+    eligible: people.all.length,
+    rolls: written,
     empty: all.filter((one) => !rolls.includes(one)).map(({ election }) => election),
     byLetter: letters.reduce((sum, one) => sum + one.people.length, 0),
     ...(absent.length > 0 && { missing }),
@@ -205,7 +212,10 @@ async function writeMissing(
   isWeighted: boolean,
 ): Promise<void> {
   const rows = absent.map(({ name, weight, id = '', email = '', others = [] }) => [
-    ...[name, ...(isWeighted ? [`${weight}`] : []), id, email],
+    name,
+    ...(isWeighted ? [`${weight}`] : []),
+    id,
+    email,
     ...others,
   ])
   const heading = ['name', ...(isWeighted ? ['weight'] : []), 'number', 'email', ...headings]

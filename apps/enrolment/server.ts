@@ -1,6 +1,7 @@
 /**
- * The addresses of an enrolment desk. Pages of any server may ask (CORS), because an entry goes to the desks of all registrars. There are no cookies, and no log of
- * requests. The limits are on work and not on addresses, because a whole office can come from one.
+ * The addresses of an enrolment desk. Pages of any server may ask (CORS), because an entry goes to the desks
+ * of all registrars. There are no cookies, and no log of requests. The limits are on work and not on
+ * addresses, because a whole office can come from one.
  */
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'

@@ -1,4 +1,6 @@
-/** The settings of an enrolment desk: the file `enrolment.yaml`. docs/log-in.md explains them to registrars. */
+/**
+ * The settings of an enrolment desk: the file `enrolment.yaml`. docs/log-in.md explains them to registrars.
+ */
 import { dirname, resolve } from 'node:path'
 import type { Document } from 'yaml'
 import * as z from 'zod'
@@ -110,7 +112,9 @@ const SETTINGS: z.ZodType<Written> = z.strictObject({
   ),
   genesis: TEXT,
   peers: z.array(TEXT).max(64).exactOptional(),
-  ...{ opens: TEXT, closes: TEXT, timeZone: TEXT.exactOptional() },
+  opens: TEXT,
+  closes: TEXT,
+  timeZone: TEXT.exactOptional(),
   listen: TEXT.refine(
     (text) => parseHttpListen(text) !== undefined,
     'expected HOST:PORT, like 127.0.0.1:9800',
@@ -120,8 +124,11 @@ const SETTINGS: z.ZodType<Written> = z.strictObject({
     'expected a port of this machine, like 127.0.0.1:9810',
   ).exactOptional(),
   address: ADDRESS,
-  ...{ certificate: TEXT.exactOptional(), certificateKey: TEXT.exactOptional() },
-  ...{ key: TEXT, data: TEXT, contact: TEXT.exactOptional() },
+  certificate: TEXT.exactOptional(),
+  certificateKey: TEXT.exactOptional(),
+  key: TEXT,
+  data: TEXT,
+  contact: TEXT.exactOptional(),
   pages: z.array(ADDRESS).max(64).default([]),
   provider: z.strictObject({
     issuer: ISSUER,
@@ -138,7 +145,9 @@ const SETTINGS: z.ZodType<Written> = z.strictObject({
     .default([]),
   voters: z.strictObject({
     file: TEXT,
-    ...{ nameColumn: TEXT.exactOptional(), weightColumn: TEXT.exactOptional(), sheet: TEXT.exactOptional() },
+    nameColumn: TEXT.exactOptional(),
+    weightColumn: TEXT.exactOptional(),
+    sheet: TEXT.exactOptional(),
     hiddenRows: z.enum(['keep', 'skip']).exactOptional(),
     encoding: TEXT.exactOptional(),
   }),
@@ -211,7 +220,9 @@ function placed(settings: EnrolmentSettings, directory: string): EnrolmentSettin
   const { certificate, certificateKey, provider, voters, confirmation } = settings
   return {
     ...settings,
-    ...{ genesis: at(settings.genesis), key: at(settings.key), data: at(settings.data) },
+    genesis: at(settings.genesis),
+    key: at(settings.key),
+    data: at(settings.data),
     ...(certificate !== undefined && { certificate: at(certificate) }),
     ...(certificateKey !== undefined && { certificateKey: at(certificateKey) }),
     provider: { ...provider, ...(provider.secretFile && { secretFile: at(provider.secretFile) }) },

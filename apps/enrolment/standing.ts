@@ -1,12 +1,13 @@
 /**
  * Decides which entry stands for each person, when the desks do not hold the same ones.
  *
- * A desk gives the nonce to the identity provider, so it can get a person's log-in for tickets of its own. It also sees
- * the tickets of all voters. So an entry replaces or cancels another one only if most desks hold it: then an honest
- * desk has checked it (`book.ts`), and has told the person.
+ * A desk gives the nonce to the identity provider, so it can get a person's log-in for tickets of its own. It
+ * also sees the tickets of all voters. So an entry replaces or cancels another one only if most desks hold
+ * it: then an honest desk has checked it (`book.ts`), and has told the person.
  *
- * The choice ignores whether tickets are usable. An honest desk keeps only the ballots for the person's number of
- * votes, so a corrected number would otherwise leave the choice to a desk that has kept all ballots.
+ * The choice ignores whether tickets are usable. An honest desk keeps only the ballots for the person's
+ * number of votes, so a corrected number would otherwise leave the choice to a desk that has kept all
+ * ballots.
  */
 import type { Listed } from './people.ts'
 
@@ -164,7 +165,9 @@ function ownersOf(ticket: string, copies: readonly Found[], desks: number): read
   return tied === undefined ? [best.person] : [best.person, tied.person]
 }
 
-/** Joins the copies of an entry. Its time is the latest one that most desks reach, so one desk cannot move it. */
+/**
+ * Joins the copies of an entry. Its time is the latest one that most desks reach, so one desk cannot move it.
+ */
 function joined(copies: readonly Found[], desks: number): Held {
   const latestFirst = copies.toSorted((a, b) => b.at - a.at)
   const isProven = copies.some((one) => one.isProven)

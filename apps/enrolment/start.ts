@@ -73,8 +73,12 @@ export async function startEnrolmentServer(
   if (strangers > 0)
     logger.warn('there are entries of people whom the list of voters no longer has', { entries: strangers })
   const provider = new Provider({
-    ...{ issuer: idp.issuer, clientId: idp.clientId, scopes: idp.scopes, acr: idp.acr },
-    ...{ claims: Object.keys(terms.person), clientSecret: options.clientSecret },
+    issuer: idp.issuer,
+    clientId: idp.clientId,
+    scopes: idp.scopes,
+    acr: idp.acr,
+    claims: Object.keys(terms.person),
+    clientSecret: options.clientSecret,
   })
   const keys = await KeyWatch.start(book, provider, logger)
   const { electionName, registrar, mailPassword: password } = options
@@ -90,26 +94,38 @@ export async function startEnrolmentServer(
   const messenger = messages && new Messenger(messages, book, addressee, logger)
   const desk = new EnrolmentDesk({
     notice: {
-      ...{ version: 1, network: terms.network, election: terms.election },
-      ...{ opensAt: terms.opensAt, closesAt: terms.closesAt },
+      version: 1,
+      network: terms.network,
+      election: terms.election,
+      opensAt: terms.opensAt,
+      closesAt: terms.closesAt,
       desks: [address, ...settings.desks.map((one) => one.address)].map((one) => new URL(one).href),
-      ...{ registrar, provider: idp.name },
+      registrar,
+      provider: idp.name,
       ...(contact !== undefined && { contact }),
     },
     clientId: idp.clientId,
-    ...{ key, pages: settings.pages, check: new EntryCheck(terms, people, keys.keys) },
-    ...{ book, keys, provider, passages: new LogInStates(key.privateKey, now), now },
+    key,
+    pages: settings.pages,
+    check: new EntryCheck(terms, people, keys.keys),
+    book,
+    keys,
+    provider,
+    passages: new LogInStates(key.privateKey, now),
+    now,
     ...(messenger && { onEntry: (id) => messenger.add(id) }),
   })
   const count = new DayCount(logger, now)
   let caster: Caster | undefined
   const metered: MeteredDesk = {
-    ...{ terms, eligible: people.all.length, count, now, enrolled: () => book.enrolled },
-    ...{
-      isProviderUp: () => keys.isUp,
-      isMailUp: () => messenger?.isUp,
-      exchanges: () => caster?.states ?? {},
-    },
+    terms,
+    eligible: people.all.length,
+    count,
+    now,
+    enrolled: () => book.enrolled,
+    isProviderUp: () => keys.isUp,
+    isMailUp: () => messenger?.isUp,
+    exchanges: () => caster?.states ?? {},
   }
   const stopAll = async (): Promise<void> => {
     await Promise.all([messenger?.stop(), caster?.stop()])
@@ -127,7 +143,11 @@ export async function startEnrolmentServer(
     caster = new Caster({ ...casting, exchanges }, book, logger)
   logger.info('the enrolment desk is open', { enrolled: book.enrolled, eligible: people.all.length })
   return {
-    ...{ address, port: server.port, terms, book, eligible: people.all.length },
+    address,
+    port: server.port,
+    terms,
+    book,
+    eligible: people.all.length,
     stop: async () => {
       await server.stop()
       await stopAll()

@@ -54,8 +54,8 @@ export function parseExchange(json: string): KnownExchange | undefined {
 }
 
 /**
- * Returns the exchanges of an election as Belenios' JSON; undefined while the trustees are making a key. One that was abandoned later stays, because people have handed in
- * tickets for it together with others.
+ * Returns the exchanges of an election as Belenios' JSON; undefined while the trustees are making a key. One
+ * that was abandoned later stays, because people have handed in tickets for it together with others.
  */
 export function preparedExchanges(exchanges: readonly CertifiedExchange[]): readonly string[] | undefined {
   const prepared: string[] = []
@@ -73,8 +73,13 @@ export function preparedExchanges(exchanges: readonly CertifiedExchange[]): read
 export function termsText(terms: Terms): string {
   const { person, audiences, acr, exchanges } = terms
   return JSON.stringify({
-    ...{ network: terms.network, election: terms.election, opensAt: terms.opensAt, closesAt: terms.closesAt },
-    ...{ issuer: terms.issuer, audiences: [...audiences].sort(), acr: [...acr].sort() },
+    network: terms.network,
+    election: terms.election,
+    opensAt: terms.opensAt,
+    closesAt: terms.closesAt,
+    issuer: terms.issuer,
+    audiences: [...audiences].sort(),
+    acr: [...acr].sort(),
     person: Object.entries(person).sort(([a], [b]) => (a < b ? -1 : 1)),
     assignsAddresses: terms.assignsAddresses === true,
     exchanges: [...exchanges].sort(),
@@ -91,7 +96,13 @@ export function termsOf(
 ): Terms {
   const { issuer, clientId, acr } = provider
   return {
-    ...{ network, election, opensAt, closesAt, acr, person, exchanges },
+    network,
+    election,
+    opensAt,
+    closesAt,
+    acr,
+    person,
+    exchanges,
     ...(provider.assignsAddresses === true && { assignsAddresses: true }),
     issuer: new URL(issuer).href,
     audiences: [clientId, ...desks.map((desk) => desk.clientId)],

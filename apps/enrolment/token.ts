@@ -1,6 +1,7 @@
 /**
- * Verifies the tokens of an identity provider (OpenID Connect Core 1.0, section 3.1.3.7), also weeks after a log-in: so `exp` does not count, and the keys are those
- * that desks have seen at the provider. Only signatures with public keys count, because other registrars must be able to verify them.
+ * Verifies the tokens of an identity provider (OpenID Connect Core 1.0, section 3.1.3.7), also weeks after a
+ * log-in: so `exp` does not count, and the keys are those that desks have seen at the provider. Only
+ * signatures with public keys count, because other registrars must be able to verify them.
  */
 import { createHash } from 'node:crypto'
 import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
@@ -28,8 +29,17 @@ export interface LogIn {
 }
 
 const ALGORITHMS = [
-  ...['RS256', 'RS384', 'RS512', 'PS256', 'PS384', 'PS512'],
-  ...['ES256', 'ES384', 'ES512', 'EdDSA', 'Ed25519'],
+  'RS256',
+  'RS384',
+  'RS512',
+  'PS256',
+  'PS384',
+  'PS512',
+  'ES256',
+  'ES384',
+  'ES512',
+  'EdDSA',
+  'Ed25519',
 ]
 
 type Imported = Awaited<ReturnType<typeof importJWK>>

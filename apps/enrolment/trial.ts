@@ -1,4 +1,7 @@
-/** Tries the settings of a desk before voters come: every file, the network, the identity provider, the mail server and the other desks. */
+/**
+ * Tries the settings of a desk before voters come: every file, the network, the identity provider, the mail
+ * server and the other desks.
+ */
 
 import type { DeskNotice } from '../../client/index.ts'
 import { listText, reasonOf } from '../../core/base/index.ts'

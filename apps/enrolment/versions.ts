@@ -1,7 +1,7 @@
 /**
- * Chooses among several files of one desk. A desk takes no entries after the end, so two final files with different
- * entries show that it tells registrars different things, and it is left out. That gives it no new power, because it
- * could also export an empty file. Otherwise its newest file counts.
+ * Chooses among several files of one desk. A desk takes no entries after the end, so two final files with
+ * different entries show that it tells registrars different things, and it is left out. That gives it no new
+ * power, because it could also export an empty file. Otherwise its newest file counts.
  */
 import { createHash } from 'node:crypto'
 import { finalFrom } from './completeness.ts'
@@ -26,7 +26,10 @@ export function isFinal({ exportedAt, terms }: EvidenceHead): boolean {
   return exportedAt !== undefined && exportedAt >= finalFrom(terms)
 }
 
-/** Chooses the file of each desk. The order of `files` matters only among files without a time: the last one wins. */
+/**
+ * Chooses the file of each desk. The order of `files` matters only among files without a time: the last one
+ * wins.
+ */
 export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): Promise<Chosen<T>> {
   const counting: T[] = []
   const leftOut: T[] = []
@@ -49,7 +52,10 @@ async function newest<T extends EvidenceFile>(files: readonly T[]): Promise<T> {
   return latest[fingerprints.indexOf(fingerprints.toSorted()[0]!)]!
 }
 
-/** An honest desk can export again with corrected settings or newer keys of the provider, so these prove nothing. */
+/**
+ * An honest desk can export again with corrected settings or newer keys of the provider, so these prove
+ * nothing.
+ */
 async function contradict(files: readonly EvidenceFile[]): Promise<boolean> {
   const byTerms = new Map<string, Set<string>>()
   for (const { path, head } of files) {

@@ -1,4 +1,7 @@
-/** Reads people's files up to a limit, writes files without overwriting others, and reports each error in one clear line. */
+/**
+ * Reads people's files up to a limit, writes files without overwriting others, and reports each error in one
+ * clear line.
+ */
 import { randomUUID } from 'node:crypto'
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { dirname, join, parse } from 'node:path'
@@ -7,7 +10,9 @@ import { placeOver } from '../../node/file-system.ts'
 import { OfficeError, ofFile } from './error.ts'
 import { readTextBytes } from './reading/text.ts'
 
-/** Reads a file of at most `bytesMax` bytes. If the size of the file is known, `allocate` provides the memory. */
+/**
+ * Reads a file of at most `bytesMax` bytes. If the size of the file is known, `allocate` provides the memory.
+ */
 export async function readInput(
   path: string,
   bytesMax: number,
@@ -36,7 +41,10 @@ export async function readInput(
   }
 }
 
-/** Reads a file straight into `bytes`, and returns fewer if the file became shorter. (`readFile` would read pieces and copy them together.) */
+/**
+ * Reads a file straight into `bytes`, and returns fewer if the file became shorter. (`readFile` would read
+ * pieces and copy them together.)
+ */
 async function readWhole(file: FileHandle, bytes: Uint8Array): Promise<Uint8Array> {
   let length = 0
   while (length < bytes.length) {
@@ -90,7 +98,10 @@ export interface Draft {
   restart(): Promise<void>
 }
 
-/** Writes a file piece by piece. Only when `write` succeeds, the file gets its name and replaces an earlier one. */
+/**
+ * Writes a file piece by piece. Only when `write` succeeds, the file gets its name and replaces an earlier
+ * one.
+ */
 export async function replaceFileBy<T>(
   path: string,
   write: (draft: Draft) => Promise<T>,
@@ -149,8 +160,9 @@ export async function writeNewFileOf(
 }
 
 /**
- * Writes a document of so many pages as `out`, or as `out` with the numbers 001, 002 ... if it has more than `most`. `piecesOf` gives the pages from one number
- * (counted from 0) to before another. If a file fails, none is left.
+ * Writes a document of so many pages as `out`, or as `out` with the numbers 001, 002 ... if it has more than
+ * `most`. `piecesOf` gives the pages from one number (counted from 0) to before another. If a file fails,
+ * none is left.
  */
 export async function writeStacks(
   out: string,

@@ -1,6 +1,6 @@
 /**
- * Builds HTML from untrusted values. A template escapes every value, unless it is HTML from another template. So only this
- * file has to prevent that a hostile name becomes markup.
+ * Builds HTML from untrusted values. A template escapes every value, unless it is HTML from another template.
+ * So only this file has to prevent that a hostile name becomes markup.
  */
 import { toBase64 } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
@@ -27,8 +27,9 @@ function written(part: Part): string {
 }
 
 /**
- * Replaces characters that change how other characters are shown: control characters, and marks of direction, with which a name could make a count read
- * backwards. Joiners stay, because some scripts need them, and so do soft hyphens.
+ * Replaces characters that change how other characters are shown: control characters, and marks of direction,
+ * with which a name could make a count read backwards. Joiners stay, because some scripts need them, and so
+ * do soft hyphens.
  */
 export function visible(text: string): string {
   return text.replace(/[^\P{C}\n\t\u00ad\u200c\u200d]/gu, '\ufffd')
@@ -46,7 +47,10 @@ function escaped(text: string): string {
   return text.replace(/[&<>"']/g, (character) => ENTITIES[character] ?? '')
 }
 
-/** Escapes a text for a field in which its author goes on writing. It comes back as it was, marks of direction included. */
+/**
+ * Escapes a text for a field in which its author goes on writing. It comes back as it was, marks of direction
+ * included.
+ */
 export function typed(text: string): Html {
   return new Html(escaped(text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd')))
 }

@@ -1,4 +1,7 @@
-/** Makes the keys of administrators and registrars, each with its card beside it: `clerk.key` and `clerk.card.json`. */
+/**
+ * Makes the keys of administrators and registrars, each with its card beside it: `clerk.key` and
+ * `clerk.card.json`.
+ */
 import { toHex } from '../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, publicKeyOf } from '../../core/crypto/index.ts'
 import { encodeCard, type OfficeCard, signCard } from '../../node/home/card.ts'

@@ -3,8 +3,8 @@ import { stat } from 'node:fs/promises'
 
 export interface LastRead<T> {
   /**
-   * Returns the result of `work`, which reads these files. Calls it again only if a file has changed or the options differ, or if it has failed.
-   * A file that disappears or appears counts as changed.
+   * Returns the result of `work`, which reads these files. Calls it again only if a file has changed or the
+   * options differ, or if it has failed. A file that disappears or appears counts as changed.
    */
   read(files: readonly string[], work: () => Promise<T>, options?: unknown): Promise<T>
   forget(): void

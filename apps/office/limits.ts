@@ -2,7 +2,10 @@
 
 /** A draft. With 64 questions of 256 answers of a kilobyte each, it would not fit into a transaction. */
 export const DRAFT_BYTES_MAX: number = 1 << 20
-/** Voters whose credentials one exchange shuffles. A trustee shuffles so many in some seconds, and the ledger mixes at most 16,384 ballots. */
+/**
+ * Voters whose credentials one exchange shuffles. A trustee shuffles so many in some seconds, and the ledger
+ * mixes at most 16,384 ballots.
+ */
 export const EXCHANGE_VOTERS_MAX = 10_000
 /** Among fewer voters of one weight, an exchange hides nobody well. */
 export const EXCHANGE_VOTERS_MIN = 20
@@ -36,7 +39,10 @@ export const WHERE_LENGTH_MAX = 300
 export const CONTACT_LENGTH_MAX = 300
 /** Addresses of the voters' page in a letter: more would confuse people. */
 export const PAGES_MAX = 2
-/** Characters of such an address: a line of a letter. The squares of its QR code are then still half a millimetre wide. */
+/**
+ * Characters of such an address: a line of a letter. The squares of its QR code are then still half a
+ * millimetre wide.
+ */
 export const PAGE_LENGTH_MAX = 80
 /** Letters in a file: what a browser prints in some seconds, and one stack of paper. */
 export const LETTERS_IN_FILE_MAX = 500
@@ -45,9 +51,15 @@ export const BALLOTS_IN_FILE_MAX = 500
 /** Letters between two lines of progress: some seconds of work. */
 export const LETTERS_PROGRESS_EVERY = 2000
 export const VOTER_NAME_LENGTH_MAX = 200
-/** A list of 1,048,576 voters, each with a name of 100 characters, a credential, a weight and a link of 130 characters. */
+/**
+ * A list of 1,048,576 voters, each with a name of 100 characters, a credential, a weight and a link of 130
+ * characters.
+ */
 export const CREDENTIALS_BYTES_MAX: number = 288 * 1024 * 1024
-/** The entries that voters hand in: 1,048,576 of them in JSON, each with a name of 100 characters, a point and a proof. */
+/**
+ * The entries that voters hand in: 1,048,576 of them in JSON, each with a name of 100 characters, a point and
+ * a proof.
+ */
 export const ENROLMENTS_BYTES_MAX: number = 512 * 1024 * 1024
 /** How many faulty entries one run names. It only counts the others. */
 export const ENROLMENT_FAULTS_MAX = 100
@@ -57,7 +69,10 @@ export const UNPACKED_BYTES_MAX: number = 160 << 20
 export const ROWS_MAX: number = 1 << 20
 /** Columns with text. Registers have some dozens. */
 export const COLUMNS_MAX = 256
-/** Cells of a sheet, empty ones included: a million voters with six columns. Counting them up to here takes a second. */
+/**
+ * Cells of a sheet, empty ones included: a million voters with six columns. Counting them up to here takes a
+ * second.
+ */
 export const CELLS_MAX: number = 6 << 20
 /** Characters of a cell. Excel has the same limit. */
 export const CELL_LENGTH_MAX = 32_767

@@ -42,14 +42,20 @@ export function localTime(ms: number): string {
   return localTimeText(ms, machineTimeZone())
 }
 
-/** Writes a time on this machine's clocks in the same width as others, for tables that name the zone: `2027-05-02 08:00:00`. */
+/**
+ * Writes a time on this machine's clocks in the same width as others, for tables that name the zone:
+ * `2027-05-02 08:00:00`.
+ */
 export function clockTime(ms: number): string {
   return isoTime(clockAt(calendarTime(ms), machineTimeZone()))
     .slice(0, 19)
     .replace('T', ' ')
 }
 
-/** Returns the moments (ms since 1970) at which a zone's clocks show a time, given as if it were UTC: none, one or two around summer time. */
+/**
+ * Returns the moments (ms since 1970) at which a zone's clocks show a time, given as if it were UTC: none,
+ * one or two around summer time.
+ */
 export function momentsOf(clock: number, timeZone: string): readonly number[] {
   const offsets = new Set([clock - DAY_MS, clock + DAY_MS].map((ms) => clockAt(ms, timeZone) - ms))
   return [...offsets]

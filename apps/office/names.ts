@@ -4,12 +4,18 @@ import { type CertifiedGenesis, certifiedGenesis, type Trust } from '../../clien
 import { toHex } from '../../core/base/index.ts'
 import type { Office } from '../../core/ledger/index.ts'
 
-/** The parties that the genesis file names, for commands that ask no network. Parties that joined later are missing. */
+/**
+ * The parties that the genesis file names, for commands that ask no network. Parties that joined later are
+ * missing.
+ */
 export function foundersOf({ genesis }: Pick<Trust, 'genesis'>): CertifiedGenesis {
   return certifiedGenesis(genesis, { amendments: [], height: 0, time: genesis.time })
 }
 
-/** The name of the party that holds an office with this key, or held it last; the first 16 digits of the key if no name is known. */
+/**
+ * The name of the party that holds an office with this key, or held it last; the first 16 digits of the key
+ * if no name is known.
+ */
 export function nameOf(genesis: Pick<CertifiedGenesis, 'nameOf'>, office: Office, key: Uint8Array): string {
   return genesis.nameOf(office, key) ?? toHex(key).slice(0, 16)
 }

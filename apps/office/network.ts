@@ -23,7 +23,10 @@ export interface Connection {
   readonly transport: Transport
 }
 
-/** Reads the trust and the peers that the options name. The home's own node comes first in `peers`, and `ownPeers` has only its addresses. */
+/**
+ * Reads the trust and the peers that the options name. The home's own node comes first in `peers`, and
+ * `ownPeers` has only its addresses.
+ */
 export async function networkOf(
   options: NetworkOptions,
   prompter: Pick<Prompter, 'passphrase'>,

@@ -1,4 +1,6 @@
-/** The keys of administrators and registrars, and connections with the certified party that a key belongs to. */
+/**
+ * The keys of administrators and registrars, and connections with the certified party that a key belongs to.
+ */
 
 import type { CertifiedGenesis } from '../../client/index.ts'
 import { toHex } from '../../core/base/index.ts'
@@ -22,7 +24,10 @@ export interface Pen {
 
 type SigningOffice = 'administrator' | 'registrar'
 
-/** Runs `use` with the key that the options name. Former registrars are accepted, because an election keeps those of its draft; former administrators are not. */
+/**
+ * Runs `use` with the key that the options name. Former registrars are accepted, because an election keeps
+ * those of its draft; former administrators are not.
+ */
 export async function withOffice<T>(
   office: SigningOffice,
   options: OfficeOptions,

@@ -8,9 +8,14 @@ export interface Prompter {
   warn(line: string): void
   /** Shows what is about to be done and cannot be undone, and returns whether the person agrees. */
   agrees(what: string): Promise<boolean>
-  /** Shows what was understood of a file, and asks a person, if there is one, whether it is right. Returns false if the person says no. */
+  /**
+   * Shows what was understood of a file, and asks a person, if there is one, whether it is right. Returns
+   * false if the person says no.
+   */
   confirms(understood: readonly string[]): Promise<boolean>
-  /** Returns a function that asks for the passphrase of keys; `of` names them, such as `the keys in ./home`. */
+  /**
+   * Returns a function that asks for the passphrase of keys; `of` names them, such as `the keys in ./home`.
+   */
   passphrase(of: string): AskPassphrase
   /** Returns a signal that is aborted when the person stops the work. */
   signal(): AbortSignal

@@ -4,8 +4,8 @@ import type { AnyQuestion, Counts } from '../../core/election/index.ts'
 import { indent, oneLine, table } from './text.ts'
 
 /**
- * Formats a table per question with the votes for each answer, and for blank if that is allowed. Candidates stand below their list. With paper votes, it also has
- * these and the sum.
+ * Formats a table per question with the votes for each answer, and for blank if that is allowed. Candidates
+ * stand below their list. With paper votes, it also has these and the sum.
  */
 export function resultTable(questions: readonly AnyQuestion[], electronic: Counts, paper?: Counts): string {
   const heads = paper === undefined ? ['votes'] : ['electronic', 'paper', 'sum']

@@ -1,4 +1,7 @@
-/** Reads the description of a network from a web address where a node serves its pages, such as `https://vote.athens.example/`. */
+/**
+ * Reads the description of a network from a web address where a node serves its pages, such as
+ * `https://vote.athens.example/`.
+ */
 import { parsePageAddress } from '../../client/index.ts'
 import { isWebAddress } from '../../network/index.ts'
 import { GENESIS_FILE, parseSite, SITE_FILE, type Site } from '../../node/web/index.ts'

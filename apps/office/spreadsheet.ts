@@ -1,4 +1,7 @@
-/** Writes tables for people, which spreadsheet programs open with the right letters, and in which every text stays a text. */
+/**
+ * Writes tables for people, which spreadsheet programs open with the right letters, and in which every text
+ * stays a text.
+ */
 
 import writeExcelFile from 'write-excel-file/node'
 import { csvLine } from '../../core/base/index.ts'

@@ -84,7 +84,10 @@ export function count(number: number, noun: string): string {
   return `${number} ${noun}${number === 1 ? '' : 's'}`
 }
 
-/** Formats the network id as sixteen groups of four digits in two lines, so that people can read it to each other. */
+/**
+ * Formats the network id as sixteen groups of four digits in two lines, so that people can read it to each
+ * other.
+ */
 export function idText(networkId: Uint8Array): string {
   const groups = toHex(networkId).match(/.{4}/g) ?? []
   return [groups.slice(0, 8), groups.slice(8)].map((line) => line.join(' ')).join('\n')

@@ -9,15 +9,18 @@ import type { Connection } from './network.ts'
 /** How often transactions are sent while a peer is busy, and the wait between two attempts. */
 const BUSY_ATTEMPTS = 20
 const BUSY_WAIT_MS = 500
-/** How often a transaction is sent if a few peers refuse it, and the others are silent or give other reasons. */
+/**
+ * How often a transaction is sent if a few peers refuse it, and the others are silent or give other reasons.
+ */
 const DOUBT_ATTEMPTS = 4
 
 /** A refusal that at most half of the peers give. It may be a lie. */
 export class DoubtfulRefusal extends OfficeError {}
 
 /**
- * Submits transactions. While a peer is busy, it sends each again until two peers have taken it, because one may lie.
- * It fails with the peers' reason if none takes a transaction. No answer is a proof, so callers read the outcome back.
+ * Submits transactions. While a peer is busy, it sends each again until two peers have taken it, because one
+ * may lie. It fails with the peers' reason if none takes a transaction. No answer is a proof, so callers read
+ * the outcome back.
  */
 export async function send(
   { client }: Pick<Connection, 'client'>,
@@ -62,7 +65,10 @@ export async function sendAndWait(
   return orFail(await connection.client.waitFor(uuid, isDone, timeoutS * 1000))
 }
 
-/** Reads until `isThere` accepts the value, for some blocks at most, because the peers asked here may not have what others just made final. */
+/**
+ * Reads until `isThere` accepts the value, for some blocks at most, because the peers asked here may not have
+ * what others just made final.
+ */
 export async function lookUntil<T>(read: () => Promise<T>, isThere: (value: T) => boolean): Promise<T> {
   const until = performance.now() + ON_ITS_WAY_MS
   let last = await read()

@@ -1,4 +1,6 @@
-/** The web pages for voters and observers. They run in a browser; the desk and the build use these exports. */
+/**
+ * The web pages for voters and observers. They run in a browser; the desk and the build use these exports.
+ */
 export { custodyTexts, custodyWords } from './parts/custody/languages.ts'
 export { bestLanguage, LANGUAGES, type Language } from './parts/languages.ts'
 export { type Forms, pluralsOf } from './parts/plurals.ts'

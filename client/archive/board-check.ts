@@ -1,6 +1,7 @@
 /**
- * Checks, file by file, that an archive is a board that ends in a certified head. Each event must follow from the one before it, and exactly the data
- * that it names must stand between the two. So the check keeps only the data that the next event needs.
+ * Checks, file by file, that an archive is a board that ends in a certified head. Each event must follow from
+ * the one before it, and exactly the data that it names must stand between the two. So the check keeps only
+ * the data that the next event needs.
  */
 import {
   equalBytes,
@@ -38,7 +39,10 @@ export interface BoardCheck {
  * of data files. They must be as nodes write them, or audits and comparisons would blame the validators.
  */
 export function createBoardCheck(certified: BoardHead, timestamp?: number): BoardCheck {
-  /** Hashes of the data that the next event has to name. The text is kept if the data can be a payload that names other data. */
+  /**
+   * Hashes of the data that the next event has to name. The text is kept if the data can be a payload that
+   * names other data.
+   */
   const waiting = new Map<string, string | undefined>()
   let head: BoardHead | undefined
   const takeEvent = (content: Uint8Array): Result<void, Fault> => {

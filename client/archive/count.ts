@@ -1,13 +1,13 @@
 /**
- * Counts the ballots of a board while its archive arrives. Each ballot is verified, must have a credential on the
- * accepted roll, and replaces earlier ballots of the same credential. Rankings and grades are not added up: their
- * ciphertexts must be those of exactly the ballots that count, and each shuffle must follow from the one before. Memory
- * grows with the number of voters (some 200 bytes each, and 200 for each ranking), and with the ballots that were
- * replaced.
+ * Counts the ballots of a board while its archive arrives. Each ballot is verified, must have a credential on
+ * the accepted roll, and replaces earlier ballots of the same credential. Rankings and grades are not added
+ * up: their ciphertexts must be those of exactly the ballots that count, and each shuffle must follow from
+ * the one before. Memory grows with the number of voters (some 200 bytes each, and 200 for each ranking), and
+ * with the ballots that were replaced.
  *
- * There are two kinds of errors. If the board's events do not follow from each other, the peer invented them, and this
- * class throws. If an invalid ballot or shuffle is on a board that ends in the certified head, then a quorum finalised
- * it, and `fault` reports this.
+ * There are two kinds of errors. If the board's events do not follow from each other, the peer invented them,
+ * and this class throws. If an invalid ballot or shuffle is on a board that ends in the certified head, then
+ * a quorum finalised it, and `fault` reports this.
  */
 import {
   assert,
@@ -97,8 +97,8 @@ export class Count {
   /** Ids of the ballots that count, by credential. Both are in hexadecimal. */
   readonly #counting = new Map<string, string>()
   /**
-   * The ballots that a later one with the same credential replaced. Their ciphertexts are still in the sum and must be
-   * taken out.
+   * The ballots that a later one with the same credential replaced. Their ciphertexts are still in the sum
+   * and must be taken out.
    */
   readonly replaced: { readonly id: Uint8Array; readonly weight: bigint }[] = []
   /** The encrypted rankings and grades of the ballots that count, by credential. */
@@ -166,7 +166,8 @@ export class Count {
   fault(): string | undefined {
     const { draft, mixing, tally, voted, votedWeight } = this.#record
     if (this.#fault !== undefined) return this.#fault
-    // Those who shuffled must be able to decrypt together. Otherwise fewer trustees could link votes to voters.
+    // Those who shuffled must be able to decrypt together. Otherwise fewer trustees could link votes to
+    // voters.
     const decryptions = [...this.#shufflers].map((owner) => ({ owner }))
     if (mixing?.turn === 0 && neededOwners({ draft, decryptions }, this.#ceremony).length > 0)
       return 'too few trustees have shuffled the ballots'

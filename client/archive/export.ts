@@ -1,6 +1,7 @@
 /**
- * Exports the archive of an election. The client believes an archive only if its events, recomputed one by one, end in the board head that a quorum
- * certified, and if it contains exactly the data that those events name (T25). The audit checks what the data *say*.
+ * Exports the archive of an election. The client believes an archive only if its events, recomputed one by
+ * one, end in the board head that a quorum certified, and if it contains exactly the data that those events
+ * name (T25). The audit checks what the data *say*.
  *
  * The archive is checked while it arrives and is written to a sink, so the client never holds all of it.
  */
@@ -79,9 +80,10 @@ export async function exportArchive(
 }
 
 /**
- * Exports an archive piece by piece. The client first asks two peers for the current head of the board. It does not accept an older archive, even a
- * certified one, because that peer may be late or may withhold the end of the board; it asks the next peer instead. If all peers are too busy, it
- * asks them again later. Rejects with the error that the sink throws.
+ * Exports an archive piece by piece. The client first asks two peers for the current head of the board. It
+ * does not accept an older archive, even a certified one, because that peer may be late or may withhold the
+ * end of the board; it asks the next peer instead. If all peers are too busy, it asks them again later.
+ * Rejects with the error that the sink throws.
  */
 export async function exportArchiveTo(
   reader: Reader,

@@ -1,6 +1,6 @@
 /**
- * Limits how much one peer may send as an archive, and how slowly. Only the end of an archive proves its beginning, so
- * the limits follow from the certified record.
+ * Limits how much one peer may send as an archive, and how slowly. Only the end of an archive proves its
+ * beginning, so the limits follow from the certified record.
  */
 import { arrivingParts, choiceCount } from '../../core/election/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
@@ -14,7 +14,10 @@ interface Pace {
   readonly onSlow?: () => void
 }
 
-/** Returns upper bounds for the largest file and for the whole of the archive that ends in this record's board. */
+/**
+ * Returns upper bounds for the largest file and for the whole of the archive that ends in this record's
+ * board.
+ */
 export function archiveBounds(record: ElectionRecord): { readonly file: number; readonly whole: number } {
   const { draft, roll, board, ballots, paper, mixing } = record
   const { setup, voter, choice, event } = ARCHIVE_PART_BYTES
@@ -30,7 +33,10 @@ export function archiveBounds(record: ElectionRecord): { readonly file: number; 
   }
 }
 
-/** Reads the parts of an archive. Throws if the peer sends too much or too slowly; the caller's time does not count. */
+/**
+ * Reads the parts of an archive. Throws if the peer sends too much or too slowly; the caller's time does not
+ * count.
+ */
 export async function* pacedParts(
   pieces: AsyncIterator<Uint8Array>,
   { record, bytesPerMs, now, onSlow }: Pace,

@@ -2,7 +2,9 @@
 import { encodeProofsFile, type FactorProofs } from '../../core/election/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
 
-/** Returns the proofs of an election's decryptions. Undefined if it has none, as before protocol version 4. */
+/**
+ * Returns the proofs of an election's decryptions. Undefined if it has none, as before protocol version 4.
+ */
 export function factorProofsOf({
   draft,
   electionHash,
@@ -14,7 +16,10 @@ export function factorProofsOf({
     : { uuid: draft.uuid, electionHash, proofs }
 }
 
-/** Returns the content of the file of proofs, which an audit takes with the archive. Undefined if there are none. */
+/**
+ * Returns the content of the file of proofs, which an audit takes with the archive. Undefined if there are
+ * none.
+ */
 export function proofsFileOf(record: ElectionRecord): Uint8Array | undefined {
   const proofs = factorProofsOf(record)
   return proofs && encodeProofsFile(proofs)

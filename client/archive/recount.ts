@@ -1,9 +1,10 @@
 /**
- * Checks a tally for a trustee without a validator. It reads the board's archive from one peer, verifies all ballots and shuffles, and adds the ballots up. The
- * board must end in the head that a quorum certified, so no peer can omit or add anything. If a peer is silent, slow, behind or lies, the next one is asked.
+ * Checks a tally for a trustee without a validator. It reads the board's archive from one peer, verifies all
+ * ballots and shuffles, and adds the ballots up. The board must end in the head that a quorum certified, so
+ * no peer can omit or add anything. If a peer is silent, slow, behind or lies, the next one is asked.
  *
- * A peer is left at its first invalid ballot or shuffle. Only if no peer has a valid board is its archive read to the
- * end, to learn whether a quorum has certified it.
+ * A peer is left at its first invalid ballot or shuffle. Only if no peer has a valid board is its archive
+ * read to the end, to learn whether a quorum has certified it.
  */
 import { ok, type Refusal, type Result, reasonOf, refuse } from '../../core/base/index.ts'
 import type { MixedRows } from '../../core/ledger/index.ts'
@@ -22,8 +23,9 @@ export interface CheckOptions {
 }
 
 /**
- * The present ciphertexts of the mixnet if the tally and all shuffles are correct; empty if no ballots are mixed. `later`: the check may succeed later.
- * `wrong-tally`: a quorum certified a wrong tally or a false shuffle.
+ * The present ciphertexts of the mixnet if the tally and all shuffles are correct; empty if no ballots are
+ * mixed. `later`: the check may succeed later. `wrong-tally`: a quorum certified a wrong tally or a false
+ * shuffle.
  */
 export type TallyCheck = Result<MixedRows, Refusal<'later' | 'wrong-tally'>>
 

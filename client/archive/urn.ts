@@ -1,8 +1,10 @@
 /**
- * Verifies that the archive of a closed election and the ballots of struck-off voters together are all ballots that were ever cast. The archive has
- * the first part, and peers show the second one. The certified record has the number of all ballots and the root of their list. The registrars'
- * signed lists say who was struck off, and their signatures are verified here. So are the tickets that trustees have opened (`records/opened.ts`). This proves that no ballot was left out for any other reason, and that
- * the archive has no ballot of a struck-off voter.
+ * Verifies that the archive of a closed election and the ballots of struck-off voters together are all
+ * ballots that were ever cast. The archive has the first part, and peers show the second one. The certified
+ * record has the number of all ballots and the root of their list. The registrars' signed lists say who was
+ * struck off, and their signatures are verified here. So are the tickets that trustees have opened
+ * (`records/opened.ts`). This proves that no ballot was left out for any other reason, and that the archive
+ * has no ballot of a struck-off voter.
  */
 import { equalBytes, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { type ByteSource, ballotId, sourceOf, tracker } from '../../core/election/index.ts'
@@ -32,7 +34,10 @@ export interface Urn {
   readonly struck: number
 }
 
-/** Verifies that the archive lacks only ballots of struck-off voters, and counts them. Undefined if none is missing. */
+/**
+ * Verifies that the archive lacks only ballots of struck-off voters, and counts them. Undefined if none is
+ * missing.
+ */
 export async function readUrn(
   reader: Reader,
   { archive, record }: Pick<CertifiedExport, 'record'> & { readonly archive: Uint8Array | ByteSource },
@@ -60,7 +65,10 @@ export async function readUrn(
   return { ballots, leftOut: leftOut.size, struck: struck.size }
 }
 
-/** Returns the credentials, in hexadecimal, that enough registrars have struck off with lists that they signed. */
+/**
+ * Returns the credentials, in hexadecimal, that enough registrars have struck off with lists that they
+ * signed.
+ */
 async function readStruckOff(reader: Reader, acts: readonly Act[], threshold: number): Promise<Set<string>> {
   const strikers = new Map<string, Set<string>>()
   for (const { kind, transaction: id = '', height } of acts) {
@@ -78,7 +86,9 @@ async function readStruckOff(reader: Reader, acts: readonly Act[], threshold: nu
 
 const ID_BYTES = 32
 
-/** Returns the ids of a verified archive's ballots in a row. Of more than were cast, it keeps one too many. */
+/**
+ * Returns the ids of a verified archive's ballots in a row. Of more than were cast, it keeps one too many.
+ */
 function archivedIds(
   archive: Uint8Array | ByteSource,
   cast: number,
@@ -118,7 +128,9 @@ interface LeftOutBallot {
 /** The ballots that the board has lost, by their position in the list of all ballots. */
 type LeftOut = ReadonlyMap<number, LeftOutBallot>
 
-/** Only the whole list can be verified, so one peer has to show all of it. If it lies, the next one is asked. */
+/**
+ * Only the whole list can be verified, so one peer has to show all of it. If it lies, the next one is asked.
+ */
 async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uint8Array): Promise<LeftOut> {
   const { draft, paper, ballots } = record
   const { uuid } = draft
@@ -152,7 +164,10 @@ async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uin
   }
 }
 
-/** Checks one answer. It must have at least one ballot, in order, because the client asks only while some are missing. */
+/**
+ * Checks one answer. It must have at least one ballot, in order, because the client asks only while some are
+ * missing.
+ */
 function checkPage(
   chunks: readonly Uint8Array[],
   { uuid, from, ballots }: { readonly uuid: string; readonly from: number; readonly ballots: number },

@@ -1,4 +1,7 @@
-/** Explains a count in sentences, tables and pictures, in any language: who wins, why, and how ties were decided. */
+/**
+ * Explains a count in sentences, tables and pictures, in any language: who wins, why, and how ties were
+ * decided.
+ */
 import {
   type AnyQuestion,
   exchangeIn,
@@ -29,7 +32,10 @@ export function explainCount(original: Counted, words: CountWords): readonly Cou
   ]
 }
 
-/** Says by which method a question will be counted, and for how many seats. Undefined if it states none that is known here. An exchange has no votes to count. */
+/**
+ * Says by which method a question will be counted, and for how many seats. Undefined if it states none that
+ * is known here. An exchange has no votes to count.
+ */
 export function methodText(question: NumbersQuestion, { texts, number }: CountWords): string | undefined {
   if (exchangeIn([question]) !== undefined) return texts.exchange
   const stated = statedMethod(question)
@@ -49,9 +55,9 @@ export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords
 }
 
 /**
- * Explains the ballots for a question by the method that it states. Without a known one, shows how many ballots gave
- * each answer which number. So it does with `hasPaper`, because rounds, places and winners of a part of the ballots
- * mislead.
+ * Explains the ballots for a question by the method that it states. Without a known one, shows how many
+ * ballots gave each answer which number. So it does with `hasPaper`, because rounds, places and winners of a
+ * part of the ballots mislead.
  */
 export function explainNumbers(
   question: NumbersQuestion,

@@ -1,4 +1,7 @@
-/** Counts rankings and grades by the method of their question, and explains the result in any language. Pages load it only if an election needs it. */
+/**
+ * Counts rankings and grades by the method of their question, and explains the result in any language. Pages
+ * load it only if an election needs it.
+ */
 export { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
 export { explainCount, explainNumbers, methodText, tieRules } from './explain.ts'
 export type { CountPart, PicturePart, TablePart } from './parts.ts'

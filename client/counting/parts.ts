@@ -1,4 +1,7 @@
-/** The parts of an explanation, in the order in which people read them. Terminals, reports and pages each have their own look for them. */
+/**
+ * The parts of an explanation, in the order in which people read them. Terminals, reports and pages each have
+ * their own look for them.
+ */
 import { decimalText, type Fraction, type RankedOutcome } from '../../core/election/counting/index.ts'
 import type { CountWords } from './texts.ts'
 

@@ -54,7 +54,10 @@ function reasonLines(
     : [texts.chainsDecide, ...lines]
 }
 
-/** Explains a count of grades: how many ballots gave which grade, also as a picture, and the middle grade of each answer. */
+/**
+ * Explains a count of grades: how many ballots gave which grade, also as a picture, and the middle grade of
+ * each answer.
+ */
 export function gradesParts(
   { ranking, grades, middles, valid }: GradesOutcome,
   answers: readonly string[],

@@ -22,7 +22,10 @@ const OTHER_DESCRIPTION = 'warning: another description than the first electorat
 /** U+2800 and U+1D159 are symbols that look like a space. */
 const VISIBLE = /[^\p{Z}\p{C}\p{M}\p{Default_Ignorable_Code_Point}\u2800\u{1d159}]/u
 
-/** The columns for these questions. For rankings and grades, there is one more, which says what the figure of the row is. */
+/**
+ * The columns for these questions. For rankings and grades, there is one more, which says what the figure of
+ * the row is.
+ */
 export function resultHeading(
   questions: readonly AnyQuestion[],
   heading: readonly string[] = RESULT_HEADING,
@@ -91,7 +94,8 @@ function rowsOf(
       isNumbers(question)
         ? numberRows(question, numbers?.[i] ?? [], hasPaperBallots(figures))
         : choiceNames(question, '(blank)').map((answer, k) => [
-            ...[question.question, answer],
+            question.question,
+            answer,
             ...counts(result[i]?.[k] ?? 0n, paper && (paper.counts[i]?.[k] ?? 0n)),
           ]),
     ),

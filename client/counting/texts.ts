@@ -1,4 +1,7 @@
-/** The texts with which a count explains itself, in English. Other languages have the same form (`apps/pages/results/counting/texts/`). */
+/**
+ * The texts with which a count explains itself, in English. Other languages have the same form
+ * (`apps/pages/results/counting/texts/`).
+ */
 import type { Method } from '../../core/election/counting/index.ts'
 
 /** Texts by name; functions where names or numbers come in, as they are written in this language. */

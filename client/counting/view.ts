@@ -1,4 +1,7 @@
-/** A count as JSON, for programs. Answers that win, tie or drop out stand there by name; lists of numbers have the order of `answers`. */
+/**
+ * A count as JSON, for programs. Answers that win, tie or drop out stand there by name; lists of numbers have
+ * the order of `answers`.
+ */
 import { exchangeIn, type NumbersQuestion } from '../../core/election/any/index.ts'
 import { decimalText, type Fraction, type MethodOutcome } from '../../core/election/counting/index.ts'
 import { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
@@ -22,8 +25,9 @@ export function countView({ answers, method, outcome, grades }: Counted): object
 }
 
 /**
- * The ballots for a question, counted by the method that it states. Without a known one, and in an exchange, there is
- * only their number. With `hasPaper`, `lacksPaperBallots` says that `winners` are not those of the election.
+ * The ballots for a question, counted by the method that it states. Without a known one, and in an exchange,
+ * there is only their number. With `hasPaper`, `lacksPaperBallots` says that `winners` are not those of the
+ * election.
  */
 export function numbersView(question: NumbersQuestion, ballots: Numbers, hasPaper = false): object {
   if (exchangeIn([question]) !== undefined) return { exchanged: ballots.length }

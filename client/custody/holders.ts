@@ -1,6 +1,6 @@
 /**
- * Finds out who can really decrypt an election, and who decides on its roll. The administrator writes every name in a
- * draft, so only keys are compared with the certified holders of the network's offices.
+ * Finds out who can really decrypt an election, and who decides on its roll. The administrator writes every
+ * name in a draft, so only keys are compared with the certified holders of the network's offices.
  */
 import { equalBytes, toHex } from '../../core/base/index.ts'
 import {
@@ -67,7 +67,10 @@ export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Cust
   }
 }
 
-/** Identifies a trustee of a draft by its key. A trustee of the network gets its certified name, not the draft's. */
+/**
+ * Identifies a trustee of a draft by its key. A trustee of the network gets its certified name, not the
+ * draft's.
+ */
 export function keyHolder({ name, publicKey }: Party, offices: Offices): KeyHolder {
   const certified = offices.nameOf('trustee', publicKey)
   const key = toHex(publicKey)
@@ -82,11 +85,15 @@ function isSameHolder(a: KeyHolder, b: KeyHolder): boolean {
 }
 
 /**
- * Maximum number of characters of a name that the administrator chose, so that it cannot push its mark out of sight.
+ * Maximum number of characters of a name that the administrator chose, so that it cannot push its mark out of
+ * sight.
  */
 const NAME_MAX = 64
 
-/** Removes line breaks, changes of direction and quotation marks, with which a name could hide the words around it. */
+/**
+ * Removes line breaks, changes of direction and quotation marks, with which a name could hide the words
+ * around it.
+ */
 function plain(name: string): string {
   const characters = [...name.replace(/[\p{C}\p{Z}"“”„‟«»「」＂″]+/gu, ' ').trim()]
   return characters.length > NAME_MAX ? `${characters.slice(0, NAME_MAX).join('')}…` : characters.join('')

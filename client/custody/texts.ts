@@ -1,5 +1,6 @@
 /**
- * The texts that say who can decrypt, in English. Other languages have the same form (`apps/pages/parts/custody/texts/`).
+ * The texts that say who can decrypt, in English. Other languages have the same form
+ * (`apps/pages/parts/custody/texts/`).
  */
 
 /** Texts by name; functions where names or numbers come in, as they are written in this language. */

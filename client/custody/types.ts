@@ -2,7 +2,10 @@
 
 /** A trustee of an election, identified by its key. */
 export interface KeyHolder {
-  /** The name that the network certified for the key. For an outside trustee, the name that the administrator chose. */
+  /**
+   * The name that the network certified for the key. For an outside trustee, the name that the administrator
+   * chose.
+   */
   readonly name: string
   /** Hexadecimal. */
   readonly publicKey: string
@@ -14,7 +17,10 @@ export interface KeyHolder {
 export interface Custody {
   /** Trustees that are always needed. */
   readonly mandatory: readonly KeyHolder[]
-  /** Trustees of which `threshold` are needed as well. Those that were left out of the key ceremony are missing. */
+  /**
+   * Trustees of which `threshold` are needed as well. Those that were left out of the key ceremony are
+   * missing.
+   */
   readonly members: readonly KeyHolder[]
   /** Trustees that were left out of the key ceremony, if any. They can hold shares of an exchange's key. */
   readonly leftOut?: readonly KeyHolder[]

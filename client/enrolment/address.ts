@@ -5,7 +5,10 @@ import type { LogInOptions } from './types.ts'
 
 const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\//
 
-/** The address of a desk in one spelling. Throws unless it is encrypted or on this machine: a log-in is as good as a password until the entry is stored. */
+/**
+ * The address of a desk in one spelling. Throws unless it is encrypted or on this machine: a log-in is as
+ * good as a password until the entry is stored.
+ */
 export function deskAddress(address: string): string {
   const found = webAddress(address.trim())
   if (found !== undefined && (found.startsWith('https://') || LOOPBACK.test(found))) return found

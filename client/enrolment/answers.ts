@@ -5,7 +5,9 @@ import type { EnrolledAs } from './types.ts'
 type Fields = Readonly<Record<string, unknown>>
 type Types<T> = { readonly [K in keyof T]-?: 'string' | 'number' }
 
-/** Numbers are versions and times. A calendar cannot write each negative time, and JSON cannot store infinity. */
+/**
+ * Numbers are versions and times. A calendar cannot write each negative time, and JSON cannot store infinity.
+ */
 function hasType(value: unknown, type: 'string' | 'number'): boolean {
   return typeof value === type && (typeof value !== 'number' || (Number.isFinite(value) && value >= 0))
 }
@@ -18,7 +20,9 @@ function fieldsIn<T>(value: unknown, types: Types<T>): T | undefined {
   return isRight ? (Object.fromEntries(names.map((name) => [name, (value as Fields)[name]])) as T) : undefined
 }
 
-/** Maximum length of a desk's text, as in its settings. A longer one could push our own words off a screen. */
+/**
+ * Maximum length of a desk's text, as in its settings. A longer one could push our own words off a screen.
+ */
 const TEXT_LENGTH_MAX = 300
 
 function shortLine(text: string): string {
@@ -60,8 +64,13 @@ export function parsePerson(json: unknown): SignedPerson | undefined {
 /** Its version can be a newer one. */
 export function parseNotice(json: unknown): DeskNotice | undefined {
   const fields = fieldsIn<Omit<DeskNotice, 'key' | 'desks' | 'contact'>>(json, {
-    ...{ version: 'number', network: 'string', election: 'string' },
-    ...{ opensAt: 'number', closesAt: 'number', registrar: 'string', provider: 'string' },
+    version: 'number',
+    network: 'string',
+    election: 'string',
+    opensAt: 'number',
+    closesAt: 'number',
+    registrar: 'string',
+    provider: 'string',
   })
   const key = keyIn(json)
   if (fields === undefined || key === undefined) return undefined

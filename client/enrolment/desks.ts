@@ -1,4 +1,6 @@
-/** What a voter's device asks enrolment desks over HTTPS. No request has cookies, or the address of the page. */
+/**
+ * What a voter's device asks enrolment desks over HTTPS. No request has cookies, or the address of the page.
+ */
 import { reasonOf } from '../../core/base/index.ts'
 import { webAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
@@ -111,7 +113,10 @@ function entryText({ entry, token }: LoggedIn): string {
   throw new PsephosError('answers-invalid', 'this is not an entry that prepareLogIn has made')
 }
 
-/** Sends a request, with a body as POST. The type of the body is text, so that a browser need not ask first whether it may send it. */
+/**
+ * Sends a request, with a body as POST. The type of the body is text, so that a browser need not ask first
+ * whether it may send it.
+ */
 async function ask(desk: string, path: string, body?: string): Promise<Answer> {
   try {
     const response = await fetch(new URL(path, desk), {

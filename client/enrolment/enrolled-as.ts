@@ -1,6 +1,6 @@
 /**
- * In whose name an entry was stored. The desk of the log-in can give a device the token of another person, and
- * the device cannot tell that from the token. So each desk signs whose token it is.
+ * In whose name an entry was stored. The desk of the log-in can give a device the token of another person,
+ * and the device cannot tell that from the token. So each desk signs whose token it is.
  *
  * The statement is apart from the receipt, because devices store receipts and must not store names. It is
  * signed, because a desk can pass on the receipts of other desks as its own answer.
@@ -37,8 +37,9 @@ export function signedPerson(json: unknown, deskKey: string, facts: TokenFacts):
 }
 
 /**
- * Returns the person that `needed` registrars name, so that one desk of several cannot show a text of its own.
- * Answers without a name are no sign of older desks: a desk can pass on other desks' receipts without it.
+ * Returns the person that `needed` registrars name, so that one desk of several cannot show a text of its
+ * own. Answers without a name are no sign of older desks: a desk can pass on other desks' receipts without
+ * it.
  */
 export function agreedPerson(receipts: readonly NamedReceipt[], needed: number): EnrolledAs | 'unconfirmed' {
   const people = receipts.flatMap(({ person }) => person ?? [])

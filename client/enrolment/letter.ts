@@ -1,6 +1,7 @@
 /**
- * Letters as log-ins: a letter has the private part of a ticket, and the voter's device exchanges it for a credential of its own. So not even those who printed the
- * letter learn who votes. The same letter is valid for the exchange in reserve, if the first one is abandoned.
+ * Letters as log-ins: a letter has the private part of a ticket, and the voter's device exchanges it for a
+ * credential of its own. So not even those who printed the letter learn who votes. The same letter is valid
+ * for the exchange in reserve, if the first one is abandoned.
  */
 
 import { createExchangeBallot, exchangeIn, isReserveOf } from '../../core/election/any/index.ts'
@@ -16,7 +17,10 @@ import type { CertifiedElection } from '../types.ts'
 import { castBallot, type SignedBallot, type VotingReader } from '../voting/cast.ts'
 import { credentialOf } from '../voting/prepare.ts'
 
-/** Makes a credential for the election behind an exchange, and the ballot that exchanges a letter's ticket for it. `typed` is the letter's code. */
+/**
+ * Makes a credential for the election behind an exchange, and the ballot that exchanges a letter's ticket for
+ * it. `typed` is the letter's code.
+ */
 export async function prepareExchange(
   reader: VotingReader,
   uuid: string,
@@ -59,7 +63,10 @@ export async function prepareExchange(
   }
 }
 
-/** Reads the exchange, or its reserve if it was abandoned, and the election for which it is. Throws if letters cannot be exchanged now. */
+/**
+ * Reads the exchange, or its reserve if it was abandoned, and the election for which it is. Throws if letters
+ * cannot be exchanged now.
+ */
 async function openExchange(
   reader: VotingReader,
   uuid: string,

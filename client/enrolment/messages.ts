@@ -1,10 +1,14 @@
 /**
- * What voters' devices and enrolment desks tell each other, as JSON over HTTPS. A desk is a service of a registrar. `docs/log-in.md` has its addresses.
+ * What voters' devices and enrolment desks tell each other, as JSON over HTTPS. A desk is a service of a
+ * registrar. `docs/log-in.md` has its addresses.
  *
  * All bytes are in hexadecimal, and all times are milliseconds since 1970.
  */
 
-/** What a desk says about itself at `enrolment.json`. A device trusts nothing of it but where to log in and until when. */
+/**
+ * What a desk says about itself at `enrolment.json`. A device trusts nothing of it but where to log in and
+ * until when.
+ */
 export interface DeskNotice {
   readonly version: 1
   readonly network: string
@@ -23,7 +27,10 @@ export interface DeskNotice {
   readonly key: DeskKey
 }
 
-/** The key of a desk. A registrar has signed it for one election and until a date, so that the registrar's own key is not on a server. */
+/**
+ * The key of a desk. A registrar has signed it for one election and until a date, so that the registrar's own
+ * key is not on a server.
+ */
 export interface DeskKey {
   readonly publicKey: string
   readonly registrar: string

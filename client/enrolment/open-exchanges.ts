@@ -15,8 +15,8 @@ export interface ReadyExchange extends Exchange {
 }
 
 /**
- * Reads the exchanges that take credentials for an election now; none if its roll is made without one. Throws if enrolment is over or cannot begin yet, and if an
- * exchange would not hide who votes.
+ * Reads the exchanges that take credentials for an election now; none if its roll is made without one. Throws
+ * if enrolment is over or cannot begin yet, and if an exchange would not hide who votes.
  */
 export async function openExchanges(reader: Reader, uuid: string): Promise<readonly ReadyExchange[]> {
   const election = await readElection(reader, uuid)
@@ -34,7 +34,10 @@ export async function openExchanges(reader: Reader, uuid: string): Promise<reado
   return exchanges.filter(({ read }) => read.record.phase !== 'abandoned').map(ready)
 }
 
-/** An exchange of another administrator is ignored, because anybody in this office could draft one. A wrong one of the same administrator is refused. */
+/**
+ * An exchange of another administrator is ignored, because anybody in this office could draft one. A wrong
+ * one of the same administrator is refused.
+ */
 async function requireNoFalseExchange(reader: Reader, election: CertifiedElection): Promise<void> {
   const uuid = exchangeUuid(election.record.draft.uuid, 0)
   const found = await readIfThere(reader, uuid)

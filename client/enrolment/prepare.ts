@@ -1,8 +1,10 @@
 /**
  * Makes a credential on a voter's device, and the tickets with which it gets onto the roll after a log-in.
  *
- * If the election has exchanges, the credential is encrypted in a ballot of each one that may take it, and signed with a new ticket. The device does not know the
- * voter's weight, so it makes a ticket for each weight. All keys come from certified records. A desk that could name a key of its own would see the credential.
+ * If the election has exchanges, the credential is encrypted in a ballot of each one that may take it, and
+ * signed with a new ticket. The device does not know the voter's weight, so it makes a ticket for each
+ * weight. All keys come from certified records. A desk that could name a key of its own would see the
+ * credential.
  */
 import { assert, bigEndian, fromHex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -94,7 +96,9 @@ function exchangeTicket(exchange: ReadyExchange, credential: Uint8Array, random:
   return { code, ticket }
 }
 
-/** Draws private codes until the ticket of one belongs to the group. Many at once are faster than one by one. */
+/**
+ * Draws private codes until the ticket of one belongs to the group. Many at once are faster than one by one.
+ */
 function drawTicket({ uuid }: AnyElection, group: number, groups: number, random: Random): string {
   for (let tries = 0; tries < TRIES_MAX; tries++) {
     const codes = Array.from({ length: groups }, () => createCredential(random))

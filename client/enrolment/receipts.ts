@@ -1,8 +1,8 @@
 /**
  * What enrolment desks and registrars sign, in one form for desks and devices.
  *
- * A registrar signs the key of its desk for one election and until a date. With this key, the desk signs a receipt for each entry that it stores. A voter who is
- * missing on the roll shows the receipt.
+ * A registrar signs the key of its desk for one election and until a date. With this key, the desk signs a
+ * receipt for each entry that it stores. A voter who is missing on the roll shows the receipt.
  */
 import { fromHex, utf8 } from '../../core/base/index.ts'
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, sha256Hex, verifySignature } from '../../core/crypto/index.ts'
@@ -11,7 +11,10 @@ import { deskAddress } from './address.ts'
 import type { DeskKey, EntryReceipt, HandedTicket } from './messages.ts'
 import type { DeskFailure, DeskReceipt, HandedIn } from './types.ts'
 
-/** What a registrar signs for the key of its desk. `network` is the network id in hexadecimal, `election` the id (UUID) of the election whose roll is being made. */
+/**
+ * What a registrar signs for the key of its desk. `network` is the network id in hexadecimal, `election` the
+ * id (UUID) of the election whose roll is being made.
+ */
 export function deskKeyBytes(
   network: string,
   election: string,
@@ -67,12 +70,12 @@ export function registrarsIn(receipts: readonly DeskReceipt[]): number {
 }
 
 /**
- * Returns the refusals that leave an entry with a majority in doubt after a log-in at `desk`. That desk can have got a
- * second log-in for an entry of its own, and can be "most desks" together with a desk that refused the voter's entry.
- * So refusals matter if the majority depends on the receipt of that desk. It also matters if that desk says that it
- * holds another entry of the person: one from an earlier log-in at a cheating desk can arrive just before the voter's.
- * If some addresses came from a desk, give the voter's own as `named`: only these count as other desks, because a desk
- * can name itself under a second address.
+ * Returns the refusals that leave an entry with a majority in doubt after a log-in at `desk`. That desk can
+ * have got a second log-in for an entry of its own, and can be "most desks" together with a desk that refused
+ * the voter's entry. So refusals matter if the majority depends on the receipt of that desk. It also matters
+ * if that desk says that it holds another entry of the person: one from an earlier log-in at a cheating desk
+ * can arrive just before the voter's. If some addresses came from a desk, give the voter's own as `named`:
+ * only these count as other desks, because a desk can name itself under a second address.
  */
 export function doubtsIn(
   { receipts, refusals, needed }: HandedIn,

@@ -3,11 +3,17 @@ import type { DeskNotice, DeskRefusalCode, EntryReceipt } from './messages.ts'
 
 /** A new credential, and what to hand in for it after a log-in. */
 export interface PreparedLogIn {
-  /** The private credential, with which the voter votes. Nobody else has a copy. Store it before the voter leaves for the log-in. */
+  /**
+   * The private credential, with which the voter votes. Nobody else has a copy. Store it before the voter
+   * leaves for the log-in.
+   */
   readonly credential: string
   /** What the identity provider signs, so that the log-in is valid for this entry only. */
   readonly nonce: string
-  /** What to hand in, as JSON, still without the log-in. It contains no secret. Store it, too: the voter leaves the page to log in. */
+  /**
+   * What to hand in, as JSON, still without the log-in. It contains no secret. Store it, too: the voter
+   * leaves the page to log in.
+   */
   readonly entry: string
   /** Whether an exchange prevents registrars from seeing who votes. If not, tell the voter. */
   readonly hidesWhoVotes: boolean
@@ -16,8 +22,9 @@ export interface PreparedLogIn {
 /** How the token of a log-in comes back. */
 export interface LogInOptions {
   /**
-   * Keeps the token out of the browser's history: the voter comes back with `#log-in-reference=NONCE.REFERENCE`, and
-   * {@link LogInVoter.takeToken} gets the token. An older desk still answers with `#log-in=TOKEN`.
+   * Keeps the token out of the browser's history: the voter comes back with
+   * `#log-in-reference=NONCE.REFERENCE`, and {@link LogInVoter.takeToken} gets the token. An older desk still
+   * answers with `#log-in=TOKEN`.
    */
   readonly isByReference?: boolean
 }
@@ -37,14 +44,20 @@ export interface LoggedIn {
 export interface DeskReceipt {
   /** The address of the desk. */
   readonly desk: string
-  /** The desk's signature. Keep it: it proves that the voter has enrolled, if the credential is missing on the roll. */
+  /**
+   * The desk's signature. Keep it: it proves that the voter has enrolled, if the credential is missing on the
+   * roll.
+   */
   readonly receipt: EntryReceipt
 }
 
 /** A desk that has not stored the entry. */
 export interface DeskFailure {
   readonly desk: string
-  /** Why. `unreachable`: there was no answer in time, or it was not that of a desk. `receipt-invalid`: the receipt proves nothing. */
+  /**
+   * Why. `unreachable`: there was no answer in time, or it was not that of a desk. `receipt-invalid`: the
+   * receipt proves nothing.
+   */
   readonly code: DeskRefusalCode | 'unreachable' | 'receipt-invalid'
   readonly message: string
 }
@@ -61,19 +74,19 @@ export interface HandedIn {
   readonly receipts: readonly DeskReceipt[]
   readonly refusals: readonly DeskFailure[]
   /**
-   * How many registrars must give a receipt: more than half of the desks. An election has at most one desk for each
-   * registrar.
+   * How many registrars must give a receipt: more than half of the desks. An election has at most one desk
+   * for each registrar.
    */
   readonly needed: number
   /**
-   * Whether that many have. If not, the entry may count or not: keep its credential, and enrol with a new one through
-   * another desk.
+   * Whether that many have. If not, the entry may count or not: keep its credential, and enrol with a new one
+   * through another desk.
    */
   readonly hasMajority: boolean
   /**
-   * In whose name most desks have stored the entry; `unconfirmed` if too few say the same, as older desks
-   * do. Missing without a majority. Show it to the voter, because the desk of the log-in can have given the device
-   * another person's token. Do not store it with the credential.
+   * In whose name most desks have stored the entry; `unconfirmed` if too few say the same, as older desks do.
+   * Missing without a majority. Show it to the voter, because the desk of the log-in can have given the
+   * device another person's token. Do not store it with the credential.
    */
   readonly enrolledAs?: EnrolledAs | 'unconfirmed'
 }
@@ -82,37 +95,47 @@ export interface HandedIn {
 export interface EnrolmentStanding {
   /** Whether there is an entry in this person's name. */
   readonly enrolled: boolean
-  /** Whether it is the entry that was asked about. If not, somebody has enrolled again, on another device or with a stolen log-in. */
+  /**
+   * Whether it is the entry that was asked about. If not, somebody has enrolled again, on another device or
+   * with a stolen log-in.
+   */
   readonly isOwn: boolean
 }
 
 /** How voters enrol with a log-in: at an *enrolment desk*, a service of a registrar. */
 export interface LogInVoter {
   /**
-   * Makes a new credential for an election whose voters log in, and reads the election's exchanges from the network. Fails with `not-enrolling` if the roll is complete
-   * already, or if the trustees are still making the keys, and with `exchange-invalid` if an exchange would not hide who votes.
+   * Makes a new credential for an election whose voters log in, and reads the election's exchanges from the
+   * network. Fails with `not-enrolling` if the roll is complete already, or if the trustees are still making
+   * the keys, and with `exchange-invalid` if an exchange would not hide who votes.
    */
   prepareLogIn(voter: {
     readonly election: string
     /**
-     * `entry` of this device's last try. The new one gets the same groups of the exchange, because otherwise a desk
-     * could fill one group by refusing the entries for all others.
+     * `entry` of this device's last try. The new one gets the same groups of the exchange, because otherwise
+     * a desk could fill one group by refusing the entries for all others.
      */
     readonly earlierEntry?: string | undefined
   }): Promise<PreparedLogIn>
-  /** Asks an enrolment desk what it is for, and until when. Fails with `desk-failed` if no desk of this network answers there. */
+  /**
+   * Asks an enrolment desk what it is for, and until when. Fails with `desk-failed` if no desk of this
+   * network answers there.
+   */
   readDesk(address: string): Promise<DeskNotice>
   /**
-   * The address where the voter logs in. The identity provider sends the voter back to `returnTo`, a page that the desk's configuration names, with `#log-in=TOKEN`
-   * or `#log-in-refused=CODE` behind it.
+   * The address where the voter logs in. The identity provider sends the voter back to `returnTo`, a page
+   * that the desk's configuration names, with `#log-in=TOKEN` or `#log-in-refused=CODE` behind it.
    */
   logInAddress(desk: string, nonce: string, returnTo: string, options?: LogInOptions): string
   /**
-   * Gets the token of a log-in from the desk at which the voter has logged in. A reference is valid once, for five
-   * minutes; then this fails with `desk-failed`.
+   * Gets the token of a log-in from the desk at which the voter has logged in. A reference is valid once, for
+   * five minutes; then this fails with `desk-failed`.
    */
   takeToken(logIn: { readonly desk: string; readonly reference: string }): Promise<string>
-  /** Hands an entry in at all these desks, and checks their receipts. Does not fail if a desk does. The same entry can be handed in again. */
+  /**
+   * Hands an entry in at all these desks, and checks their receipts. Does not fail if a desk does. The same
+   * entry can be handed in again.
+   */
   handIn(entry: LoggedIn & { readonly desks: readonly string[] }): Promise<HandedIn>
   /** Asks a desk whether an entry stands in the name of the person who has logged in. */
   askStanding(entry: LoggedIn & { readonly desk: string }): Promise<EnrolmentStanding>

@@ -1,6 +1,7 @@
 /**
- * Light blocks: the part of a block that convinces a client that does not execute it. A light block has a header, its signatures, and the keys of the
- * validators. The keys need no trust, because the header contains their root.
+ * Light blocks: the part of a block that convinces a client that does not execute it. A light block has a
+ * header, its signatures, and the keys of the validators. The keys need no trust, because the header contains
+ * their root.
  */
 
 import { type Certificate, decodeCertificate, encodeCertificate } from '../../consensus/index.ts'
@@ -67,7 +68,10 @@ export function signedHead(head: CertifiedHead): Result<SignedHead, Refusal<'mal
   return ok({ header: header.value, id: toHex(blockId(header.value)), certificate: certificate.value })
 }
 
-/** Decodes the signed header of a light block that was sent or stored. Fails with `wrong-validators` if the keys do not match the header. */
+/**
+ * Decodes the signed header of a light block that was sent or stored. Fails with `wrong-validators` if the
+ * keys do not match the header.
+ */
 export function signedHeaderOf(
   sent: SentLightBlock,
 ): Result<SignedHeader, Refusal<'malformed' | 'wrong-validators'>> {

@@ -1,11 +1,13 @@
 /**
- * The light client. It decides which headers belong to the network's chain, from what peers show and the validators signed, starting from the genesis
- * file or from its store. Every certified answer of a client rests on it.
+ * The light client. It decides which headers belong to the network's chain, from what peers show and the
+ * validators signed, starting from the genesis file or from its store. Every certified answer of a client
+ * rests on it.
  *
- * The light client does not believe a header because a peer says so. It verifies the header by the rules of `verify.ts`, and if necessary also blocks
- * in between (`climb.ts`). These rules cannot detect that more than a third of the validators signed two chains. So the client compares each head
- * with that of another peer (`witnesses.ts`). Two certified blocks at one height prove a fork. The client stores the proof and answers no further
- * question, because people must decide which of the two chains is the network's.
+ * The light client does not believe a header because a peer says so. It verifies the header by the rules of
+ * `verify.ts`, and if necessary also blocks in between (`climb.ts`). These rules cannot detect that more than
+ * a third of the validators signed two chains. So the client compares each head with that of another peer
+ * (`witnesses.ts`). Two certified blocks at one height prove a fork. The client stores the proof and answers
+ * no further question, because people must decide which of the two chains is the network's.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
@@ -89,7 +91,10 @@ export class LightClient {
     )
   }
 
-  /** The newest trusted head. Before the first {@link sync}, this is the genesis at height 0, or the head in the store. */
+  /**
+   * The newest trusted head. Before the first {@link sync}, this is the genesis at height 0, or the head in
+   * the store.
+   */
   head(): LightHead {
     return this.#store.newest()
   }
@@ -105,8 +110,9 @@ export class LightClient {
   }
 
   /**
-   * The rule for a certified read that begins now: only a fresh head settles it. An old one is a valid answer too, but
-   * the client goes on waiting for other peers. So a wrong clock or a standstill costs time, and no answer.
+   * The rule for a certified read that begins now: only a fresh head settles it. An old one is a valid answer
+   * too, but the client goes on waiting for other peers. So a wrong clock or a standstill costs time, and no
+   * answer.
    */
   settlesIfFresh<T>(headOf: (answer: T) => Pick<SignedHead, 'header'>): (answers: readonly T[]) => boolean {
     const from = this.#freshFrom()
@@ -114,7 +120,8 @@ export class LightClient {
   }
 
   /**
-   * The earliest time of a fresh head: a heartbeat and a dead proposer's round before the clock and the highest head.
+   * The earliest time of a fresh head: a heartbeat and a dead proposer's round before the clock and the
+   * highest head.
    */
   #freshFrom(): number {
     const { wallClock, timeOfDay } = this.#dependencies
@@ -129,8 +136,9 @@ export class LightClient {
   }
 
   /**
-   * Follows the chain to the newest head that the peers show, and stores it. At least two peers are asked. Fails with `fork` if they contradict each
-   * other or the store, and with `expired` if the trusted head is older than the trusting period. If the signal is aborted, the promise rejects.
+   * Follows the chain to the newest head that the peers show, and stores it. At least two peers are asked.
+   * Fails with `fork` if they contradict each other or the store, and with `expired` if the trusted head is
+   * older than the trusting period. If the signal is aborted, the promise rejects.
    */
   async sync({ signal }: { readonly signal?: AbortSignal } = {}): Promise<Result<Followed, ClientError>> {
     const trusted = this.#store.newest()
@@ -174,8 +182,9 @@ export class LightClient {
   }
 
   /**
-   * Verifies that a head belongs to the network's chain. If necessary, asks the peer that sent the head for blocks in between. If nothing depends on the
-   * answer under this head except when to ask again, `isCompared` can be false: then no peer is asked in order to compare it with the heads of others.
+   * Verifies that a head belongs to the network's chain. If necessary, asks the peer that sent the head for
+   * blocks in between. If nothing depends on the answer under this head except when to ask again,
+   * `isCompared` can be false: then no peer is asked in order to compare it with the heads of others.
    */
   async verify(head: CertifiedHead, peer: PeerName, isCompared = true): Promise<Result<SignedHead, Refusal>> {
     const refused = this.#refusal(this.#store.newest())
@@ -202,8 +211,9 @@ export class LightClient {
   }
 
   /**
-   * Call it together with a question to this peer whose answer will matter. The head of the answer is then compared with the heads of others while the peer
-   * still answers, and {@link verify} need not wait for that.
+   * Call it together with a question to this peer whose answer will matter. The head of the answer is then
+   * compared with the heads of others while the peer still answers, and {@link verify} need not wait for
+   * that.
    */
   expect(peer: PeerName): void {
     this.#witnesses.expect(peer)
@@ -249,7 +259,10 @@ export class LightClient {
     return held.ok ? ok({ target, path: isNewer ? path.value : [] }) : held
   }
 
-  /** Verifies the way to a light block from the trusted one below it. That one may be old, so there is no trusting period. */
+  /**
+   * Verifies the way to a light block from the trusted one below it. That one may be old, so there is no
+   * trusting period.
+   */
   #climbTo(target: LightBlock, peer: PeerName, signal?: AbortSignal): Promise<Result<Path, LightRefusal>> {
     const from = this.#store.below(target.header.height)
     return climb(from, [target], this.#asks(peer, signal), this.#pastTiming(), this.#options.overlap)
@@ -260,7 +273,10 @@ export class LightClient {
     return timing && { now: timing.now }
   }
 
-  /** Verifies a certified head and adds the keys of its validators. It needs one step, or the light blocks that the peer shows in between. */
+  /**
+   * Verifies a certified head and adds the keys of its validators. It needs one step, or the light blocks
+   * that the peer shows in between.
+   */
   async #verifyHead(signed: SignedHead, peer: PeerName): Promise<Result<SignedHeader, Refusal>> {
     const store = this.#store
     const { networkId } = this.#options.trust
@@ -295,7 +311,9 @@ export class LightClient {
     return ok(whole)
   }
 
-  /** Returns the block that a peer has at the height of a known one. Verifies it, unless it is the known one. */
+  /**
+   * Returns the block that a peer has at the height of a known one. Verifies it, unless it is the known one.
+   */
   async #show(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, Refusal>> {
     const { height } = known.header
     const answer = await this.#blocks(peer, height - 1, height)
@@ -311,7 +329,9 @@ export class LightClient {
     return lightBlocksOf(await this.#asks(peer)({ from, to }), { from, to })
   }
 
-  /** Returns the function that asks this peer on the way to one head. All its requests share one time limit. */
+  /**
+   * Returns the function that asks this peer on the way to one head. All its requests share one time limit.
+   */
   #asks(peer: PeerName, signal?: AbortSignal): AskLight {
     const limited = within(LIGHT_TIMEOUT_MS, signal)
     return async (request) => {

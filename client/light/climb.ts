@@ -1,10 +1,12 @@
 /**
- * Verifies the way from a trusted block to a head, with light blocks from one peer. The peer hints at the heights at which the validator set changed;
- * the verification does not depend on these hints. Each light block is a step. If a step has too little trust, the client asks the peer for the block
- * in the middle, and repeats this. With correct hints this is unnecessary, so the cost grows with the number of validator changes and not with the
- * number of blocks.
+ * Verifies the way from a trusted block to a head, with light blocks from one peer. The peer hints at the
+ * heights at which the validator set changed; the verification does not depend on these hints. Each light
+ * block is a step. If a step has too little trust, the client asks the peer for the block in the middle, and
+ * repeats this. With correct hints this is unnecessary, so the cost grows with the number of validator
+ * changes and not with the number of blocks.
  *
- * Each step is verified, and each answer and the whole way have limits. If the peer breaks a rule, the verification ends, because the peer lies.
+ * Each step is verified, and each answer and the whole way have limits. If the peer breaks a rule, the
+ * verification ends, because the peer lies.
  */
 import { ok, type Result, refuse } from '../../core/base/index.ts'
 import {
@@ -39,7 +41,10 @@ export function lightQuestion(
 /** Verified light blocks, each verified from the one before it. The last one is the head. */
 export type Path = readonly LightBlock[]
 
-/** Decodes the light blocks of an answer. They are in ascending order, and the last one is the target. Nothing is verified yet. */
+/**
+ * Decodes the light blocks of an answer. They are in ascending order, and the last one is the target. Nothing
+ * is verified yet.
+ */
 export function lightBlocksOf(
   chunks: readonly Uint8Array[],
   { from, to }: LightRequest,
@@ -63,7 +68,10 @@ export function lightBlocksOf(
   return ok(blocks)
 }
 
-/** Verifies the way to the last of these light blocks, which the peer sent when asked for blocks above the trusted height. */
+/**
+ * Verifies the way to the last of these light blocks, which the peer sent when asked for blocks above the
+ * trusted height.
+ */
 export async function climb(
   trusted: LightHead,
   answer: Path,

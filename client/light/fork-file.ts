@@ -1,8 +1,9 @@
 /**
- * The proof of a fork as a file: two signed headers of one height, with the keys of their validators. The file is one line of canonical JSON with the
- * keys psephos ("fork"), version (1), network, height, first, second. `first` and `second` each have block (its id), header and certificate (as sent,
- * in base64), and validators. Hashes and keys are hexadecimal. Anyone who has the genesis file can check it offline. If the validators have changed
- * since, the check also needs a light client's store.
+ * The proof of a fork as a file: two signed headers of one height, with the keys of their validators. The
+ * file is one line of canonical JSON with the keys psephos ("fork"), version (1), network, height, first,
+ * second. `first` and `second` each have block (its id), header and certificate (as sent, in base64), and
+ * validators. Hashes and keys are hexadecimal. Anyone who has the genesis file can check it offline. If the
+ * validators have changed since, the check also needs a light client's store.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
@@ -57,7 +58,10 @@ function signedBlock(signed: SignedHeader): Parameters<typeof SIGNED.write>[0] {
   return { block: blockId(signed.header), ...certifiedHead(signed), validators: signed.validators }
 }
 
-/** Verifies that a file proves a fork of this network. The validators must follow from the genesis file or from the store. */
+/**
+ * Verifies that a file proves a fork of this network. The validators must follow from the genesis file or
+ * from the store.
+ */
 export function verifyForkFile(
   json: string,
   trust: Trust,

@@ -1,12 +1,13 @@
 /**
- * The trusted blocks of a light client: the blocks at which the validator set changed, from which headers of any height can be verified, and the
- * newest heads. The number of blocks is limited, so all of them are in memory, and also in a database if there is one. The store also keeps the proof
- * of a fork.
+ * The trusted blocks of a light client: the blocks at which the validator set changed, from which headers of
+ * any height can be verified, and the newest heads. The number of blocks is limited, so all of them are in
+ * memory, and also in a database if there is one. The store also keeps the proof of a fork.
  *
- * All blocks in the database were verified before they were written. Each of them is checked again when it is read. A damaged store is refused, and
- * the light client can start again from the genesis.
+ * All blocks in the database were verified before they were written. Each of them is checked again when it is
+ * read. A damaged store is refused, and the light client can start again from the genesis.
  *
- * Keys: 0 holds the version and the network id; 1 and a height (8 bytes, big-endian) a light block; 2 a fork, its two light blocks.
+ * Keys: 0 holds the version and the network id; 1 and a height (8 bytes, big-endian) a light block; 2 a fork,
+ * its two light blocks.
  */
 import {
   assert,
@@ -58,7 +59,10 @@ export interface LightStore {
   below(height: number): LightHead
   /** The keys of the validator set with this root, if it is known. */
   keysOf(root: Uint8Array): Keys | undefined
-  /** Adds verified light blocks, and removes old ones beyond the limits. The change is durable when the promise resolves. */
+  /**
+   * Adds verified light blocks, and removes old ones beyond the limits. The change is durable when the
+   * promise resolves.
+   */
   add(blocks: readonly LightBlock[]): Promise<void>
   fork(): Fork | undefined
   /** Stores the proof of a fork. If there is one already, keeps the first. */
@@ -75,7 +79,10 @@ export function memoryLightStore(trust: Trust): LightStore {
   return storeOf(trust, undefined, [], undefined)
 }
 
-/** Opens the store in a database of its own, or creates it in an empty database. Errors of the database are thrown unchanged. */
+/**
+ * Opens the store in a database of its own, or creates it in an empty database. Errors of the database are
+ * thrown unchanged.
+ */
 export async function openLightStore(
   trust: Trust,
   database: Database,

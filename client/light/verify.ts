@@ -1,8 +1,9 @@
 /**
  * Verifies that a header belongs to the same chain as a trusted header, without the blocks in between. Pure.
  *
- * Source: the light client specification of Tendermint (Braithwaite, Buchman, Konnov, Milosevic, Stoilkovska, Widder, Zamfir, "Tendermint Blockchain
- * Synchronization and Light Client", 2020). The rules below name its conditions.
+ * Source: the light client specification of Tendermint (Braithwaite, Buchman, Konnov, Milosevic, Stoilkovska,
+ * Widder, Zamfir, "Tendermint Blockchain Synchronization and Light Client", 2020). The rules below name its
+ * conditions.
  *
  *  L1  The header is of this network. Its validators are all different and have the root that the header names. [LCV-INV-TP, ValidatorsHash]
  *  L2  The trusted header is not older than the trusting period, if there is one. [LCV-INV-TP.1]
@@ -14,9 +15,10 @@
  *  L6  A quorum of its own validators signed it. [TMBC-VAL-COMMIT]
  *  L7  This release knows its protocol version. In a later version, the other fields may have another meaning.
  *
- * Deviations: all validators have equal power. The quorum is defined in `core/base/quorum.ts`; for sets whose size is a multiple of three, it is one less
- * than Tendermint's "more than two thirds", and as safe. Adjacent headers are also linked by the parent, which costs nothing. Without a trusting
- * period, L5 relies on former validators to protect their keys; docs/threat-model.md explains the consequences.
+ * Deviations: all validators have equal power. The quorum is defined in `core/base/quorum.ts`; for sets whose
+ * size is a multiple of three, it is one less than Tendermint's "more than two thirds", and as safe. Adjacent
+ * headers are also linked by the parent, which costs nothing. Without a trusting period, L5 relies on former
+ * validators to protect their keys; docs/threat-model.md explains the consequences.
  */
 
 import { quorum, type ValidatorSet, verifyCertificate } from '../../consensus/index.ts'
@@ -25,7 +27,10 @@ import { newestOf, RELEASE } from '../../core/ledger/index.ts'
 import { MAX_DRIFT_MS } from '../limits.ts'
 import { isSetOf, type Keys, type LightHead, type SignedHeader } from './block.ts'
 
-/** Why a header is not believed. Only after `not-enough-trust` may the header still be valid; the client must then verify a block in between. */
+/**
+ * Why a header is not believed. Only after `not-enough-trust` may the header still be valid; the client must
+ * then verify a block in between.
+ */
 export type LightRefusal = Refusal<
   | 'malformed'
   | 'wrong-network'
@@ -47,10 +52,16 @@ export interface Timing {
   readonly trustingPeriodMs?: number | undefined
 }
 
-/** How many validators of the trusted set must have signed a header that is not adjacent: more than a third, or a quorum. See L5. */
+/**
+ * How many validators of the trusted set must have signed a header that is not adjacent: more than a third,
+ * or a quorum. See L5.
+ */
 export type Overlap = 'third' | 'quorum'
 
-/** Verifies that `next` follows from `trusted` in one step, adjacent or skipping. Without `timing`, the rules about the clock do not apply. */
+/**
+ * Verifies that `next` follows from `trusted` in one step, adjacent or skipping. Without `timing`, the rules
+ * about the clock do not apply.
+ */
 export function verifyStep(
   trusted: LightHead,
   next: SignedHeader,

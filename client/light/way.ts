@@ -1,6 +1,7 @@
 /**
- * The way from the genesis to a head, for a later offline verification. It has the blocks at which the validator set changed, and the head's own keys
- * if the last of these blocks did not announce them. It is empty as long as the validators do not change.
+ * The way from the genesis to a head, for a later offline verification. It has the blocks at which the
+ * validator set changed, and the head's own keys if the last of these blocks did not announce them. It is
+ * empty as long as the validators do not change.
  */
 
 import { quorum } from '../../consensus/index.ts'
@@ -73,7 +74,10 @@ export function verifyWay(
   return step.ok ? signed : step
 }
 
-/** Encodes a head with exactly a quorum of its signatures, because more of them prove nothing more. Only possible if its validators were announced. */
+/**
+ * Encodes a head with exactly a quorum of its signatures, because more of them prove nothing more. Only
+ * possible if its validators were announced.
+ */
 export function withQuorum(head: SignedHead, { path, validators }: Way, trust: Trust): CertifiedHead {
   if (validators.length > 0) return certifiedHead(head)
   const last = path.at(-1)

@@ -1,9 +1,11 @@
 /**
- * Compares the heads of different peers. Each head was already verified by itself. The comparison shows whether all of them belong to one chain,
- * because a network whose validators sign two chains may show one chain to some clients and the other chain to others.
+ * Compares the heads of different peers. Each head was already verified by itself. The comparison shows
+ * whether all of them belong to one chain, because a network whose validators sign two chains may show one
+ * chain to some clients and the other chain to others.
  *
- * Two heads at the same height are either the same block or a fork. If the heights differ, the peer with the higher head is asked for its block at
- * the lower height. If it does not answer, its answers do not count for now. If it shows a block that was never certified, it is not asked again.
+ * Two heads at the same height are either the same block or a fork. If the heights differ, the peer with the
+ * higher head is asked for its block at the lower height. If it does not answer, its answers do not count for
+ * now. If it shows a block that was never certified, it is not asked again.
  */
 import { ok, type Refusal, type Result } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -15,13 +17,16 @@ import type { LightStore } from './store.ts'
 /** The heads that peers have shown. */
 export interface Witnesses {
   /**
-   * Compares a verified head with those of other peers, and stores a fork. A refusal means that this peer lies. Rejects if it is silent. Unless `asks`,
-   * compares only heads at the same height, and asks no peer.
+   * Compares a verified head with those of other peers, and stores a fork. A refusal means that this peer
+   * lies. Rejects if it is silent. Unless `asks`, compares only heads at the same height, and asks no peer.
    */
   hold(head: SignedHeader, peer: PeerName, asks?: boolean): Promise<Result<void, Refusal>>
   /** Asks a peer for its block at the height of a verified header, and compares the two. */
   compare(known: SignedHeader, peer: PeerName): Promise<Result<void, Refusal>>
-  /** Begins the comparison that {@link hold} is likely to need for the next head of this peer. Returns at once and never fails. */
+  /**
+   * Begins the comparison that {@link hold} is likely to need for the next head of this peer. Returns at once
+   * and never fails.
+   */
   expect(peer: PeerName): void
   /** The time of the highest head that was verified. */
   latest(): number
@@ -32,7 +37,10 @@ interface Seen {
   readonly peer: PeerName
 }
 
-/** Creates the comparison. `show` returns the verified header that a peer has at the height of a known one; it rejects if the peer is silent. */
+/**
+ * Creates the comparison. `show` returns the verified header that a peer has at the height of a known one; it
+ * rejects if the peer is silent.
+ */
 export function createWitnesses(
   store: LightStore,
   peers: Pick<Peers, 'leaveOut' | 'doubt' | 'promptly'>,
@@ -43,7 +51,10 @@ export function createWitnesses(
   const seen = new Map<number, Seen>()
   /** The highest head of each peer. */
   const newest = new Map<PeerName, SignedHeader>()
-  /** Which blocks peers have shown, by peer and block id. An honest peer's blocks never change, so it is not asked for them again. */
+  /**
+   * Which blocks peers have shown, by peer and block id. An honest peer's blocks never change, so it is not
+   * asked for them again.
+   */
   const shown = new Set<string>()
   let latest = 0
   const remember = (head: SignedHeader, peer: PeerName): void => {
@@ -110,7 +121,8 @@ export function createWitnesses(
     try {
       const same = await peers.promptly(comparison).catch(async (error: unknown) => {
         if (isFresh) throw error
-        // An old head gives no right to hurry the other peer. Its answers may be forged, so they wait until it replies.
+        // An old head gives no right to hurry the other peer. Its answers may be forged, so they wait until
+        // it replies.
         const undo = peers.doubt(other.peer, detail)
         const late = await comparison
         undo()

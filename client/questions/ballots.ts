@@ -1,5 +1,6 @@
 /**
- * Reads whether a voter is on the roll, which ballots are on the board, and which of them counts for a credential. A negative answer is certified, too.
+ * Reads whether a voter is on the roll, which ballots are on the board, and which of them counts for a
+ * credential. A negative answer is certified, too.
  */
 import { equalBytes, fromBase64 } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker as trackerOf } from '../../core/election/index.ts'
@@ -10,7 +11,9 @@ import { existing, type Reader, readBallot, readTransaction, requireUuid } from 
 import type { VoterStanding } from '../types.ts'
 import { withoutBlanks } from '../voting/ballot-name.ts'
 
-/** Reads whether a public credential (32 bytes) is on the roll, its weight, and which ballot counts for it. */
+/**
+ * Reads whether a public credential (32 bytes) is on the roll, its weight, and which ballot counts for it.
+ */
 export async function readVoter(
   reader: Reader,
   uuid: string,
@@ -29,7 +32,10 @@ export async function readVoter(
   return { ...about, isOnRoll: true, weight, place: counting.place, isStruckOff, ...tracker }
 }
 
-/** Reads whether the ballot with a tracker, as Belenios writes it, is on the board, and its position. Replaced ballots stay on the board. */
+/**
+ * Reads whether the ballot with a tracker, as Belenios writes it, is on the board, and its position. Replaced
+ * ballots stay on the board.
+ */
 export async function readPlace(
   reader: Reader,
   uuid: string,
@@ -49,7 +55,10 @@ export function ballotIdOf(tracker: string): Uint8Array {
   throw new PsephosError('refused', text)
 }
 
-/** Reads the status of a ballot. If `given` is missing, reads the public credential from the ballot itself, which peers store. */
+/**
+ * Reads the status of a ballot. If `given` is missing, reads the public credential from the ballot itself,
+ * which peers store.
+ */
 export async function readStanding(
   reader: Reader,
   uuid: string,
@@ -94,7 +103,10 @@ async function storedBallot(reader: Reader, uuid: string, id: Uint8Array): Promi
   return equalBytes(ballotId(found.ballot), id) ? found.ballot : undefined
 }
 
-/** Reads the ballot that currently counts for a public credential; undefined if none does. A challenge is compared with its unsigned part. */
+/**
+ * Reads the ballot that currently counts for a public credential; undefined if none does. A challenge is
+ * compared with its unsigned part.
+ */
 export async function readCounting(
   reader: Reader,
   uuid: string,

@@ -10,7 +10,10 @@ import { PsephosError } from '../error.ts'
 import { askProved, existing, type Reader, requireUuid } from '../reads.ts'
 import type { BoardMark, Turnout } from '../types.ts'
 
-/** Reads the phase and the numbers of voters and ballots. The answer is small, whatever the size of the election. */
+/**
+ * Reads the phase and the numbers of voters and ballots. The answer is small, whatever the size of the
+ * election.
+ */
 export async function readTurnout(reader: Reader, uuid: string): Promise<Turnout> {
   requireUuid(uuid)
   const proved = await askProved(reader, 'summary', encodeUuid(uuid), {
@@ -20,7 +23,10 @@ export async function readTurnout(reader: Reader, uuid: string): Promise<Turnout
   return existing(uuid, proved)
 }
 
-/** Reads the current board and verifies that it begins with the earlier one. Fails with `rewritten` if a quorum certified that it does not. */
+/**
+ * Reads the current board and verifies that it begins with the earlier one. Fails with `rewritten` if a
+ * quorum certified that it does not.
+ */
 export async function readGrowth(reader: Reader, earlier: BoardMark): Promise<BoardMark> {
   const { uuid, ballots } = earlier
   requireUuid(uuid)

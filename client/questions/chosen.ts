@@ -2,7 +2,10 @@
 import type { Question } from '../api.ts'
 import { methodOf } from './method.ts'
 
-/** Returns the chosen answers: a list and its candidates, answers by place such as "1. Green", or answers with their grade or points. */
+/**
+ * Returns the chosen answers: a list and its candidates, answers by place such as "1. Green", or answers with
+ * their grade or points.
+ */
 export function chosenIn(question: Question, answer: readonly number[]): readonly string[] {
   const { answers, blank, kind } = question
   if (kind === 'numbers') return numbersIn(question, answer)

@@ -22,15 +22,18 @@ export interface ElectionList extends ReadAt {
   /** Number of elections of the network. */
   readonly total: number
   /**
-   * Number of ended elections that are left out because the list is very long. If it is 0, the list is certified to be
-   * complete.
+   * Number of ended elections that are left out because the list is very long. If it is 0, the list is
+   * certified to be complete.
    */
   readonly omitted: number
   /** Whether the network has protocol version 4 or a later one. */
   readonly hasSafeguards: boolean
 }
 
-/** Lists the elections of the network, from a place in the list on. Height and time are those of the last piece. */
+/**
+ * Lists the elections of the network, from a place in the list on. Height and time are those of the last
+ * piece.
+ */
 export async function listElections(reader: Reader, from = 0): Promise<ElectionList> {
   const { head, value } = await askForList(reader, from)
   const { entries, length: total } = value
@@ -45,7 +48,10 @@ export async function listElections(reader: Reader, from = 0): Promise<ElectionL
   }
 }
 
-/** Waits until an election fulfils the condition, even if it does not exist yet or no peer answers. A fork and an abandoned election end the wait. */
+/**
+ * Waits until an election fulfils the condition, even if it does not exist yet or no peer answers. A fork and
+ * an abandoned election end the wait.
+ */
 export async function waitFor(
   reader: Reader,
   uuid: string,
@@ -76,7 +82,10 @@ export async function waitFor(
   }
 }
 
-/** The pause before the next question: a twentieth of the time until now, because a step takes seconds, and a vote hours. `leftMs` remain. */
+/**
+ * The pause before the next question: a twentieth of the time until now, because a step takes seconds, and a
+ * vote hours. `leftMs` remain.
+ */
 function pauseAfter(waitedMs: number, leftMs: number): number {
   const pause = Math.max(POLL_INTERVAL_MS, Math.min(POLL_INTERVAL_MAX_MS, Math.round(waitedMs / 20)))
   return Math.min(pause, leftMs)

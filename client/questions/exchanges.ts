@@ -1,4 +1,7 @@
-/** Finds the exchanges of an election: certified, complete, and only those that count (`core/ledger/elections/exchange.ts`). */
+/**
+ * Finds the exchanges of an election: certified, complete, and only those that count
+ * (`core/ledger/elections/exchange.ts`).
+ */
 import { type Exchange, exchangeIn, exchangeUuid } from '../../core/election/any/index.ts'
 import { countingExchanges, type ElectionDraft, isDraftedAfter } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
@@ -23,7 +26,9 @@ export async function readExchanges(
   }))
 }
 
-/** Reads the elections with the uuids of an election's exchanges, up to the first that is missing or too late. */
+/**
+ * Reads the elections with the uuids of an election's exchanges, up to the first that is missing or too late.
+ */
 async function readNumbered(
   reader: Reader,
   { record }: CertifiedElection,

@@ -1,9 +1,10 @@
 /**
- * Reads the list of elections in pieces. A list of up to `WHOLE_LIST_MAX` elections is read whole, and is certified to
- * be complete. Of a longer one the client keeps the live elections and the newest ones.
+ * Reads the list of elections in pieces. A list of up to `WHOLE_LIST_MAX` elections is read whole, and is
+ * certified to be complete. Of a longer one the client keeps the live elections and the newest ones.
  *
- * No proof says that an answer has all live elections, so the client joins the answers of two peers. Peers of earlier
- * releases refuse that question. Then the client reads the whole list once, and later only the pieces that it needs.
+ * No proof says that an answer has all live elections, so the client joins the answers of two peers. Peers of
+ * earlier releases refuse that question. Then the client reads the whole list once, and later only the pieces
+ * that it needs.
  */
 import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import { decodeSummaryProof, type ElectionSummary, LIVE_FROM, verifyListed } from '../../core/ledger/index.ts'
@@ -118,8 +119,8 @@ function pieceQuestion(reader: Reader, from: number): Question<Proved<Piece>> {
 }
 
 /**
- * Verifies the proofs of an answer. Refuses a peer that sends only a few elections at a time, because that delays the
- * client.
+ * Verifies the proofs of an answer. Refuses a peer that sends only a few elections at a time, because that
+ * delays the client.
  */
 function verifyPiece(
   { header }: SignedHead,

@@ -6,8 +6,8 @@ import { shownQuestion } from './shown.ts'
 
 export interface QuestionMethod extends StatedMethod {
   /**
-   * What the numbers are. In a `ranking`, 1 is the first place and 0 is none. With `grades`, 1 is the best grade, and every answer needs one. With `points`, more
-   * are better.
+   * What the numbers are. In a `ranking`, 1 is the first place and 0 is none. With `grades`, 1 is the best
+   * grade, and every answer needs one. With `points`, more are better.
    */
   readonly numbers: 'ranking' | 'grades' | 'points'
   /** The highest number that an answer can get. */
@@ -18,7 +18,10 @@ export interface QuestionMethod extends StatedMethod {
 
 const NUMBER_MAX = 255
 
-/** Reads the method of a question whose kind is `numbers`. Undefined if the question names none, or one that is not known here. */
+/**
+ * Reads the method of a question whose kind is `numbers`. Undefined if the question names none, or one that
+ * is not known here.
+ */
 export function methodOf({ kind, question, answers, extra }: Question): QuestionMethod | undefined {
   if (kind !== 'numbers') return undefined
   const stated = statedMethod({

@@ -1,6 +1,6 @@
 /**
- * Reads who holds the offices of the network: its validators, their decisions and open motions, and the genesis file with their amendments. The file
- * itself only names the founders.
+ * Reads who holds the offices of the network: its validators, their decisions and open motions, and the
+ * genesis file with their amendments. The file itself only names the founders.
  */
 import { equalBytes } from '../../core/base/index.ts'
 import {
@@ -35,7 +35,10 @@ export async function readGovernance(reader: Reader): Promise<CertifiedGovernanc
   return { ...value, height: head.header.height, time: head.header.time }
 }
 
-/** Reads the current and former holders of each office, including those who joined after the genesis file was written. */
+/**
+ * Reads the current and former holders of each office, including those who joined after the genesis file was
+ * written.
+ */
 export async function readGenesis(reader: Reader): Promise<CertifiedGenesis> {
   return certifiedGenesis(reader.trust.genesis, await readGovernance(reader))
 }

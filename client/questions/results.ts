@@ -1,4 +1,7 @@
-/** Recomputes results on this device, from certified partial decryptions that are all verified: of an election, and of a poll over several electorates. */
+/**
+ * Recomputes results on this device, from certified partial decryptions that are all verified: of an
+ * election, and of a poll over several electorates.
+ */
 import { loadArithmetic } from '../../core/crypto/index.ts'
 import { addCounts, type Counts } from '../../core/election/index.ts'
 import {
@@ -19,7 +22,10 @@ import { ELECTORATES_AT_ONCE } from '../limits.ts'
 import { askProved, electionCheck, type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection, CertifiedPoll, Electorate } from '../types.ts'
 
-/** Reads a result. Fails with `not-tallied` if there is none yet, and with `result-wrong` if it does not follow from the decryptions. */
+/**
+ * Reads a result. Fails with `not-tallied` if there is none yet, and with `result-wrong` if it does not
+ * follow from the decryptions.
+ */
 export async function readResult(
   reader: Reader,
   uuid: string,

@@ -1,10 +1,14 @@
 /**
- * Translations of an election's texts. The last line of the election's description certifies their hash, so pages can refuse any other file. The file
- * itself lies beside the web pages, as `translations/HASH.json`. Pages always show the original, too, because it alone was decided.
+ * Translations of an election's texts. The last line of the election's description certifies their hash, so
+ * pages can refuse any other file. The file itself lies beside the web pages, as `translations/HASH.json`.
+ * Pages always show the original, too, because it alone was decided.
  */
 import { fromUtf8, sha256Hex, utf8 } from '../../core/base/index.ts'
 
-/** For each language (BCP 47), translations by their original text. Texts without one, such as names, stay as they are. */
+/**
+ * For each language (BCP 47), translations by their original text. Texts without one, such as names, stay as
+ * they are.
+ */
 export type Translations = Readonly<Record<string, Readonly<Record<string, string>>>>
 
 /** Bytes of a file with translations: a long ballot in thirty languages. */
@@ -22,7 +26,9 @@ export function certifyTranslations(
   return { description: `${description}\n\nTranslations: ${hash}`.trimStart(), file, name: `${hash}.json` }
 }
 
-/** Splits a description into the text for people, and the name of the file with translations if there is one. */
+/**
+ * Splits a description into the text for people, and the name of the file with translations if there is one.
+ */
 export function readDescription(description: string): { readonly text: string; readonly file?: string } {
   const found = LINE.exec(description)
   if (found === null) return { text: description }

@@ -1,4 +1,7 @@
-/** Converts transactions into acts: who did what to an election. Ballots are only counted, because nobody should learn when somebody voted (T34). */
+/**
+ * Converts transactions into acts: who did what to an election. Ballots are only counted, because nobody
+ * should learn when somebody voted (T34).
+ */
 import { toHex, unreachable } from '../../core/base/index.ts'
 import { allTrustees, type ElectionDraft, type Transaction } from '../../core/ledger/index.ts'
 import type { CertifiedGenesis } from '../types.ts'

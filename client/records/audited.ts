@@ -1,9 +1,15 @@
-/** An audit of an archive beside the record that a quorum certified, and the checks of an audit in words for people who know no cryptography. */
+/**
+ * An audit of an archive beside the record that a quorum certified, and the checks of an audit in words for
+ * people who know no cryptography.
+ */
 import type { AnyResult } from '../../core/election/any/index.ts'
 import type { AuditReport } from '../../core/election/audit/index.ts'
 import { type ElectionRecord, resultOf } from '../../core/ledger/index.ts'
 
-/** Says in what a sound archive differs from the certified record of an election. Undefined if it does not differ. */
+/**
+ * Says in what a sound archive differs from the certified record of an election. Undefined if it does not
+ * differ.
+ */
 export function differenceOf(record: ElectionRecord, report: AuditReport): string | undefined {
   const { uuid } = record.draft
   if (report.election !== uuid) return `the archive is of election ${report.election}, not ${uuid}`

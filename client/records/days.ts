@@ -1,10 +1,11 @@
 /**
- * Reads how many ballots arrived on each day of a voting period of several days. A court may want to see that the vote took a normal course, but
- * nobody may learn when an individual voted (T34). So each row covers at least a day and has at least DAY_BALLOTS_MIN ballots: quiet days are merged
- * with their neighbours. No ballot is named.
+ * Reads how many ballots arrived on each day of a voting period of several days. A court may want to see that
+ * the vote took a normal course, but nobody may learn when an individual voted (T34). So each row covers at
+ * least a day and has at least DAY_BALLOTS_MIN ballots: quiet days are merged with their neighbours. No
+ * ballot is named.
  *
- * Nobody signs such a list. The client finds the last ballot before each midnight in certified blocks. The certified position of this ballot on the
- * board says how many ballots came before it.
+ * Nobody signs such a list. The client finds the last ballot before each midnight in certified blocks. The
+ * certified position of this ballot on the board says how many ballots came before it.
  */
 import { decodeTransaction, isEncodedBallot, transactionId } from '../../core/ledger/index.ts'
 import { MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
@@ -16,7 +17,10 @@ import type { BallotDays, ElectionRecords } from './types.ts'
 
 const DAY_MS = 86_400_000
 
-/** Returns at least two rows, or none, because one row would repeat the record. `opening` is the height at which the voting began. */
+/**
+ * Returns at least two rows, or none, because one row would repeat the record. `opening` is the height at
+ * which the voting began.
+ */
 export async function readDays(
   reader: Reader,
   { read, genesis }: Pick<ElectionRecords, 'read' | 'genesis'>,
@@ -48,7 +52,10 @@ export async function readDays(
   return whole.length > 1 ? whole : []
 }
 
-/** Returns the midnights (UTC) between two times. For a long voting period, returns only every second, third or later one. */
+/**
+ * Returns the midnights (UTC) between two times. For a long voting period, returns only every second, third
+ * or later one.
+ */
 function midnights(from: number, to: number): readonly number[] {
   const first = Math.floor(from / DAY_MS) + 1
   const count = Math.max(0, Math.ceil(to / DAY_MS) - first)
@@ -58,7 +65,10 @@ function midnights(from: number, to: number): readonly number[] {
   return times
 }
 
-/** Counts the ballots before the height `upTo`. `before` has the count at a lower one. Undefined if too many blocks have no ballot. */
+/**
+ * Counts the ballots before the height `upTo`. `before` has the count at a lower one. Undefined if too many
+ * blocks have no ballot.
+ */
 async function ballotsBefore(
   reader: Reader,
   uuid: string,
@@ -80,7 +90,10 @@ async function ballotsBefore(
   return before.ballots
 }
 
-/** Returns the id of an election's last ballot in a block. Ballots are at the end of a block, in the order of the board. */
+/**
+ * Returns the id of an election's last ballot in a block. Ballots are at the end of a block, in the order of
+ * the board.
+ */
 function lastBallotIn({ transactions }: VerifiedBlock, uuid: string): Uint8Array | undefined {
   for (const bytes of transactions.toReversed()) {
     if (!isEncodedBallot(bytes)) return undefined

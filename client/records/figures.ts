@@ -1,4 +1,7 @@
-/** The figures of elections: votes, voters and ballots, electronic and on paper. Reports and web pages show them. */
+/**
+ * The figures of elections: votes, voters and ballots, electronic and on paper. Reports and web pages show
+ * them.
+ */
 import type { AnyResult } from '../../core/election/any/index.ts'
 import { type AnyQuestion, addCounts, type Counts, isNumbers } from '../../core/election/index.ts'
 import {
@@ -20,7 +23,10 @@ export interface Figures {
   readonly questions: readonly AnyQuestion[]
   /** The votes that are added up. Rankings and grades have an empty row here. */
   readonly result?: Counts
-  /** For each question, its rankings or grades, or nothing. Undefined if there is no result, or no such question. */
+  /**
+   * For each question, its rankings or grades, or nothing. Undefined if there is no result, or no such
+   * question.
+   */
   readonly numbers?: readonly Numbers[]
   readonly roll?: { readonly voters: number; readonly totalWeight: bigint; readonly isWeighted: boolean }
   readonly ballots: number
@@ -37,7 +43,10 @@ export interface PaperFigures {
   readonly struck: number
   /** Voters that too few registrars have struck off. Their electronic ballots count. */
   readonly undecided: number
-  /** Electronic ballots that do not count because their voters voted on paper. After the closing, these are left out of the board. */
+  /**
+   * Electronic ballots that do not count because their voters voted on paper. After the closing, these are
+   * left out of the board.
+   */
   readonly leftOut: number
   /** The totals on which enough registrars agree. */
   readonly totals?: PaperTotals
@@ -84,12 +93,17 @@ function paperFigures(record: ElectionRecord): PaperFigures | undefined {
   return { struck, undecided: undecidedStrikes(record), leftOut, ...(totals && { totals }) }
 }
 
-/** Whether people voted on paper. Their rankings and grades are in no count, so the electronic ones name no winners. */
+/**
+ * Whether people voted on paper. Their rankings and grades are in no count, so the electronic ones name no
+ * winners.
+ */
 export function hasPaperBallots({ paper }: Pick<Figures, 'paper'>): boolean {
   return paper !== undefined && (paper.struck > 0 || (paper.totals?.ballots ?? 0) > 0)
 }
 
-/** Whether a result lacks votes on paper: their totals are not agreed yet, or they have rankings or grades. */
+/**
+ * Whether a result lacks votes on paper: their totals are not agreed yet, or they have rankings or grades.
+ */
 export function lacksPaperVotes(figures: Pick<Figures, 'paper' | 'questions'>): boolean {
   return (
     hasPaperBallots(figures) && (figures.paper?.totals === undefined || figures.questions.some(isNumbers))
@@ -106,7 +120,10 @@ export function allVotes({ result, paper }: Pick<Figures, 'result' | 'paper'>): 
   return result && paper?.totals ? addCounts(result, paper.totals.counts) : result
 }
 
-/** The votes of which shares are computed: those of all who voted. Undefined if there are weights and paper ballots, because the count of paper ballots has no weights. */
+/**
+ * The votes of which shares are computed: those of all who voted. Undefined if there are weights and paper
+ * ballots, because the count of paper ballots has no weights.
+ */
 export function wholeOf({ voted, votedWeight, roll, paper }: Figures): bigint | undefined {
   if (paper?.totals === undefined) return votedWeight
   return roll?.isWeighted === true ? undefined : BigInt(voted + paper.totals.ballots)
@@ -143,7 +160,10 @@ export function pollFigures({ electorates }: CertifiedPoll): Figures | undefined
   return first && addFigures([first, ...others])
 }
 
-/** Adds up the paper ballots of all elections. If one of them has no count yet, the sum shows fewer paper ballots than voters struck off. */
+/**
+ * Adds up the paper ballots of all elections. If one of them has no count yet, the sum shows fewer paper
+ * ballots than voters struck off.
+ */
 function addPaper(all: readonly Figures[]): PaperFigures {
   const papers = all.flatMap(({ paper }) => (paper === undefined ? [] : [paper]))
   const totals = papers.flatMap((paper) => (paper.totals === undefined ? [] : [paper.totals]))

@@ -1,9 +1,9 @@
 /**
- * Finds acts that the peers left out. Each act is certified by its block, but no signed list of all acts exists. However,
- * the certified record of the election says which acts must exist: who published which part of the key, who signed the
- * roll, who decrypted. Some acts do not show in the record, so their absence cannot be detected: rolls and signatures
- * that were replaced before a roll was accepted, paper totals that their registrar has corrected, and key shares of an
- * attempt that a complaint ended.
+ * Finds acts that the peers left out. Each act is certified by its block, but no signed list of all acts
+ * exists. However, the certified record of the election says which acts must exist: who published which part
+ * of the key, who signed the roll, who decrypted. Some acts do not show in the record, so their absence
+ * cannot be detected: rolls and signatures that were replaced before a roll was accepted, paper totals that
+ * their registrar has corrected, and key shares of an attempt that a complaint ended.
  */
 import { assert, toHex } from '../../core/base/index.ts'
 import {
@@ -23,12 +23,15 @@ import { workParts } from './mixing.ts'
 import type { Act, ActKind } from './types.ts'
 
 /**
- * Notes that an act must exist. `name` is its name for people; `of` is the attempt, the roll or the number that it
- * belongs to.
+ * Notes that an act must exist. `name` is its name for people; `of` is the attempt, the roll or the number
+ * that it belongs to.
  */
 type Expect = (kind: ActKind, author: Uint8Array, name: string, of?: string | number) => void
 
-/** What trustees publish in each step of a ceremony. Mandatory trustees take part only in the two middle steps. */
+/**
+ * What trustees publish in each step of a ceremony. Mandatory trustees take part only in the two middle
+ * steps.
+ */
 const PARTS = ['ceremonyCertificate', 'ceremonyCommitment', 'ceremonyDealing', 'ceremonyKey'] as const
 const MANDATORY_PARTS = [undefined, 'ceremonyCommitment', 'trusteeKey', undefined] as const
 const NAMES: Readonly<Partial<Record<ActKind, string>>> = {

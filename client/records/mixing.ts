@@ -1,6 +1,7 @@
 /**
- * The acts of a mixnet (`core/ledger/mixing/mixing.ts`). What a trustee publishes can need several transactions, which are one act for people. The certified record says what each
- * of them was: an accepted shuffle, an accepted decryption, or work that does not count.
+ * The acts of a mixnet (`core/ledger/mixing/mixing.ts`). What a trustee publishes can need several
+ * transactions, which are one act for people. The certified record says what each of them was: an accepted
+ * shuffle, an accepted decryption, or work that does not count.
  */
 import { toHex } from '../../core/base/index.ts'
 import { decryptionBytes, shuffleBytes } from '../../core/election/any/index.ts'
@@ -49,7 +50,10 @@ export function workParts(record: ElectionRecord): readonly (Work & { readonly i
   )
 }
 
-/** The parts that a trustee published from a first part on. The trustee chooses the hash, so it proves nothing. */
+/**
+ * The parts that a trustee published from a first part on. The trustee chooses the hash, so it proves
+ * nothing.
+ */
 interface Publication {
   readonly author: string | undefined
   readonly hash: string
@@ -91,7 +95,8 @@ function standingsOf(
   for (const { owner, what, hash } of acceptedWork(record)) {
     const count = partCount(record, what)
     const whole = publishedBy(owner).filter(({ parts }) => parts.length >= count)
-    // A trustee's accepted shuffle comes right after its false ones. Its accepted decryption is its last work.
+    // A trustee's accepted shuffle comes right after its false ones. Its accepted decryption is its last
+    // work.
     const fault = mixing?.faults.find((one) => one.owner === owner && one.kind === 'false-shuffle')
     const candidates = what === 'shuffle' ? whole.slice(0, (fault?.times ?? 0) + 1) : whole
     standings.set(

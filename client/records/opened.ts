@@ -1,6 +1,7 @@
 /**
- * Verifies the batches of tickets that trustees have opened to strike off voters who voted on paper (`core/ledger/tickets/ticket-batches.ts`). Nothing rests on the validators:
- * enough registrars have signed for each ticket, its owner for its ballot, and the trustees for each shuffle and decryption.
+ * Verifies the batches of tickets that trustees have opened to strike off voters who voted on paper
+ * (`core/ledger/tickets/ticket-batches.ts`). Nothing rests on the validators: enough registrars have signed
+ * for each ticket, its owner for its ballot, and the trustees for each shuffle and decryption.
  */
 import { fromHex, toHex } from '../../core/base/index.ts'
 import { groupOf, isReserveOf } from '../../core/election/any/index.ts'

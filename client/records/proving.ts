@@ -8,7 +8,10 @@ import { credible, type Reader } from '../reads.ts'
 import type { CertifiedGenesis } from '../types.ts'
 import type { ProvingBlock } from './types.ts'
 
-/** Returns a verified head with the names that its signers had at that height, or with their numbers if the validators of that height are not known. */
+/**
+ * Returns a verified head with the names that its signers had at that height, or with their numbers if the
+ * validators of that height are not known.
+ */
 export function provingBlock(head: SignedHead, genesis: CertifiedGenesis): ProvingBlock {
   const { height, time, validatorsRoot: root } = head.header
   const { validators } = genesis.at(height)
@@ -19,7 +22,10 @@ export function provingBlock(head: SignedHead, genesis: CertifiedGenesis): Provi
   return { height, time, blockId: head.id, signers, head: certifiedHead(head) }
 }
 
-/** Finds the first block at or after `time`, by a binary search, as times only grow. The block at `above` must be earlier, that at `upTo` not. */
+/**
+ * Finds the first block at or after `time`, by a binary search, as times only grow. The block at `above` must
+ * be earlier, that at `upTo` not.
+ */
 export async function firstBlockAt(
   reader: Reader,
   time: number,

@@ -1,7 +1,8 @@
 /**
- * Reads the records of an election: every act on the chain that concerns it, with the blocks that contain them. Which blocks these are is only a
- * peer's word. So the client asks two peers, and each can add what the other leaves out. The content of a block is certified. The certified record of
- * the election shows whether an act is missing (`missing.ts`).
+ * Reads the records of an election: every act on the chain that concerns it, with the blocks that contain
+ * them. Which blocks these are is only a peer's word. So the client asks two peers, and each can add what the
+ * other leaves out. The content of a block is certified. The certified record of the election shows whether
+ * an act is missing (`missing.ts`).
  */
 import { equalBytes, refuse, toHex } from '../../core/base/index.ts'
 import {
@@ -36,13 +37,19 @@ import type { Act, ActTransaction, ElectionRecords, ProvingBlock } from './types
 /** An error message names this many missing acts; the others are only counted. */
 const NAMED = 4
 
-/** Reads all acts on the chain that concern an election, each certified by its block. Fails with `records-incomplete` if the peers leave some out. */
+/**
+ * Reads all acts on the chain that concern an election, each certified by its block. Fails with
+ * `records-incomplete` if the peers leave some out.
+ */
 export async function readRecords(reader: Reader, uuid: string): Promise<ElectionRecords> {
   const { collection, convictions, ...found } = await findActs(reader, uuid)
   return complete(reader, found, collection, convictions)
 }
 
-/** Reads only the acts that have transactions, and the record that shows that none is missing. Fails like {@link readRecords}. */
+/**
+ * Reads only the acts that have transactions, and the record that shows that none is missing. Fails like
+ * {@link readRecords}.
+ */
 export async function readActs(
   reader: Reader,
   uuid: string,
@@ -78,7 +85,10 @@ async function findActs(reader: Reader, uuid: string): Promise<FoundActs> {
 
 type Collection = ReturnType<typeof createCollection>
 
-/** Selects the acts of one election from certified blocks, in any order. Evidence counts only if it led to one of these convictions. */
+/**
+ * Selects the acts of one election from certified blocks, in any order. Evidence counts only if it led to one
+ * of these convictions.
+ */
 function createCollection(registers: Registers, convictions: readonly Conviction[]) {
   const { uuid } = registers.draft
   const isAct = (transaction: Transaction, id: Uint8Array): transaction is ActTransaction => {
@@ -99,7 +109,10 @@ function createCollection(registers: Registers, convictions: readonly Conviction
     has: (height: number): boolean => taken.has(height),
     /** The acts of all transactions, in order. */
     acts: (): readonly Act[] => [...taken].sort(([a], [b]) => a - b).flatMap(([, acts]) => acts),
-    /** Adds a block. Returns whether it has an act of the election. Evidence alone counts only if `isMeanwhile`. */
+    /**
+     * Adds a block. Returns whether it has an act of the election. Evidence alone counts only if
+     * `isMeanwhile`.
+     */
     take: ({ height, transactions, head }: VerifiedBlock, isMeanwhile = false): boolean => {
       const acts: Act[] = []
       for (const bytes of transactions) {
@@ -117,7 +130,10 @@ function createCollection(registers: Registers, convictions: readonly Conviction
   }
 }
 
-/** Reads all blocks that the peers name. Does not ask a peer again that names one without an act, and skips blocks that only this peer named. */
+/**
+ * Reads all blocks that the peers name. Does not ask a peer again that names one without an act, and skips
+ * blocks that only this peer named.
+ */
 async function collect(
   reader: Reader,
   { record, height: last }: CertifiedElection,
@@ -152,7 +168,9 @@ function firstRun(heights: readonly number[]): BlocksRequest {
   return { from, count: end < 0 ? heights.length : end }
 }
 
-/** Heights with acts, the peers that named each of them, and the height up to which all answers are complete. */
+/**
+ * Heights with acts, the peers that named each of them, and the height up to which all answers are complete.
+ */
 interface Page {
   readonly named: ReadonlyMap<number, readonly PeerName[]>
   readonly upTo: number
@@ -189,7 +207,10 @@ export async function readHeights(
   return { named, upTo }
 }
 
-/** Adds what followed from the passing of time, and the evidence against validators during the election, in the right order. */
+/**
+ * Adds what followed from the passing of time, and the evidence against validators during the election, in
+ * the right order.
+ */
 async function complete(
   reader: Reader,
   { read, genesis }: Pick<ElectionRecords, 'read' | 'genesis'>,

@@ -1,7 +1,8 @@
 /**
- * Adds the events that follow from acts by the ledger's rules: the key is made, the roll is accepted, the election is frozen, opened, closed, tallied
- * or abandoned, or a trustee is left out. Nobody signs these events, and no transaction contains them. The certified record says that they happened.
- * The rules of `core/ledger/` say when: with the last act that they required, or with the first block of a certain time.
+ * Adds the events that follow from acts by the ledger's rules: the key is made, the roll is accepted, the
+ * election is frozen, opened, closed, tallied or abandoned, or a trustee is left out. Nobody signs these
+ * events, and no transaction contains them. The certified record says that they happened. The rules of
+ * `core/ledger/` say when: with the last act that they required, or with the first block of a certain time.
  */
 import { assert, toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/any/index.ts'
@@ -18,7 +19,10 @@ export interface Turns {
   readonly closing?: number
 }
 
-/** An act and its position: after the act with this index, or before the next act if the order ends in one half. */
+/**
+ * An act and its position: after the act with this index, or before the next act if the order ends in one
+ * half.
+ */
 interface Placed {
   readonly act: Act
   readonly order: number
@@ -93,7 +97,10 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
   return placed.sort((a, b) => a.order - b.order).map(({ act }) => act)
 }
 
-/** The exclusion of a trustee by a complaint, or at a deadline: before the first act of the next attempt, or else after the last act of this one. */
+/**
+ * The exclusion of a trustee by a complaint, or at a deadline: before the first act of the next attempt, or
+ * else after the last act of this one.
+ */
 function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: CeremonyFault): Placed {
   const { attempt } = fault
   // The ceremony cannot continue without a mandatory trustee.
@@ -110,8 +117,8 @@ function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: Cer
 }
 
 /**
- * The trustees that the mixnet went on without. A false shuffle or decryption is judged in the block of its last part. No transaction shows when the turn of a silent
- * trustee ended.
+ * The trustees that the mixnet went on without. A false shuffle or decryption is judged in the block of its
+ * last part. No transaction shows when the turn of a silent trustee ended.
  */
 function passedOver(
   { record, ceremony }: CertifiedElection,
@@ -136,7 +143,9 @@ function passedOver(
   })
 }
 
-/** Whether an election that never opened was abandoned because of the trustees, and not because it was late. */
+/**
+ * Whether an election that never opened was abandoned because of the trustees, and not because it was late.
+ */
 function wasGivenUp({ record, ceremony }: CertifiedElection): boolean {
   return endOf(ceremony) !== undefined || (ceremony.step === 'done' && record.roll !== undefined)
 }

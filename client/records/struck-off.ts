@@ -1,4 +1,7 @@
-/** Reads which voters are struck off because they vote on paper. The registrars' lists are acts on the chain; the certified record shows how many there are. */
+/**
+ * Reads which voters are struck off because they vote on paper. The registrars' lists are acts on the chain;
+ * the certified record shows how many there are.
+ */
 import { errorOf } from '../error.ts'
 import { type Reader, readElection } from '../reads.ts'
 import { readActs } from './read.ts'

@@ -1,10 +1,16 @@
 /** The acts of an election as people read them. */
 import type { Act } from './types.ts'
 
-/** The longest run of roll parts or lists of struck-off voters that is shown one by one. A longer run becomes one act. */
+/**
+ * The longest run of roll parts or lists of struck-off voters that is shown one by one. A longer run becomes
+ * one act.
+ */
 const PARTS_TOLD_MAX = 8
 
-/** Shortens the acts for people: thousands of parts of a roll, or of lists of struck-off voters, become one line. Programs get all acts. */
+/**
+ * Shortens the acts for people: thousands of parts of a roll, or of lists of struck-off voters, become one
+ * line. Programs get all acts.
+ */
 export function actsForPeople(acts: readonly Act[]): readonly Act[] {
   const runs: Act[][] = []
   for (const act of acts) {

@@ -1,6 +1,7 @@
 /**
- * Describes what an election's trustees have done and which of them it waits for, in words for people and as values for programs. `psephos status`, `election
- * show`, `election result` and the demo use it. The rules themselves are in the ledger.
+ * Describes what an election's trustees have done and which of them it waits for, in words for people and as
+ * values for programs. `psephos status`, `election show`, `election result` and the demo use it. The rules
+ * themselves are in the ledger.
  */
 
 import { listText, toHex } from '../../core/base/index.ts'
@@ -30,7 +31,10 @@ export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited.ts'
 /** Names that a sentence lists. Further names are only counted. */
 const NAMED = 8
 
-/** A trustee's role for an election's key. `member`: one of those of whom a threshold is enough. `left-out`: excluded from the ceremony. */
+/**
+ * A trustee's role for an election's key. `member`: one of those of whom a threshold is enough. `left-out`:
+ * excluded from the ceremony.
+ */
 export type TrusteeRole = 'mandatory' | 'member' | 'left-out'
 
 /** A trustee of an election, as programs receive it. */
@@ -80,7 +84,10 @@ function awaitedNow(election: ElectionWithCeremony): readonly number[] {
   return [...awaitedTrustees(election.record, election.ceremony), ...mandatory, ...members]
 }
 
-/** The ceremony, as programs receive it. `deadline` is when members that are still missing are left out; absent if the ceremony waits for none. */
+/**
+ * The ceremony, as programs receive it. `deadline` is when members that are still missing are left out;
+ * absent if the ceremony waits for none.
+ */
 export function ceremonyView({ record: { draft }, ceremony }: ElectionWithCeremony): object {
   const { attempt, step, deadline, faults } = ceremony
   const isTimed = awaitedPlaces(ceremony).some((place) => place >= ceremony.mandatory.length)
@@ -160,8 +167,8 @@ const PARTS: Readonly<Record<CeremonyStep, string>> = {
 }
 
 /**
- * The trustees needed to decrypt: `any 3 of 4 trustees`, or `A and B with any 2 of 3 others`. Without `offices`, the
- * names are those that the draft claims.
+ * The trustees needed to decrypt: `any 3 of 4 trustees`, or `A and B with any 2 of 3 others`. Without
+ * `offices`, the names are those that the draft claims.
  */
 export function thresholdText({ record, ceremony }: ElectionWithCeremony, offices?: Offices): string {
   const { mandatoryTrustees, trustees, trusteeThreshold } = record.draft
@@ -177,7 +184,10 @@ export function thresholdText({ record, ceremony }: ElectionWithCeremony, office
   return mandatoryTrustees.length === 0 ? `${any} trustees` : `${mandatory} with ${any} others`
 }
 
-/** The step of the key ceremony, the trustees that it waits for, and until when. It waits for mandatory trustees until the election opens. */
+/**
+ * The step of the key ceremony, the trustees that it waits for, and until when. It waits for mandatory
+ * trustees until the election opens.
+ */
 export function ceremonyText(election: ElectionWithCeremony): string {
   const { record, ceremony } = election
   const { step, attempt, deadline } = ceremony

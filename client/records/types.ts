@@ -14,7 +14,10 @@ export type ActTransaction = Extract<
 export type ActKind =
   | ActTransaction['kind']
   | ('leftOut' | 'keyMade' | 'rollAccepted' | 'frozen' | 'opened' | 'closed' | 'tallied' | 'abandoned')
-  /** An accepted shuffle or decryption of the ballots one by one, and a trustee that the others went on without. */
+  /**
+   * An accepted shuffle or decryption of the ballots one by one, and a trustee that the others went on
+   * without.
+   */
   | ('shuffled' | 'decrypted' | 'passedOver')
 
 /** The author of an act. */
@@ -35,8 +38,9 @@ export interface Act {
   /** Height of the block that contains it. */
   readonly height: number
   /**
-   * If absent, the act was in exactly that block. The effect of a deadline has no transaction and shows only in a later or earlier act: `latest`
-   * means in that block or before it, `earliest` in that block or after it.
+   * If absent, the act was in exactly that block. The effect of a deadline has no transaction and shows only
+   * in a later or earlier act: `latest` means in that block or before it, `earliest` in that block or after
+   * it.
    */
   readonly bound?: 'latest' | 'earliest'
   /** The transaction's id in hexadecimal; absent if there is no transaction. */
@@ -44,13 +48,18 @@ export interface Act {
   /** The attempt of the key ceremony, counted from 1. */
   readonly attempt?: number
   readonly roll?: RollPart
-  /** Public credentials to be struck off, in hexadecimal. The ledger skips false ones from a batch of tickets. */
+  /**
+   * Public credentials to be struck off, in hexadecimal. The ledger skips false ones from a batch of tickets.
+   */
   readonly struck?: readonly string[]
   /** The number of the batch of tickets that trustees open. */
   readonly batch?: number
   /** How many tickets a registrar named, or how many are in a batch that a trustee shuffled first. */
   readonly tickets?: number
-  /** A part of what a trustee published while the ballots were mixed: the SHA-256 of the whole, in hexadecimal, and the part's number from 0. */
+  /**
+   * A part of what a trustee published while the ballots were mixed: the SHA-256 of the whole, in
+   * hexadecimal, and the part's number from 0.
+   */
   readonly work?: { readonly hash: string; readonly index: number }
   /** The number of this statement among its author's statements about the paper ballots. */
   readonly number?: number
@@ -78,12 +87,18 @@ export interface ProvingBlock extends ReadAt {
 export interface BallotDays {
   /** Milliseconds since 1970: a midnight (UTC), or the opening. */
   readonly from: number
-  /** Milliseconds since 1970: a midnight (UTC), or the closing. If the election is still open, the time of the record. */
+  /**
+   * Milliseconds since 1970: a midnight (UTC), or the closing. If the election is still open, the time of the
+   * record.
+   */
   readonly to: number
   readonly ballots: number
 }
 
-/** All acts on the chain that concern an election, except ballots. The record counts the ballots, and the archive contains them. */
+/**
+ * All acts on the chain that concern an election, except ballots. The record counts the ballots, and the
+ * archive contains them.
+ */
 export interface ElectionRecords {
   readonly read: CertifiedElection
   /** The holders of each office. */
@@ -92,6 +107,8 @@ export interface ElectionRecords {
   readonly acts: readonly Act[]
   /** The blocks that `acts` refer to, in ascending order. */
   readonly blocks: readonly ProvingBlock[]
-  /** The ballots by day (`days.ts`). Empty if this would reveal too much about too few people, or nothing new. */
+  /**
+   * The ballots by day (`days.ts`). Empty if this would reveal too much about too few people, or nothing new.
+   */
   readonly days: readonly BallotDays[]
 }

@@ -1,8 +1,9 @@
 /**
- * The name of a ballot: its network, election and tracker, short enough for a QR code, unlike a receipt. It proves nothing, but anyone who has it can
- * look up the ballot on any device.
+ * The name of a ballot: its network, election and tracker, short enough for a QR code, unlike a receipt. It
+ * proves nothing, but anyone who has it can look up the ballot on any device.
  *
- * `psephos:ballot/1/NETWORK/UUID/TRACKER`: 1 is the version; network id and tracker are base64url without padding (RFC 4648, section 5).
+ * `psephos:ballot/1/NETWORK/UUID/TRACKER`: 1 is the version; network id and tracker are base64url without
+ * padding (RFC 4648, section 5).
  */
 import { fromBase64, ok, type Refusal, type Result, refuse, toBase64 } from '../../core/base/index.ts'
 import { isUuid } from '../../core/election/index.ts'
@@ -41,7 +42,10 @@ export function parseBallotName(copied: string): Result<BallotName, Refusal<'nam
   return uuid !== undefined && isUuid(uuid) ? ok({ networkId, uuid, ballotId }) : malformed
 }
 
-/** Removes what editors and mail programs add to a text that people copy: blanks, wrapped lines and quote marks (`>`). */
+/**
+ * Removes what editors and mail programs add to a text that people copy: blanks, wrapped lines and quote
+ * marks (`>`).
+ */
 export function withoutBlanks(copied: string): string {
   return copied.replace(/^[ \t]*(?:>[ \t]?)+/gm, '').replace(/[ \t\r\n\u00a0\ufeff]+/g, '')
 }

@@ -1,7 +1,8 @@
 /**
- * Casts a signed ballot. The client sends it to several peers and believes that it is final only when a quorum's certificate and Merkle proofs show
- * it. If that does not happen in time, the client tells the voter which peers accepted the ballot (T27), and keeps it. It signs the next ballot only
- * when this one is final (`kept.ts`).
+ * Casts a signed ballot. The client sends it to several peers and believes that it is final only when a
+ * quorum's certificate and Merkle proofs show it. If that does not happen in time, the client tells the voter
+ * which peers accepted the ballot (T27), and keeps it. It signs the next ballot only when this one is final
+ * (`kept.ts`).
  */
 import type { Random } from '../../core/crypto/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
@@ -57,7 +58,10 @@ interface Attempt {
   readonly onProgress: NonNullable<CastOptions['onProgress']>
 }
 
-/** Gets earlier ballots of the credential final that this device still keeps, then signs this one and gets it final. */
+/**
+ * Gets earlier ballots of the credential final that this device still keeps, then signs this one and gets it
+ * final.
+ */
 export async function castBallot(
   reader: VotingReader,
   { credential, earlier, sign, closesAt, time, timeoutMs }: CastOrder,
@@ -83,7 +87,8 @@ export async function castBallot(
     await finishOthers(earlier?.ballot)
     const signed = sign()
     await keeping((kept) => kept.add(signed.ballot, closesAt))
-    // Another tab may have kept a ballot in the meantime. Each tab then gets the other's ballot final, so that none can override a later one.
+    // Another tab may have kept a ballot in the meantime. Each tab then gets the other's ballot final, so
+    // that none can override a later one.
     await finishOthers(signed.ballot)
     const cast = await submitUntilFinal(reader, signed, attempt)
     await keeping((kept) => kept.remove(signed.ballot))
@@ -94,8 +99,8 @@ export async function castBallot(
 }
 
 /**
- * Gets a ballot final that this device has sent, without the credential: for a page that was closed too early. Returns undefined if the device no longer
- * keeps the ballot.
+ * Gets a ballot final that this device has sent, without the credential: for a page that was closed too
+ * early. Returns undefined if the device no longer keeps the ballot.
  */
 export async function resumeBallot(
   reader: VotingReader,
@@ -216,7 +221,10 @@ function keepingWith({ kept, onWarning }: VotingReader): Keeping {
   }
 }
 
-/** Submits the ballot repeatedly until it is proved to be on the board or the time is over. A slow peer delays nobody. */
+/**
+ * Submits the ballot repeatedly until it is proved to be on the board or the time is over. A slow peer delays
+ * nobody.
+ */
 async function submitUntilFinal(
   reader: Reader,
   { ballot, accelerator }: SignedBallot,
@@ -254,7 +262,10 @@ async function submitUntilFinal(
   }
 }
 
-/** The pause before the next question: short for a ballot that is final soon, and longer when many voters wait. `leftMs` remain for the ballot. */
+/**
+ * The pause before the next question: short for a ballot that is final soon, and longer when many voters
+ * wait. `leftMs` remain for the ballot.
+ */
 function pauseAfter(waitedMs: number, leftMs: number): number {
   const pause = Math.min(POLL_INTERVAL_MAX_MS, Math.max(POLL_INTERVAL_MS, waitedMs / 3))
   return Math.min(pause, Math.max(POLL_INTERVAL_MS, leftMs))

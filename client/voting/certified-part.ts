@@ -1,10 +1,11 @@
 /**
- * The part that receipts and challenges have in common. It proves the status of a credential, and optionally of a ballot, offline and from the
- * genesis file alone. Its keys, in this order: path (the light blocks at which the validator set changed), header, certificate, validators (see
- * light/way.ts), proof (core/ledger/proofs/answers-ssz.ts). Encoded values are base64, keys are hexadecimal.
+ * The part that receipts and challenges have in common. It proves the status of a credential, and optionally
+ * of a ballot, offline and from the genesis file alone. Its keys, in this order: path (the light blocks at
+ * which the validator set changed), header, certificate, validators (see light/way.ts), proof
+ * (core/ledger/proofs/answers-ssz.ts). Encoded values are base64, keys are hexadecimal.
  *
- * The part contains only what is verified. Signatures beyond a quorum and additional data from a peer are left out, and a file that has them is
- * refused.
+ * The part contains only what is verified. Signatures beyond a quorum and additional data from a peer are
+ * left out, and a file that has them is refused.
  */
 import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import { arrayShape, base64Shape, hashShape, type Shape } from '../../core/election/index.ts'

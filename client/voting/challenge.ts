@@ -1,11 +1,13 @@
 /**
- * Challenges: a ballot that is opened instead of cast, as a JSON file for another device (T39). `core/election/opening.ts` explains the idea and the
- * content of an opening. The file contains no signature and nothing of the private credential, so nobody can cast a ballot from it. It does reveal
- * the choice and the public credential.
+ * Challenges: a ballot that is opened instead of cast, as a JSON file for another device (T39).
+ * `core/election/opening.ts` explains the idea and the content of an opening. The file contains no signature
+ * and nothing of the private credential, so nobody can cast a ballot from it. It does reveal the choice and
+ * the public credential.
  *
- * The file's keys, in this order: psephos ("challenge"), version (1), note, network, election (its JSON), commitment (base64), answers, randomness
- * (base64), ballot (its JSON without a signature), and the keys of certified-part.ts, which prove the election's hash and that the credential is on
- * its roll. The file is one line of canonical JSON. Line ends around it may have changed when it was copied.
+ * The file's keys, in this order: psephos ("challenge"), version (1), note, network, election (its JSON),
+ * commitment (base64), answers, randomness (base64), ballot (its JSON without a signature), and the keys of
+ * certified-part.ts, which prove the election's hash and that the credential is on its roll. The file is one
+ * line of canonical JSON. Line ends around it may have changed when it was copied.
  */
 import { equalBytes, ok, type Result, refuse, toBase64, toHex } from '../../core/base/index.ts'
 import {
@@ -60,7 +62,10 @@ const CHALLENGE = objectShape({
 
 type ChallengeFile = Parameters<typeof CHALLENGE.write>[0]
 
-/** Why a challenge does not show that the device is honest: it is malformed, it is for something else, or it proves that the device lied. */
+/**
+ * Why a challenge does not show that the device is honest: it is malformed, it is for something else, or it
+ * proves that the device lied.
+ */
 export type ChallengeRefusal = CertifiedRefusal<'challenge-malformed' | 'wrong-election' | 'device-lies'>
 
 /** The parts of a challenge. */
@@ -93,7 +98,10 @@ export function createChallenge({ networkId, certified, election, ballot, openin
 export interface ChallengeChecks {
   /** Without it, only the device vouches for the election and its key. */
   readonly trust?: Trust
-  /** The election as the network certifies it now. The file itself proves the one at the time when the ballot was made. */
+  /**
+   * The election as the network certifies it now. The file itself proves the one at the time when the ballot
+   * was made.
+   */
   readonly election?: AnyElection
   /** The commitment that the device showed before it knew of the challenge. */
   readonly commitment?: string
@@ -104,7 +112,8 @@ export function verifyChallenge(
   json: string,
   checks: ChallengeChecks,
 ): Result<ChallengeContent, ChallengeRefusal> {
-  // A text that is too long is refused as it is. Line ends around others may have changed when they were copied.
+  // A text that is too long is refused as it is. Line ends around others may have changed when they were
+  // copied.
   const text = json.length > CHALLENGE_CHARACTERS_MAX + 1 ? json : json.trim()
   const file = decodeJson(CHALLENGE, text, CHALLENGE_CHARACTERS_MAX)
   if (!file.ok) return refuse('challenge-malformed', `this is not a complete challenge: ${file.error.detail}`)

@@ -1,7 +1,7 @@
 /**
- * Sends a ballot to peers and judges their refusals. One peer's word never ends a cast (T26). A closed election, a
- * missing credential and a vote on paper count only if certified state shows them. Any other reason counts if most
- * peers give it, and no peer is busy or has taken the ballot.
+ * Sends a ballot to peers and judges their refusals. One peer's word never ends a cast (T26). A closed
+ * election, a missing credential and a vote on paper count only if certified state shows them. Any other
+ * reason counts if most peers give it, and no peer is busy or has taken the ballot.
  */
 import { type BallotQuestion, countingIn } from '../../core/ledger/index.ts'
 import type { OfferedTransaction, SubmitOutcome } from '../../network/index.ts'
@@ -15,7 +15,10 @@ export interface Delivery {
   readonly takenBy: Set<string>
   /** Number of requests that some peer has not answered yet. */
   underWay: number
-  /** Whether a peer has given a reason that certified state can confirm, and whether the client is reading it now. */
+  /**
+   * Whether a peer has given a reason that certified state can confirm, and whether the client is reading it
+   * now.
+   */
   isClaimed: boolean
   isChecking: boolean
   /** The most recent refusal by a peer, other than `busy`. */
@@ -29,7 +32,10 @@ export interface Delivery {
 /** Reasons that certified state can confirm. */
 const PROVABLE: ReadonlySet<string> = new Set(['not-open', 'wrong-phase', 'struck-off', 'unknown-credential'])
 
-/** Sends the ballot to peers, first to those that have not accepted it yet, and records their answers. Never fails. */
+/**
+ * Sends the ballot to peers, first to those that have not accepted it yet, and records their answers. Never
+ * fails.
+ */
 export async function deliver(
   reader: Reader,
   offered: OfferedTransaction,
@@ -64,14 +70,18 @@ export async function deliver(
   delivery.underWay--
 }
 
-/** Reads certified state if a peer has given a reason that it can confirm, and records what it proves. Never fails. */
+/**
+ * Reads certified state if a peer has given a reason that it can confirm, and records what it proves. Never
+ * fails.
+ */
 export async function checkClaim(
   reader: Reader,
   question: BallotQuestion,
   delivery: Delivery,
 ): Promise<void> {
   if (!delivery.isClaimed || delivery.isChecking) return
-  // Peers refuse ballots by their clocks, a moment before a block closes the election. So the client reads again.
+  // Peers refuse ballots by their clocks, a moment before a block closes the election. So the client reads
+  // again.
   delivery.isClaimed = delivery.takenBy.size === 0
   delivery.isChecking = true
   try {
@@ -83,7 +93,10 @@ export async function checkClaim(
   delivery.isChecking = false
 }
 
-/** Returns why a ballot can never be on the board. A state from before the opening proves nothing: it may be old. */
+/**
+ * Returns why a ballot can never be on the board. A state from before the opening proves nothing: it may be
+ * old.
+ */
 function provedRefusal(uuid: string, { value }: ProvedBallot): PsephosError | undefined {
   if (value === undefined || value.onBoard !== undefined) return undefined
   const { election, counting } = value

@@ -1,9 +1,12 @@
 /**
- * Encrypts the answers of a voter. Only ballots whose questions are all ordinary have an accelerator, with which nodes verify them faster.
+ * Encrypts the answers of a voter. Only ballots whose questions are all ordinary have an accelerator, with
+ * which nodes verify them faster.
  *
- * The length of a ballot does not depend on the answers: points have one length, and that of a scalar in decimal varies at random. What remains: the time
- * to find the point for a ranking or grades depends on them (`core/election/any/numbers.ts`), by microseconds on the kernel, and by milliseconds in a page that could not
- * load it. Who sees when a device sends its ballot could measure that, if the voter casts it without a pause.
+ * The length of a ballot does not depend on the answers: points have one length, and that of a scalar in
+ * decimal varies at random. What remains: the time to find the point for a ranking or grades depends on them
+ * (`core/election/any/numbers.ts`), by microseconds on the kernel, and by milliseconds in a page that could
+ * not load it. Who sees when a device sends its ballot could measure that, if the voter casts it without a
+ * pause.
  */
 import type { Refusal, Result } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -25,7 +28,10 @@ export interface EncryptedVote {
   readonly sign: (secret: bigint, random: Random) => SignedBallot
 }
 
-/** Encrypts answers as `Choice.answers` of `psephos/client` has them. Throws `answers-invalid` with the reason if they are not allowed. */
+/**
+ * Encrypts answers as `Choice.answers` of `psephos/client` has them. Throws `answers-invalid` with the reason
+ * if they are not allowed.
+ */
 export function encryptAnswers(
   election: AnyElection,
   credential: Uint8Array,

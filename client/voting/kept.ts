@@ -1,10 +1,12 @@
 /**
  * Keeps signed ballots that were sent to a peer, until they are seen on the board or their election is over.
  *
- * The last ballot on the board counts. Peers could withhold a voter's first ballot and publish it after the second one is final; the first one would
- * then count. So the client first gets the kept ballot final, and only then signs another one.
+ * The last ballot on the board counts. Peers could withhold a voter's first ballot and publish it after the
+ * second one is final; the first one would then count. So the client first gets the kept ballot final, and
+ * only then signs another one.
  *
- * A kept ballot contains only what the board shows: no readable choice, and nothing of the private credential.
+ * A kept ballot contains only what the board shows: no readable choice, and nothing of the private
+ * credential.
  */
 import { bigEndian, concat, fromUtf8, toBigEndian, toHex, utf8 } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId } from '../../core/election/index.ts'

@@ -1,6 +1,8 @@
 /**
- * The link in the QR code of a voter's letter, which opens the voters' page with the voting code: `https://vote.example.org/#ELECTION/CODE`. ELECTION is the uuid, and
- * CODE the private credential as the letter prints it. Browsers do not send what follows `#` to the server. The page takes it out of the address bar and the history at once.
+ * The link in the QR code of a voter's letter, which opens the voters' page with the voting code:
+ * `https://vote.example.org/#ELECTION/CODE`. ELECTION is the uuid, and CODE the private credential as the
+ * letter prints it. Browsers do not send what follows `#` to the server. The page takes it out of the address
+ * bar and the history at once.
  */
 import { assert, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import { isCredential, isUuid, parseCredential } from '../../core/election/index.ts'
@@ -17,7 +19,10 @@ export interface LetterLink {
 /** Names under which a browser finds its own machine, so that no network carries the page. */
 const OWN_MACHINE: readonly string[] = ['localhost', '127.0.0.1']
 
-/** Returns the address of a voters' page with its path and with `/` at the end. Refuses an address that is not safe, or to which no code can be added. */
+/**
+ * Returns the address of a voters' page with its path and with `/` at the end. Refuses an address that is not
+ * safe, or to which no code can be added.
+ */
 export function parsePageAddress(text: string): Result<string, Refusal<'page-invalid'>> {
   const invalid = (reason: string): Result<never, Refusal<'page-invalid'>> =>
     refuse('page-invalid', `"${text}" cannot be the address of a voters' page: ${reason}`)
@@ -57,8 +62,9 @@ export function letterLink(page: string, election: string, code: string): string
 }
 
 /**
- * Parses a letter's link, or only its fragment, with or without `#`. It may be percent-encoded, even twice, and have the blanks and line ends that scanners, mail
- * programs and people add. Refuses a code with a typing error as {@link parseCredential} does.
+ * Parses a letter's link, or only its fragment, with or without `#`. It may be percent-encoded, even twice,
+ * and have the blanks and line ends that scanners, mail programs and people add. Refuses a code with a typing
+ * error as {@link parseCredential} does.
  */
 export function parseLetterLink(
   fragment: string,
@@ -80,7 +86,10 @@ export function parseLetterLink(
 
 const INVISIBLE = /\p{C}/gu
 
-/** Removes percent-encoding. A text with a percent sign that encodes nothing stays as it is, and is refused later. */
+/**
+ * Removes percent-encoding. A text with a percent sign that encodes nothing stays as it is, and is refused
+ * later.
+ */
 function decoded(text: string): string {
   try {
     return decodeURIComponent(text.replace(/%(?:25)+/g, '%'))

@@ -1,6 +1,6 @@
 /**
- * Asks again and again whether a ballot is final. Several questions may be under way, because a peer that is far away answers only after the next question is
- * due. The first proof ends the wait.
+ * Asks again and again whether a ballot is final. Several questions may be under way, because a peer that is
+ * far away answers only after the next question is due. The first proof ends the wait.
  */
 import type { CastBallot } from '../api.ts'
 import { PsephosError } from '../error.ts'
@@ -10,8 +10,8 @@ export interface Lookout {
   /** Resolves when the ballot is final, or when no further question makes sense. */
   readonly isOver: Promise<void>
   /**
-   * Asks once more, unless too many questions are under way. Returns the ballot if one of them has found it on the board. `isLast`: waits for all answers.
-   * Rejects if the network has forked.
+   * Asks once more, unless too many questions are under way. Returns the ballot if one of them has found it
+   * on the board. `isLast`: waits for all answers. Rejects if the network has forked.
    */
   look(isLast: boolean): Promise<CastBallot | undefined>
 }

@@ -1,8 +1,9 @@
 /**
- * Prepares a ballot: reads the certified election and encrypts the choices on this device. `cast.ts` then gets the ballot onto the board.
+ * Prepares a ballot: reads the certified election and encrypts the choices on this device. `cast.ts` then
+ * gets the ballot onto the board.
  *
- * A prepared ballot is encrypted, but not signed yet. It is either cast or challenged (T39), never both. The device learns which of the two only
- * after it has committed to what it encrypted.
+ * A prepared ballot is encrypted, but not signed yet. It is either cast or challenged (T39), never both. The
+ * device learns which of the two only after it has committed to what it encrypted.
  */
 
 import { assert, equalBytes, toBase64 } from '../../core/base/index.ts'
@@ -28,7 +29,9 @@ import { createChallenge } from './challenge.ts'
 import { struckOff } from './delivery.ts'
 import { encryptAnswers } from './encrypt.ts'
 
-/** Parses the private credential that a voter typed, for an election. Returns its secret and its public part. */
+/**
+ * Parses the private credential that a voter typed, for an election. Returns its secret and its public part.
+ */
 export function credentialOf(
   uuid: string,
   typed: string,
@@ -63,8 +66,8 @@ async function readBoth(
 }
 
 /**
- * Encrypts a ballot, to cast or challenge it. `answers` has a list for each question, as `Choice.answers` describes. An election that was read before can be
- * given as `known`, and is then not read again.
+ * Encrypts a ballot, to cast or challenge it. `answers` has a list for each question, as `Choice.answers`
+ * describes. An election that was read before can be given as `known`, and is then not read again.
  */
 export async function prepareBallot(
   reader: VotingReader,

@@ -1,10 +1,12 @@
 /**
- * Receipts: a voter's proof that a ballot is on the board of an election of this network. The file can be verified offline with the genesis file. It
- * contains no secret and no choice. It does link a public credential to a tracker, as the board does too.
+ * Receipts: a voter's proof that a ballot is on the board of an election of this network. The file can be
+ * verified offline with the genesis file. It contains no secret and no choice. It does link a public
+ * credential to a tracker, as the board does too.
  *
- * A receipt is one line of canonical JSON. Its keys, in this order: psephos ("receipt"), version (2), network, election, tracker, credential, and the
- * keys of certified-part.ts. Hashes and keys are hexadecimal, except the tracker (base64, as Belenios writes it). Every byte of a receipt is
- * verified. Its text contains no blanks, so blanks and line ends that were added when it was copied are ignored.
+ * A receipt is one line of canonical JSON. Its keys, in this order: psephos ("receipt"), version (2),
+ * network, election, tracker, credential, and the keys of certified-part.ts. Hashes and keys are hexadecimal,
+ * except the tracker (base64, as Belenios writes it). Every byte of a receipt is verified. Its text contains
+ * no blanks, so blanks and line ends that were added when it was copied are ignored.
  */
 import { equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
@@ -39,7 +41,10 @@ const RECEIPT = objectShape({
   ...CERTIFIED_PART,
 })
 
-/** Creates a receipt from an answer about a ballot and its credential; undefined if the answer does not prove that the ballot is on the board. */
+/**
+ * Creates a receipt from an answer about a ballot and its credential; undefined if the answer does not prove
+ * that the ballot is on the board.
+ */
 export function createReceipt(
   uuid: string,
   proved: Pick<ProvedBallot, 'head' | 'proof'>,

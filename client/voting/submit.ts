@@ -1,6 +1,6 @@
 /**
- * Submits transactions to several peers, so that no single peer can suppress them (T27). A peer's answer is only its own word; the client reads back
- * with proofs whether something is final.
+ * Submits transactions to several peers, so that no single peer can suppress them (T27). A peer's answer is
+ * only its own word; the client reads back with proofs whether something is final.
  */
 import { refuse } from '../../core/base/index.ts'
 import { encodeTransaction, type Transaction } from '../../core/ledger/index.ts'
@@ -19,7 +19,10 @@ import type { Submission } from '../types.ts'
 /** The outcomes of a peer that answered only some requests of a long submission. */
 const NO_ANSWER: SubmitOutcome = { code: 'busy', detail: 'the peer did not answer' }
 
-/** Submits transactions to at most SUBMIT_PEERS_MAX peers. Fails only if no peer answers. Peers in `askedLast` come last. */
+/**
+ * Submits transactions to at most SUBMIT_PEERS_MAX peers. Fails only if no peer answers. Peers in `askedLast`
+ * come last.
+ */
 export async function submit(
   { peers }: Reader,
   transactions: readonly (Transaction | OfferedTransaction)[],

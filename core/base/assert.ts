@@ -1,4 +1,7 @@
-/** Throws if an invariant does not hold, which is a programmer's mistake. Stays on in production, because a node must then stop. */
+/**
+ * Throws if an invariant does not hold, which is a programmer's mistake. Stays on in production, because a
+ * node must then stop.
+ */
 export function assert(condition: boolean, invariant: string): asserts condition {
   if (!condition) throw new AssertionFailure(invariant)
 }

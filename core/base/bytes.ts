@@ -1,8 +1,9 @@
 /**
  * Bytes as text: hexadecimal, base64 without padding (Belenios' hashes and trackers) and UTF-8.
  *
- * In Node.js, `Buffer` writes the hexadecimal and the base64, because a node converts ids all the time: a text that was concatenated
- * digit by digit costs as much again when a map looks it up. The texts are the same either way.
+ * In Node.js, `Buffer` writes the hexadecimal and the base64, because a node converts ids all the time: a
+ * text that was concatenated digit by digit costs as much again when a map looks it up. The texts are the
+ * same either way.
  */
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { assert } from './assert.ts'
@@ -12,7 +13,10 @@ const UTF_8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 const VALUES = Uint8Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(String.fromCharCode(code)))
 
-/** V8 keeps arrays up to this length among its objects. Reading their `buffer` moves them to separate memory, which costs far more than a copy. */
+/**
+ * V8 keeps arrays up to this length among its objects. Reading their `buffer` moves them to separate memory,
+ * which costs far more than a copy.
+ */
 const SHORT_BYTES = 64
 
 type Written = 'hex' | 'base64'
@@ -33,13 +37,19 @@ export function toHex(bytes: Uint8Array): string {
   return textOfNode?.(bytes, 'hex') ?? bytesToHex(bytes)
 }
 
-/** The bytes of a hexadecimal text, or undefined if it is invalid. Upper case is invalid, so that each value has one text only. */
+/**
+ * The bytes of a hexadecimal text, or undefined if it is invalid. Upper case is invalid, so that each value
+ * has one text only.
+ */
 export function fromHex(text: string, length?: number): Uint8Array | undefined {
   if (text.length % 2 !== 0 || (length !== undefined && text.length !== 2 * length)) return undefined
   return hexAt(text, 0, text.length / 2)
 }
 
-/** The `length` bytes whose lower-case hexadecimal starts at position `at` of a text, or undefined if other characters are there. */
+/**
+ * The `length` bytes whose lower-case hexadecimal starts at position `at` of a text, or undefined if other
+ * characters are there.
+ */
 export function hexAt(text: string, at: number, length: number): Uint8Array | undefined {
   const bytes = new Uint8Array(length)
   for (let i = 0; i < length; i++) {
@@ -131,7 +141,9 @@ export function concatAll(parts: readonly Uint8Array[]): Uint8Array {
   return all
 }
 
-/** Whether two byte arrays are equal. Only for public bytes, because the time that it takes depends on them. */
+/**
+ * Whether two byte arrays are equal. Only for public bytes, because the time that it takes depends on them.
+ */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && compareBytes(a, b) === 0
 }

@@ -1,6 +1,7 @@
 /**
- * Properties whose values are made when one of them is first read. All objects of a kind share their getters. An object literal with getters would have
- * its own, so V8 would store it as a hash table, which takes several times the memory and time.
+ * Properties whose values are made when one of them is first read. All objects of a kind share their getters.
+ * An object literal with getters would have its own, so V8 would store it as a hash table, which takes
+ * several times the memory and time.
  */
 
 const VALUES = Symbol('values')
@@ -12,7 +13,10 @@ interface Lazy<P> {
 /** Adds the lazy properties to an object, and returns this object. `make` is called at most once. */
 export type AddLazily<P> = <T extends object>(object: T, make: () => P) => T & P
 
-/** Declares lazy properties with these names. They are enumerable, so copies and comparisons treat them like others. */
+/**
+ * Declares lazy properties with these names. They are enumerable, so copies and comparisons treat them like
+ * others.
+ */
 export function lazily<P extends object>(...names: readonly (keyof P & string)[]): AddLazily<P> {
   const getters = names.map((name) => ({
     enumerable: true,

@@ -1,8 +1,9 @@
 /**
  * Thresholds. No other file computes them; consensus/README.md has the rule [R1].
  *
- * Of n members, up to f = floor((n - 1) / 3) may be faulty. A quorum is floor((n + f) / 2) + 1, the smallest size at which any two
- * quorums share more than f members, so that at least one honest member is in both. The n - f honest members are a quorum.
+ * Of n members, up to f = floor((n - 1) / 3) may be faulty. A quorum is floor((n + f) / 2) + 1, the smallest
+ * size at which any two quorums share more than f members, so that at least one honest member is in both. The
+ * n - f honest members are a quorum.
  */
 import { assert } from './assert.ts'
 

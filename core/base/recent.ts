@@ -6,8 +6,9 @@ export class RecentMap<V> {
   readonly #capacity: number
   readonly #entries = new Map<string, V>()
   /**
-   * Stands before the oldest key. It is kept from one removal to the next, because a new iterator would first pass the places of all removed keys. Other
-   * changes discard it, because V8 keeps all former tables of a map in memory for an iterator that does not advance.
+   * Stands before the oldest key. It is kept from one removal to the next, because a new iterator would first
+   * pass the places of all removed keys. Other changes discard it, because V8 keeps all former tables of a
+   * map in memory for an iterator that does not advance.
    */
   #oldest: Iterator<string, undefined> | undefined
 
@@ -55,7 +56,10 @@ export class RecentMap<V> {
   }
 }
 
-/** A rate limit for each key (token bucket): `burst` at once, `perSecond` in the long run. Remembers at most `keys` keys. */
+/**
+ * A rate limit for each key (token bucket): `burst` at once, `perSecond` in the long run. Remembers at most
+ * `keys` keys.
+ */
 export class Budget {
   readonly #perSecond: number
   readonly #burst: number

@@ -1,4 +1,7 @@
-/** Makes a pure function remember its value for each object, as long as the object exists. The objects must never change. */
+/**
+ * Makes a pure function remember its value for each object, as long as the object exists. The objects must
+ * never change.
+ */
 export function remembered<K extends object, V>(compute: (key: K) => V): (key: K) => V {
   const known = new WeakMap<K, V>()
   return (key) => {

@@ -1,4 +1,7 @@
-/** The outcome of an operation that can be refused. Pure code throws no exceptions for these. `error.code` comes from a closed union. */
+/**
+ * The outcome of an operation that can be refused. Pure code throws no exceptions for these. `error.code`
+ * comes from a closed union.
+ */
 export type Result<T, E extends { readonly code: string }> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: E }
@@ -21,7 +24,10 @@ export function refuse<C extends string>(
   return { ok: false, error: { code, detail } }
 }
 
-/** The accepted value; throws if the outcome is a refusal. For callers that know the input to be good, such as tests. */
+/**
+ * The accepted value; throws if the outcome is a refusal. For callers that know the input to be good, such as
+ * tests.
+ */
 export function unwrap<T, E extends { readonly code: string; readonly detail?: string }>(
   result: Result<T, E>,
 ): T {

@@ -1,7 +1,8 @@
 /**
- * SHA-256 (FIPS 180-4), by OpenSSL if it is available, else by noble. The work on a block's transactions, ids and Merkle roots is
- * mostly hashing, and OpenSSL uses the processor's own instructions: the JSON of a ballot takes 2 us instead of 15 us.
- * `process.getBuiltinModule` finds OpenSSL without an import, which would fail in a browser. Both give the same digests.
+ * SHA-256 (FIPS 180-4), by OpenSSL if it is available, else by noble. The work on a block's transactions, ids
+ * and Merkle roots is mostly hashing, and OpenSSL uses the processor's own instructions: the JSON of a ballot
+ * takes 2 us instead of 15 us. `process.getBuiltinModule` finds OpenSSL without an import, which would fail
+ * in a browser. Both give the same digests.
  */
 import { sha256 as nobleSha256 } from '@noble/hashes/sha2.js'
 import { toHex, utf8 } from './bytes.ts'
@@ -9,7 +10,10 @@ import { toHex, utf8 } from './bytes.ts'
 const SHA256_BYTES = 32
 // biome-ignore lint/style/noRestrictedGlobals: see the head of this file
 const builtin = typeof process === 'object' ? process.getBuiltinModule?.('node:crypto') : undefined
-/** OpenSSL's hash function, or undefined without Node.js. It returns the digest in hexadecimal or with one character a byte. */
+/**
+ * OpenSSL's hash function, or undefined without Node.js. It returns the digest in hexadecimal or with one
+ * character a byte.
+ */
 const hashOfOpenssl =
   builtin && ((input: Uint8Array | string, as: 'hex' | 'binary'): string => builtin.hash('sha256', input, as))
 

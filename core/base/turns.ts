@@ -2,7 +2,9 @@
 export class Turns {
   #tail: Promise<unknown> = Promise.resolve()
 
-  /** Runs the work after all earlier work has ended, even if that failed. Settles with the result of the work. */
+  /**
+   * Runs the work after all earlier work has ended, even if that failed. Settles with the result of the work.
+   */
   take<T>(work: () => Promise<T>): Promise<T> {
     const turn = this.#tail.then(work, work)
     this.#tail = turn.catch(() => undefined)

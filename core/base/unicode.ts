@@ -1,4 +1,6 @@
-/** Decodes the text files that people and Windows save: UTF-8 and UTF-16, with and without a byte-order mark. */
+/**
+ * Decodes the text files that people and Windows save: UTF-8 and UTF-16, with and without a byte-order mark.
+ */
 
 export interface UnicodeText {
   /** The text without its mark. Lines end in \n. */
@@ -31,7 +33,9 @@ const ACCENTS_MAX = 256
 /** The two Japanese letters become accents. The pattern has a limit, because each repetition takes stack. */
 const ACCENTS = /[\p{M}\uff9e\uff9f]{1,4096}/gu
 
-/** Normalises a text of any length. It shortens endless runs of accents, which take quadratic time to sort. */
+/**
+ * Normalises a text of any length. It shortens endless runs of accents, which take quadratic time to sort.
+ */
 export function normalised(text: string, form: 'NFC' | 'NFKC' | 'NFKD'): string {
   if (text.length <= ACCENTS_MAX) return text.normalize(form)
   let end = -1
@@ -52,8 +56,8 @@ export function withPlainLineEnds(text: string): string {
 const SAMPLE_BYTES = 1 << 16
 
 /**
- * Recognises UTF-16 without a mark by the zero bytes in its blanks, separators and line ends. Other texts have none, except those that some programs
- * leave after a cell.
+ * Recognises UTF-16 without a mark by the zero bytes in its blanks, separators and line ends. Other texts
+ * have none, except those that some programs leave after a cell.
  */
 function encodingOf(bytes: Uint8Array): UnicodeText['encoding'] {
   const [first, second] = bytes

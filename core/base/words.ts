@@ -11,8 +11,9 @@ export function reasonOf(error: unknown): string {
 const LAST_CALENDAR_MS = 253_402_300_799_999
 
 /**
- * Returns a time that every calendar can write: a later one becomes the end of the year 9999. Times from the chain pass
- * through it before they are written, because drafts of protocol versions 1 to 3 may have any time up to 2^53.
+ * Returns a time that every calendar can write: a later one becomes the end of the year 9999. Times from the
+ * chain pass through it before they are written, because drafts of protocol versions 1 to 3 may have any time
+ * up to 2^53.
  */
 export function calendarTime(ms: number): number {
   return Math.min(ms, LAST_CALENDAR_MS)

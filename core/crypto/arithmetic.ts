@@ -1,9 +1,11 @@
 /**
- * The Arithmetic port: the group operations that the verification of proofs needs. For PUBLIC points and scalars only, because the time
- * depends on the data. It has two adapters: the kernel (WebAssembly), and plain BigInt arithmetic for engines without it. One test suite
- * compares both with this contract and with noble-curves. `secrets.ts` does all secret operations.
+ * The Arithmetic port: the group operations that the verification of proofs needs. For PUBLIC points and
+ * scalars only, because the time depends on the data. It has two adapters: the kernel (WebAssembly), and
+ * plain BigInt arithmetic for engines without it. One test suite compares both with this contract and with
+ * noble-curves. `secrets.ts` does all secret operations.
  *
- * Its functions take many statements at once, so that the kernel can compute two at a time and share one inversion among all.
+ * Its functions take many statements at once, so that the kernel can compute two at a time and share one
+ * inversion among all.
  */
 import type { BatchPlan, ProvenTexts, TextRecord, WithProofBatch } from './batch.ts'
 import type { Point } from './group.ts'
@@ -15,7 +17,10 @@ export interface EncodedPair {
   readonly beta: Uint8Array
 }
 
-/** The verdict on a received point. `GOOD_POINT` means that it is the canonical encoding of a point in the prime-order subgroup. */
+/**
+ * The verdict on a received point. `GOOD_POINT` means that it is the canonical encoding of a point in the
+ * prime-order subgroup.
+ */
 export type PointVerdict = 0 | 1 | 2
 export const GOOD_POINT = 0
 export const MALFORMED_POINT = 1
@@ -40,7 +45,10 @@ export interface PowerStatement {
   readonly challenge: bigint
   readonly response: bigint
 }
-/** g^response key^challenge and base^response power^challenge, encoded in 64 bytes. Empty if `base` or `power` is not a good point. */
+/**
+ * g^response key^challenge and base^response power^challenge, encoded in 64 bytes. Empty if `base` or `power`
+ * is not a good point.
+ */
 export type PowerCommitments = Uint8Array
 
 /** The claim that a ciphertext encrypts `value`, with the challenge and the response of its proof. */
@@ -58,19 +66,31 @@ export interface CiphertextGroup {
   readonly equations: readonly Equation[]
 }
 export interface CiphertextCommitments {
-  /** The verdicts on alpha and beta of each ciphertext. If one of them is not good, `sums` and `commitments` are empty. */
+  /**
+   * The verdicts on alpha and beta of each ciphertext. If one of them is not good, `sums` and `commitments`
+   * are empty.
+   */
   readonly verdicts: readonly PointVerdict[]
   /** Alpha and beta of each sum, encoded in 64 bytes. */
   readonly sums: Uint8Array
-  /** For each equation, A = g^response alpha^challenge and B = key^response (beta / g^value)^challenge, encoded in 64 bytes. */
+  /**
+   * For each equation, A = g^response alpha^challenge and B = key^response (beta / g^value)^challenge,
+   * encoded in 64 bytes.
+   */
   readonly commitments: Uint8Array
 }
 
-/** One encoded point of 32 bytes for each sum, and the weight of all these points: more than -q and less than q. */
+/**
+ * One encoded point of 32 bytes for each sum, and the weight of all these points: more than -q and less than
+ * q.
+ */
 export interface WeightedPoints {
   readonly points: Uint8Array
   readonly weight: bigint
-  /** The coordinates of an eighth of each point (`eighths.ts`), from anybody. An adapter may use right ones in place of decoding the points. */
+  /**
+   * The coordinates of an eighth of each point (`eighths.ts`), from anybody. An adapter may use right ones in
+   * place of decoding the points.
+   */
   readonly eighths?: Uint8Array | undefined
 }
 
@@ -83,11 +103,17 @@ export interface Arithmetic {
   readonly kind: KernelKind | 'wide' | 'plain'
   check(encoded: Uint8Array): readonly PointVerdict[]
   decode(encoded: Uint8Array): Point | 'malformed' | 'outside'
-  /** The affine coordinates of n encoded points in the form of `encodeCoordinates`; undefined if one of them is not on the curve. */
+  /**
+   * The affine coordinates of n encoded points in the form of `encodeCoordinates`; undefined if one of them
+   * is not on the curve.
+   */
   coordinates(encoded: Uint8Array): Uint8Array | undefined
   /** [k1]P1 + [k2]P2 + ... for scalars in 0..q-1. */
   combination(terms: readonly (readonly [Point, bigint])[]): Point
-  /** The same for many encoded points, one after the other. Undefined if one is not on the curve. Does not check the subgroup. */
+  /**
+   * The same for many encoded points, one after the other. Undefined if one is not on the curve. Does not
+   * check the subgroup.
+   */
   sumOfMultiples(encoded: Uint8Array, scalars: readonly bigint[]): Point | undefined
   schnorrCommitments(statements: readonly SchnorrStatement[]): readonly SchnorrCommitment[]
   /** Computes the commitments of proofs about powers, all for the same key. */
@@ -95,16 +121,25 @@ export interface Arithmetic {
   /** Computes the sums and commitments of all groups, with the same key. */
   ciphertextCommitments(key: Point, groups: readonly CiphertextGroup[]): readonly CiphertextCommitments[]
   readonly withBatch: WithProofBatch
-  /** Verifies records that come as texts. An adapter without a faster way than `ciphertextCommitments` returns false for all of them. */
+  /**
+   * Verifies records that come as texts. An adapter without a faster way than `ciphertextCommitments` returns
+   * false for all of them.
+   */
   proveTexts(plan: BatchPlan, key: Point, records: readonly TextRecord[]): ProvenTexts
   /**
-   * For each text, the record whose text it is, for {@link withBatch}. Undefined if no record has this text. An adapter without a faster way than parsing
-   * returns undefined for all of them.
+   * For each text, the record whose text it is, for {@link withBatch}. Undefined if no record has this text.
+   * An adapter without a faster way than parsing returns undefined for all of them.
    */
   readTexts(plan: BatchPlan, texts: readonly Uint8Array[]): readonly (Uint8Array | undefined)[]
   hashText(plan: BatchPlan, record: Uint8Array): Uint8Array
-  /** Adds [weight]P for the points P of each row to the sums; undefined if a point is not on the curve. Does not check the subgroup. */
+  /**
+   * Adds [weight]P for the points P of each row to the sums; undefined if a point is not on the curve. Does
+   * not check the subgroup.
+   */
   addWeighted(sums: readonly Point[], rows: readonly WeightedPoints[]): readonly Point[] | undefined
-  /** Prepares the search for `count` logarithms in 0..bound, which share a table. `bound` is at most MAX_LOGARITHM. */
+  /**
+   * Prepares the search for `count` logarithms in 0..bound, which share a table. `bound` is at most
+   * MAX_LOGARITHM.
+   */
   logarithms(bound: bigint, count: number): Logarithms
 }

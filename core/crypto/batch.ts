@@ -1,14 +1,17 @@
 /**
- * The ProofBatch port: verifies many proofs at once. For PUBLIC values only, because the time depends on the data. docs/accelerators.md
- * explains why this is as convincing as verifying them one by one.
+ * The ProofBatch port: verifies many proofs at once. For PUBLIC values only, because the time depends on the
+ * data. docs/accelerators.md explains why this is as convincing as verifying them one by one.
  *
- * A *record* contains the bytes of one statement with all its proofs, such as a ballot. It comes with the eighths of its points
- * (`eighths.ts`). A *plan* describes all records of one kind: the offsets of their values, the hashed messages, and the equations that must
- * hold. So the adapters only turn bytes into verdicts and know nothing of ballots. There are two: the kernel, and plain BigInt arithmetic.
+ * A *record* contains the bytes of one statement with all its proofs, such as a ballot. It comes with the
+ * eighths of its points (`eighths.ts`). A *plan* describes all records of one kind: the offsets of their
+ * values, the hashed messages, and the equations that must hold. So the adapters only turn bytes into
+ * verdicts and know nothing of ballots. There are two: the kernel, and plain BigInt arithmetic.
  *
- * A batch may have records of many plans, such as the ballots of elections that take place at the same time. They share the two sums.
+ * A batch may have records of many plans, such as the ballots of elections that take place at the same time.
+ * They share the two sums.
  *
- * Each point of a record has a numbered *place*. Two neighbouring places, the first of them even, form a *pair*.
+ * Each point of a record has a numbered *place*. Two neighbouring places, the first of them even, form a
+ * *pair*.
  */
 import type { Point } from './group.ts'
 import type { Random } from './random.ts'
@@ -22,7 +25,10 @@ export type MessagePart =
   /** The SHA-256 of an earlier message, in base64 without padding. */
   | { readonly hash: number }
 
-/** A hashed message, and the offsets of the scalars that must add up to its hash modulo q. If there are none, other messages use the hash. */
+/**
+ * A hashed message, and the offsets of the scalars that must add up to its hash modulo q. If there are none,
+ * other messages use the hash.
+ */
 export interface BatchMessage {
   readonly parts: readonly MessagePart[]
   readonly challenges: readonly number[]
@@ -34,7 +40,10 @@ export interface BatchProof {
   readonly response: number
 }
 
-/** The equations A = [response]g + [challenge]alpha and B = [response]y + [challenge](beta - [value]g), where y is the key. */
+/**
+ * The equations A = [response]g + [challenge]alpha and B = [response]y + [challenge](beta - [value]g), where
+ * y is the key.
+ */
 export interface BatchEquation extends BatchProof {
   /** The place of A, which is even. B has the next place. No other equation uses them. */
   readonly commitment: number
@@ -45,23 +54,34 @@ export interface BatchEquation extends BatchProof {
 
 export interface BatchPlan {
   readonly recordBytes: number
-  /** The number of points beside a record, which is even. Place 1 has the signature's commitment [response]g + [challenge]P for P at place 0. */
+  /**
+   * The number of points beside a record, which is even. Place 1 has the signature's commitment [response]g +
+   * [challenge]P for P at place 0.
+   */
   readonly points: number
-  /** Sums of the pairs at the places from, from + 2, ... below `to`; `from` is even. Each sum is a pair itself and has the next two free places. */
+  /**
+   * Sums of the pairs at the places from, from + 2, ... below `to`; `from` is even. Each sum is a pair itself
+   * and has the next two free places.
+   */
   readonly sums: readonly (readonly [from: number, to: number])[]
   /** The points whose encodings the record contains, each with its place and its offset. */
   readonly written: readonly { readonly place: number; readonly at: number }[]
   readonly messages: readonly BatchMessage[]
   readonly signature: BatchProof
   readonly equations: readonly BatchEquation[]
-  /** For records that come as texts: the parts of a record's text, which contains all values of the record. Its points are in `written`. */
+  /**
+   * For records that come as texts: the parts of a record's text, which contains all values of the record.
+   * Its points are in `written`.
+   */
   readonly text?: readonly MessagePart[]
 }
 
 export interface BatchRecord {
   /** As many bytes as the plan defines. */
   readonly bytes: Uint8Array
-  /** The coordinates of as many points as the plan defines, 64 bytes each, in the form of `encodeCoordinates`. */
+  /**
+   * The coordinates of as many points as the plan defines, 64 bytes each, in the form of `encodeCoordinates`.
+   */
   readonly eighths: Uint8Array
 }
 
@@ -72,7 +92,10 @@ export interface BatchGroup {
   readonly records: readonly BatchRecord[]
 }
 
-/** A record that comes as its text, and the weight of its ciphertexts in `ProvenTexts.sums`, which is less than q. */
+/**
+ * A record that comes as its text, and the weight of its ciphertexts in `ProvenTexts.sums`, which is less
+ * than q.
+ */
 export interface TextRecord {
   readonly text: Uint8Array
   readonly weight: bigint
@@ -80,35 +103,40 @@ export interface TextRecord {
 
 export interface ProvenTexts {
   /**
-   * For each text, whether it is proven to be valid. Then it is the text of a record, its points are in the subgroup, and its scalars are reduced.
-   * Also, its challenges are the hashes of its messages, with the commitments that follow from the equations. False means that nothing is known.
+   * For each text, whether it is proven to be valid. Then it is the text of a record, its points are in the
+   * subgroup, and its scalars are reduced. Also, its challenges are the hashes of its messages, with the
+   * commitments that follow from the equations. False means that nothing is known.
    */
   readonly isProven: readonly boolean[]
-  /** The weighted sums of the ciphertexts of all proven records, by place, in the form of `encodeCoordinates`. */
+  /**
+   * The weighted sums of the ciphertexts of all proven records, by place, in the form of `encodeCoordinates`.
+   */
   readonly sums: Uint8Array
 }
 
 /** The records of all groups, numbered one after the other. */
 export interface ProofBatch {
   /**
-   * For each record, whether everything except the equations holds. All coordinates are below p and belong to points of the curve. Eight times
-   * these points, and the sums of these, are the points that the record contains. Its scalars are reduced, and its challenges are the hashes of its
-   * messages.
+   * For each record, whether everything except the equations holds. All coordinates are below p and belong to
+   * points of the curve. Eight times these points, and the sums of these, are the points that the record
+   * contains. Its scalars are reduced, and its challenges are the hashes of its messages.
    */
   readonly isFaithful: readonly boolean[]
   /**
-   * Whether all equations of these records hold. The records must be faithful. Each equation is multiplied by a random weight (`weights.ts`), and
-   * the weighted equations of all records are added up in two sums: one for the equations about A, the other for those about B. Both sums must be
-   * the neutral element. The equations of the signatures go alternately into the first and the second sum, so that two neighbouring records can
-   * share a weight.
+   * Whether all equations of these records hold. The records must be faithful. Each equation is multiplied by
+   * a random weight (`weights.ts`), and the weighted equations of all records are added up in two sums: one
+   * for the equations about A, the other for those about B. Both sums must be the neutral element. The
+   * equations of the signatures go alternately into the first and the second sum, so that two neighbouring
+   * records can share a weight.
    *
-   * The first call draws the weights of each group, and later calls use the same ones. There is one for the signatures of the group's records 0 and 1, one
-   * for those of 2 and 3, and so on. Then come the weights of the equations, record by record.
+   * The first call draws the weights of each group, and later calls use the same ones. There is one for the
+   * signatures of the group's records 0 and 1, one for those of 2 and 3, and so on. Then come the weights of
+   * the equations, record by record.
    */
   vanishes(records: readonly number[]): boolean
   /**
-   * The sums of the records' ciphertexts, by place, in the form of `encodeCoordinates`. There is a weight below q for each record, and 0 for those that are
-   * not faithful. Only for a batch with one group.
+   * The sums of the records' ciphertexts, by place, in the form of `encodeCoordinates`. There is a weight
+   * below q for each record, and 0 for those that are not faithful. Only for a batch with one group.
    */
   sums(weights: readonly bigint[]): Uint8Array
 }
@@ -120,7 +148,10 @@ export type WithProofBatch = <T>(
   work: (batch: ProofBatch) => T,
 ) => T
 
-/** The number of points that a batch must store for a group of this many records, including the generator and the key. */
+/**
+ * The number of points that a batch must store for a group of this many records, including the generator and
+ * the key.
+ */
 export function batchPoints({ points, sums }: BatchPlan, records: number): number {
   return 2 + records * (points + 2 * sums.length)
 }

@@ -1,4 +1,7 @@
-/** Points as affine coordinates x and y, 32 bytes little-endian each. Unlike encoded points, they are decoded without a square root. */
+/**
+ * Points as affine coordinates x and y, 32 bytes little-endian each. Unlike encoded points, they are decoded
+ * without a square root.
+ */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { concatAll, littleEndian, toBigEndian } from '../base/index.ts'
 import type { Point } from './group.ts'
@@ -18,7 +21,10 @@ export function encodeCoordinates(points: readonly Point[]): Uint8Array {
   )
 }
 
-/** Decodes coordinates; undefined if one is not below p or a point is not on the curve. The points may be outside the subgroup. */
+/**
+ * Decodes coordinates; undefined if one is not below p or a point is not on the curve. The points may be
+ * outside the subgroup.
+ */
 export function decodeCoordinates(bytes: Uint8Array): readonly Point[] | undefined {
   if (bytes.length % COORDINATES_BYTES !== 0) return undefined
   const points: Point[] = []

@@ -1,13 +1,17 @@
 /**
- * The eighth of a point A in the prime-order subgroup is the one point P of the subgroup with [8]P = A. Any point P on the curve with [8]P = A
- * proves that A is in the subgroup, because 8 is the cofactor of edwards25519 (docs/accelerators.md).
+ * The eighth of a point A in the prime-order subgroup is the one point P of the subgroup with [8]P = A. Any
+ * point P on the curve with [8]P = A proves that A is in the subgroup, because 8 is the cofactor of
+ * edwards25519 (docs/accelerators.md).
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { modOrder, type Point } from './group.ts'
 
 const EIGHTH = ed25519.Point.Fn.inv(8n)
 
-/** k/8 modulo q, so that [k/8]P is the eighth of [k]P. k may be secret, because this takes as long as any product modulo q. */
+/**
+ * k/8 modulo q, so that [k/8]P is the eighth of [k]P. k may be secret, because this takes as long as any
+ * product modulo q.
+ */
 export function eighthOf(scalar: bigint): bigint {
   return modOrder(scalar * EIGHTH)
 }
@@ -17,7 +21,10 @@ export function octupled(point: Point): Point {
   return point.double().double().double()
 }
 
-/** The eighth of g. It is a constant, because computing it would take each process and thread some milliseconds at the start. */
+/**
+ * The eighth of g. It is a constant, because computing it would take each process and thread some
+ * milliseconds at the start.
+ */
 export const GENERATOR_EIGHTH: Point = ed25519.Point.fromAffine({
   x: 0x4eb72f3f02280cf0d1d75f2fcdcf7317f692b1132ab5c126ad8448dc83f6f334n,
   y: 0x3d9390a2c053afc0dea48c9001849191a146a16791732e2f35d1e156463d379bn,

@@ -1,12 +1,14 @@
 /**
- * The Ed25519 group as Belenios uses it (specification section 5.2.1): the prime-order subgroup of edwards25519. The specification writes it
- * multiplicatively, this code additively.
+ * The Ed25519 group as Belenios uses it (specification section 5.2.1): the prime-order subgroup of
+ * edwards25519. The specification writes it multiplicatively, this code additively.
  *
- * The text of a point has 64 hexadecimal digits, big-endian: the 32 bytes of RFC 8032 in reverse order. In this code, an *encoded point* is
- * those 32 big-endian bytes. A point from outside must be canonical (y < p, no sign on x = 0), on the curve, and in the subgroup ([q]P = 0).
- * `decodePoint` always checks all three (T06).
+ * The text of a point has 64 hexadecimal digits, big-endian: the 32 bytes of RFC 8032 in reverse order. In
+ * this code, an *encoded point* is those 32 big-endian bytes. A point from outside must be canonical (y < p,
+ * no sign on x = 0), on the curve, and in the subgroup ([q]P = 0). `decodePoint` always checks all three
+ * (T06).
  *
- * The functions here are for public data only, because their time depends on the scalars. `secrets.ts` multiplies by secret ones.
+ * The functions here are for public data only, because their time depends on the scalars. `secrets.ts`
+ * multiplies by secret ones.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { assert, fromHex, littleEndian, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
@@ -31,7 +33,10 @@ export function encodePoint(point: Point): Uint8Array {
   return point.toBytes().reverse()
 }
 
-/** Decodes 32 big-endian bytes to a point, which must be canonical and on the curve. The caller must still check the subgroup. */
+/**
+ * Decodes 32 big-endian bytes to a point, which must be canonical and on the curve. The caller must still
+ * check the subgroup.
+ */
 export function decodeCurvePoint(bytes: Uint8Array): Result<Point, PointRefusal> {
   if (bytes.length !== POINT_BYTES)
     return refuse('point-malformed', `a point has ${POINT_BYTES} bytes, not ${bytes.length}`)
@@ -94,7 +99,10 @@ export function multiply(point: Point, scalar: bigint): Point {
   return point.multiplyUnsafe(scalar)
 }
 
-/** Makes later calls of `multiplySecret` for this very object faster. This is for keys that are used many times, because the tables take up to 10 ms. */
+/**
+ * Makes later calls of `multiplySecret` for this very object faster. This is for keys that are used many
+ * times, because the tables take up to 10 ms.
+ */
 export function precompute(point: Point): Point {
   if (prepared.has(point)) return point
   prepared.add(point)
@@ -105,5 +113,8 @@ export function isPrecomputed(point: Point): boolean {
   return prepared.has(point)
 }
 
-/** The points that were precomputed. A second call for the same point would make noble drop its tables and build them again. */
+/**
+ * The points that were precomputed. A second call for the same point would make noble drop its tables and
+ * build them again.
+ */
 const prepared = new WeakSet<Point>()

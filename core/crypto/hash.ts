@@ -11,7 +11,10 @@ export function hashToScalar(text: string): bigint {
   return BigInt(`0x${sha256Hex(text)}`) % ORDER
 }
 
-/** Derives up to 8160 secret bytes from a secret seed by HKDF-SHA-256 (RFC 5869). `domain` names their purpose. */
+/**
+ * Derives up to 8160 secret bytes from a secret seed by HKDF-SHA-256 (RFC 5869). `domain` names their
+ * purpose.
+ */
 export function deriveBytes(seed: Uint8Array, domain: string, length: number): Uint8Array {
   return hkdf(nobleSha256, seed, undefined, utf8(domain), length)
 }

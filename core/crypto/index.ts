@@ -1,4 +1,7 @@
-/** Hashes, Ed25519 signatures, the Ed25519 group, and the arithmetic that verifies proofs. Pure, and knows nothing of elections. */
+/**
+ * Hashes, Ed25519 signatures, the Ed25519 group, and the arithmetic that verifies proofs. Pure, and knows
+ * nothing of elections.
+ */
 export {
   type Arithmetic,
   type CiphertextCommitments,

@@ -1,11 +1,15 @@
 /** The limits of this folder. */
 
-/** Checked public keys that are remembered: more than the validators (100), registrars and administrators that sign at the same time. */
+/**
+ * Checked public keys that are remembered: more than the validators (100), registrars and administrators that
+ * sign at the same time.
+ */
 export const REMEMBERED_KEYS = 1024
 
 /**
- * Points that one batch may store. This is enough for some hundred ballots with a few choices, and larger batches are no faster. It is also twice what the
- * ballot with the most choices needs. Each arithmetic has memory for this many.
+ * Points that one batch may store. This is enough for some hundred ballots with a few choices, and larger
+ * batches are no faster. It is also twice what the ballot with the most choices needs. Each arithmetic has
+ * memory for this many.
  */
 export const MAX_BATCH_POINTS = 16384
 /** The largest logarithm that can be searched for. This takes a fraction of a second and 16 MiB. */

@@ -1,4 +1,7 @@
-/** Plans the search for logarithms up to a bound. Baby steps 0..size are in a table, and each giant step covers 2 size + 1 candidates. */
+/**
+ * Plans the search for logarithms up to a bound. Baby steps 0..size are in a table, and each giant step
+ * covers 2 size + 1 candidates.
+ */
 import { assert } from '../base/index.ts'
 import { MAX_LOGARITHM, MAX_LOGARITHM_TABLE } from './limits.ts'
 
@@ -6,12 +9,18 @@ export interface LogarithmPlan {
   readonly bound: number
   /** The last baby step. The table contains [0]G to [size]G. */
   readonly size: number
-  /** Candidates of one giant step. Giant step i covers width * i to width * (i + 1) - 1; baby step 0 is in the middle of these. */
+  /**
+   * Candidates of one giant step. Giant step i covers width * i to width * (i + 1) - 1; baby step 0 is in the
+   * middle of these.
+   */
   readonly width: number
   readonly giants: number
 }
 
-/** The plan with the least work for `count` logarithms in 0..bound: as many baby steps as giant steps in total, up to the table's limit. */
+/**
+ * The plan with the least work for `count` logarithms in 0..bound: as many baby steps as giant steps in
+ * total, up to the table's limit.
+ */
 export function planLogarithms(bound: bigint, count: number): LogarithmPlan {
   assert(bound >= 0n && bound <= MAX_LOGARITHM, 'the bound of a logarithm is within its limit')
   const last = Number(bound)

@@ -1,9 +1,10 @@
 /**
- * OpenSSL's Ed25519, if it is available. `process.getBuiltinModule` finds Node.js' built-in modules without an import, which would fail in a
- * browser. There, noble signs, and `signatures.ts` verifies.
+ * OpenSSL's Ed25519, if it is available. `process.getBuiltinModule` finds Node.js' built-in modules without
+ * an import, which would fail in a browser. There, noble signs, and `signatures.ts` verifies.
  *
- * In the pure folders, only this file, `core/base/sha256.ts`, and `relaxed-vectors.ts` and `wide-kernel.ts` in `core/crypto/kernel` use modules of Node.js, and
- * this changes the speed only. Signing by RFC 8032 is deterministic. Signatures are verified after `isStrictSignature`, and then OpenSSL and `verifyEquation` in
+ * In the pure folders, only this file, `core/base/sha256.ts`, and `relaxed-vectors.ts` and `wide-kernel.ts`
+ * in `core/crypto/kernel` use modules of Node.js, and this changes the speed only. Signing by RFC 8032 is
+ * deterministic. Signatures are verified after `isStrictSignature`, and then OpenSSL and `verifyEquation` in
  * `signatures.ts` give the same answer for every input.
  */
 import { concat, fromHex, toHex } from '../base/index.ts'
@@ -28,7 +29,9 @@ function findOpenssl(): Openssl | undefined {
   const builtin = typeof process === 'object' ? process.getBuiltinModule?.('node:crypto') : undefined
   if (builtin === undefined) return undefined
   type Key = ReturnType<typeof builtin.createPublicKey>
-  /** Imported keys by their hexadecimal text. When the map is full, it is cleared. This affects speed only. */
+  /**
+   * Imported keys by their hexadecimal text. When the map is full, it is cleared. This affects speed only.
+   */
   const remembered = new Map<string, Key>()
   const keyOf = (publicKey: Uint8Array): Key => {
     const name = toHex(publicKey)

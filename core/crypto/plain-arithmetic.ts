@@ -1,4 +1,7 @@
-/** The Arithmetic port on the points of noble-curves, for engines without a kernel. It handles one statement after the other. */
+/**
+ * The Arithmetic port on the points of noble-curves, for engines without a kernel. It handles one statement
+ * after the other.
+ */
 import { assert, concatAll } from '../base/index.ts'
 import {
   type Arithmetic,

@@ -41,7 +41,10 @@ import { drawWeights, WEIGHT_BYTES } from './weights.ts'
 
 export const withPlainBatch: WithProofBatch = (groups, random, work) => work(createBatch(groups, random))
 
-/** The points of a record, undefined if its coordinates are wrong, and whether everything except its equations holds. */
+/**
+ * The points of a record, undefined if its coordinates are wrong, and whether everything except its equations
+ * holds.
+ */
 interface Opened {
   readonly points: readonly Point[] | undefined
   readonly isFaithful: boolean
@@ -151,7 +154,10 @@ function haveChallenges(
   return true
 }
 
-/** The SHA-256 of a message that consists of these parts. `encoding` gives the encodings of points, `hash` the hashes of earlier messages. */
+/**
+ * The SHA-256 of a message that consists of these parts. `encoding` gives the encodings of points, `hash` the
+ * hashes of earlier messages.
+ */
 function hashParts(
   parts: readonly MessagePart[],
   record: Uint8Array,

@@ -1,14 +1,21 @@
 /**
- * Sums of secret multiples on the points of noble-curves, for engines without the kernel for secrets. All scalars take the same steps, but this is still not
- * constant-time, because BigInt does not promise that for a single step (see the README of noble-curves).
+ * Sums of secret multiples on the points of noble-curves, for engines without the kernel for secrets. All
+ * scalars take the same steps, but this is still not constant-time, because BigInt does not promise that for
+ * a single step (see the README of noble-curves).
  */
 import { assert } from '../base/index.ts'
 import { IDENTITY, ORDER, type Point } from './group.ts'
 
-/** The sum [k1]P1 + [k2]P2 + ... for secret scalars in 0..q-1. The points and their number are public, and all points are in the subgroup. */
+/**
+ * The sum [k1]P1 + [k2]P2 + ... for secret scalars in 0..q-1. The points and their number are public, and all
+ * points are in the subgroup.
+ */
 export type SecretSum = readonly (readonly [point: Point, scalar: bigint])[]
 
-/** Computes many sums. Both adapters give the same points; `core/crypto/kernel/secret-kernel.ts` is the other one. */
+/**
+ * Computes many sums. Both adapters give the same points; `core/crypto/kernel/secret-kernel.ts` is the other
+ * one.
+ */
 export type SecretSums = (sums: readonly SecretSum[]) => readonly Point[]
 
 export const plainSecretSums: SecretSums = (sums) =>

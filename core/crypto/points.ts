@@ -1,4 +1,7 @@
-/** Decodes public points with all checks, and computes sums of multiples, on the fastest arithmetic that this engine supports. */
+/**
+ * Decodes public points with all checks, and computes sums of multiples, on the fastest arithmetic that this
+ * engine supports.
+ */
 import { fromHex, ok, type Result, refuse } from '../base/index.ts'
 import { type Arithmetic, GOOD_POINT, MALFORMED_POINT } from './arithmetic.ts'
 import { decodeCoordinates } from './coordinates.ts'
@@ -9,7 +12,10 @@ import { createPlainArithmetic } from './plain-arithmetic.ts'
 let chosen: Arithmetic | undefined
 let start = startKernel
 
-/** The arithmetic of this process: the kernel if it is there, otherwise plain BigInt. Both give the same results. */
+/**
+ * The arithmetic of this process: the kernel if it is there, otherwise plain BigInt. Both give the same
+ * results.
+ */
 export function arithmetic(): Arithmetic {
   chosen ??= start() ?? createPlainArithmetic()
   return chosen
@@ -26,7 +32,9 @@ export function provideKernel(from: () => Arithmetic | undefined): void {
   chosen = undefined
 }
 
-/** Decodes 32 big-endian bytes to a point. It must be canonical, on the curve and in the prime-order subgroup. */
+/**
+ * Decodes 32 big-endian bytes to a point. It must be canonical, on the curve and in the prime-order subgroup.
+ */
 export function decodePoint(bytes: Uint8Array): Result<Point, PointRefusal> {
   if (bytes.length !== POINT_BYTES) return wrongLength(bytes)
   const point = arithmetic().decode(bytes)
@@ -34,7 +42,10 @@ export function decodePoint(bytes: Uint8Array): Result<Point, PointRefusal> {
   return point === 'outside' ? outsideSubgroup() : ok(point)
 }
 
-/** Decodes many points, one after the other, with the checks of {@link decodePoint}. Undefined if one of them fails. */
+/**
+ * Decodes many points, one after the other, with the checks of {@link decodePoint}. Undefined if one of them
+ * fails.
+ */
 export function decodePoints(encoded: Uint8Array): readonly Point[] | undefined {
   const by = arithmetic()
   if (!by.check(encoded).every((verdict) => verdict === GOOD_POINT)) return undefined
@@ -42,7 +53,10 @@ export function decodePoints(encoded: Uint8Array): readonly Point[] | undefined 
   return coordinates && decodeCoordinates(coordinates)
 }
 
-/** For each of many points, the reason why {@link decodePoint} refuses it, or undefined. This is faster than decoding them one by one. */
+/**
+ * For each of many points, the reason why {@link decodePoint} refuses it, or undefined. This is faster than
+ * decoding them one by one.
+ */
 export function pointRefusals(points: readonly Uint8Array[]): readonly (PointRefusal | undefined)[] {
   const encoded = new Uint8Array(points.length * POINT_BYTES)
   for (const [i, point] of points.entries())

@@ -2,7 +2,9 @@
 import { bigEndian } from '../base/index.ts'
 import { ORDER } from './group.ts'
 
-/** Returns this many new random bytes. Nodes and clients pass the system's generator, tests pass a seeded one. */
+/**
+ * Returns this many new random bytes. Nodes and clients pass the system's generator, tests pass a seeded one.
+ */
 export type Random = (length: number) => Uint8Array
 
 /** A random scalar in 0..q-1. It uses 64 random bytes, so the bias is below 2^-250. */

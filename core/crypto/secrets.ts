@@ -1,6 +1,7 @@
 /**
- * Multiplies points by secret scalars: on the kernel for secrets, in constant time (`kernel/assembly/secret/index.ts`), or with BigInt where that is
- * missing. Scalars come as BigInt, whose arithmetic modulo q is not constant-time, and whose memory the engine frees without wiping it.
+ * Multiplies points by secret scalars: on the kernel for secrets, in constant time
+ * (`kernel/assembly/secret/index.ts`), or with BigInt where that is missing. Scalars come as BigInt, whose
+ * arithmetic modulo q is not constant-time, and whose memory the engine frees without wiping it.
  */
 import type { Point } from './group.ts'
 import { loadSecretSums, startSecretSums } from './kernel/start.ts'
@@ -15,13 +16,19 @@ export function multiplySecret(point: Point, scalar: bigint): Point {
   return multiplySecrets([[[point, scalar]]])[0]!
 }
 
-/** Computes many sums of secret multiples. On the kernel, this is faster than one by one, because they share an inversion. */
+/**
+ * Computes many sums of secret multiples. On the kernel, this is faster than one by one, because they share
+ * an inversion.
+ */
 export function multiplySecrets(sums: readonly SecretSum[]): readonly Point[] {
   chosen ??= start() ?? plainSecretSums
   return chosen(sums)
 }
 
-/** Loads the kernel for secrets in a page, once. Elsewhere it is there already. Never rejects; until it is loaded, BigInt takes its place. */
+/**
+ * Loads the kernel for secrets in a page, once. Elsewhere it is there already. Never rejects; until it is
+ * loaded, BigInt takes its place.
+ */
 export function loadSecrets(): Promise<void> {
   loading ??= loadSecretSums().then((loaded) => {
     chosen = loaded ?? chosen

@@ -1,7 +1,8 @@
 /**
- * The self-test of the kernel. It runs before the first use and takes some five milliseconds. It asks about ordinary points, points outside the
- * subgroup, and bytes that are not a point, and compares the hash of all answers with the correct one, because an engine that compiles vector
- * instructions wrongly must not decide elections. A unit test checks that BigInt arithmetic gives the same hash.
+ * The self-test of the kernel. It runs before the first use and takes some five milliseconds. It asks about
+ * ordinary points, points outside the subgroup, and bytes that are not a point, and compares the hash of all
+ * answers with the correct one, because an engine that compiles vector instructions wrongly must not decide
+ * elections. A unit test checks that BigInt arithmetic gives the same hash.
  */
 import { bigEndian, concatAll, fromHex, toHex, unwrap, utf8 } from '../base/index.ts'
 import type { Arithmetic } from './arithmetic.ts'
@@ -15,7 +16,10 @@ const RIGHT_ANSWERS = 'df54a39a5fff64e63acaad59cf5e7936517f9dfd81da420980267306d
 const OF_ORDER_4 = new Uint8Array(POINT_BYTES)
 const NOT_CANONICAL = new Uint8Array(POINT_BYTES).fill(255)
 
-/** g^a, g^b and g^c for the {@link scalar}s a, b and c. They are constants, because computing them would take longer than the rest of the test. */
+/**
+ * g^a, g^b and g^c for the {@link scalar}s a, b and c. They are constants, because computing them would take
+ * longer than the rest of the test.
+ */
 const POINTS = [
   'ff1ab2a21f1afb702bfef3f842e82a40568fd8870310f087fa7b41410b541c19',
   '9c774d00043b6a00304eb871f3f11b31d75478bfaf274004d01dcdce2b4a77ab',
@@ -28,8 +32,9 @@ function scalar(name: string): bigint {
 }
 
 /**
- * A record contains a point P, a challenge c, a response r and a number. It comes with P, the commitment C = [r]g + [c]P, two ciphertexts, and
- * A = [r]g + [c]alpha and B = [r]y + [c](beta - [3]g) for the sum (alpha, beta) of these ciphertexts. The number, P, alpha and C are hashed.
+ * A record contains a point P, a challenge c, a response r and a number. It comes with P, the commitment C =
+ * [r]g + [c]P, two ciphertexts, and A = [r]g + [c]alpha and B = [r]y + [c](beta - [3]g) for the sum (alpha,
+ * beta) of these ciphertexts. The number, P, alpha and C are hashed.
  */
 const PLAN: BatchPlan = {
   recordBytes: 4 * POINT_BYTES,
@@ -45,8 +50,9 @@ const PLAN: BatchPlan = {
 }
 
 /**
- * A valid record for the key in {@link POINTS}, and the eighths of its points. P and the halves of the ciphertexts are multiples of g by the
- * {@link scalar}s k, l, m, o, p and q, and the number is n. These are constants for the same reason.
+ * A valid record for the key in {@link POINTS}, and the eighths of its points. P and the halves of the
+ * ciphertexts are multiples of g by the {@link scalar}s k, l, m, o, p and q, and the number is n. These are
+ * constants for the same reason.
  */
 const RECORD = [
   '66c66a34f278731808a154add33d085fc24aeb9c7fb47c6cb0d72ecac98d2c12',
@@ -81,7 +87,9 @@ function records(): readonly BatchRecord[] {
   return [right, changedAt(64), changedAt(96)].map((bytes) => ({ bytes, eighths }))
 }
 
-/** Fixed weights. They need not be unpredictable, because this test checks the arithmetic and not the records. */
+/**
+ * Fixed weights. They need not be unpredictable, because this test checks the arithmetic and not the records.
+ */
 function anyWeights(length: number): Uint8Array {
   return Uint8Array.from({ length }, (_, index) => (index * 151 + 7) % 256)
 }

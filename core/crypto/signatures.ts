@@ -1,24 +1,28 @@
 /**
- * Ed25519 signatures of validators, registrars, administrators and trustees, with one strict rule for the whole network.
+ * Ed25519 signatures of validators, registrars, administrators and trustees, with one strict rule for the
+ * whole network.
  *
- * RFC 8032 section 5.1.7 leaves choices open, and implementations differ in them (Chalkias, Garillot, Nikolaenko, "Taming the many EdDSAs",
- * 2020). Some nodes of a ledger verify with OpenSSL (through `node:crypto`) and others with the code below. They must never disagree on a
- * signature. The rule:
+ * RFC 8032 section 5.1.7 leaves choices open, and implementations differ in them (Chalkias, Garillot,
+ * Nikolaenko, "Taming the many EdDSAs", 2020). Some nodes of a ledger verify with OpenSSL (through
+ * `node:crypto`) and others with the code below. They must never disagree on a signature. The rule:
  *
  * 1. S < q, so that a signature has no second encoding.
- * 2. The public key A is canonical, in the prime-order subgroup, and not the identity. Keys of small or mixed order are refused, so that no
- *    signature is valid for two messages, and the cofactor makes no difference on the key's side.
+ * 2. The public key A is canonical, in the prime-order subgroup, and not the identity. Keys of small or mixed
+ *    order are refused, so that no signature is valid for two messages, and the cofactor makes no difference
+ *    on the key's side.
  * 3. R is not the identity. libsodium refuses it too, and an honest signer never produces it.
- * 4. The equation without the cofactor holds, compared as bytes: the encoding of [S]B - [k]A is R. So an R that is not canonical, or that has a
- *    component of small order, never matches.
+ * 4. The equation without the cofactor holds, compared as bytes: the encoding of [S]B - [k]A is R. So an R
+ *    that is not canonical, or that has a component of small order, never matches.
  *
  * noble and OpenSSL differ from this rule (the tests run both):
- * - noble with `zip215: false` uses the equation with the cofactor, so it accepts an R or A of mixed order that OpenSSL refuses.
- * - OpenSSL accepts a key of small order. It also accepts a key that is not canonical, because it hashes the bytes as given. From version 3.5 on it
- *   refuses an A or R of small order, but rules 2 to 4 never accept these anyway.
+ * - noble with `zip215: false` uses the equation with the cofactor, so it accepts an R or A of mixed order
+ *   that OpenSSL refuses.
+ * - OpenSSL accepts a key of small order. It also accepts a key that is not canonical, because it hashes the
+ *   bytes as given. From version 3.5 on it refuses an A or R of small order, but rules 2 to 4 never accept
+ *   these anyway.
  *
- * {@link isStrictSignature} checks rules 1 to 3. After it, OpenSSL's answer always agrees with rule 4, so Node.js uses OpenSSL for the equation.
- * noble's answer does not, so browsers compute rule 4 here.
+ * {@link isStrictSignature} checks rules 1 to 3. After it, OpenSSL's answer always agrees with rule 4, so
+ * Node.js uses OpenSSL for the equation. noble's answer does not, so browsers compute rule 4 here.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { sha512 } from '@noble/hashes/sha2.js'
@@ -57,12 +61,18 @@ export function sign(message: Uint8Array, privateKey: Uint8Array): Uint8Array {
   return OPENSSL?.signerOf(privateKey)(message) ?? ed25519.sign(message, privateKey)
 }
 
-/** Whether a public key may be registered: it must be canonical, in the prime-order subgroup, and not the identity. Never throws. */
+/**
+ * Whether a public key may be registered: it must be canonical, in the prime-order subgroup, and not the
+ * identity. Never throws.
+ */
 export function isStrictPublicKey(publicKey: Uint8Array): boolean {
   return keyPoint(publicKey) !== undefined
 }
 
-/** Checks rules 1 to 3. After it, OpenSSL and {@link verifySignature} agree on every input. Only the first signature of a key takes long. */
+/**
+ * Checks rules 1 to 3. After it, OpenSSL and {@link verifySignature} agree on every input. Only the first
+ * signature of a key takes long.
+ */
 export function isStrictSignature(signature: Uint8Array, publicKey: Uint8Array): boolean {
   if (signature.length !== SIGNATURE_BYTES) return false
   if (littleEndian(signature.subarray(32)) >= ORDER) return false
@@ -74,7 +84,10 @@ export function verifySignature(message: Uint8Array, signature: Uint8Array, publ
   return (OPENSSL?.verifyEquation ?? verifyEquation)(message, signature, publicKey)
 }
 
-/** Rule 4: whether [S]B - [k]A encodes to R. OpenSSL computes the same. Only for signatures that passed rules 1 to 3. */
+/**
+ * Rule 4: whether [S]B - [k]A encodes to R. OpenSSL computes the same. Only for signatures that passed rules
+ * 1 to 3.
+ */
 export function verifyEquation(message: Uint8Array, signature: Uint8Array, publicKey: Uint8Array): boolean {
   const key = keyPoint(publicKey)
   if (key === undefined) return false
@@ -89,7 +102,10 @@ export function verifyEquation(message: Uint8Array, signature: Uint8Array, publi
 
 const IDENTITY_BYTES = IDENTITY.toBytes()
 
-/** Checked keys by their hexadecimal text; undefined for refused ones. When the map is full, it is cleared. This affects speed only. */
+/**
+ * Checked keys by their hexadecimal text; undefined for refused ones. When the map is full, it is cleared.
+ * This affects speed only.
+ */
 const remembered = new Map<string, Point | undefined>()
 
 function keyPoint(publicKey: Uint8Array): Point | undefined {

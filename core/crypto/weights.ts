@@ -1,11 +1,13 @@
 /**
- * Random weights for equations. Most of their digits are zero, so that a multiplication by a weight needs few additions (the sparse exponents of
- * Cheon and Lee, "Use of Sparse and/or Complex Exponents in Batch Verification of Exponentiations", 2006).
+ * Random weights for equations. Most of their digits are zero, so that a multiplication by a weight needs few
+ * additions (the sparse exponents of Cheon and Lee, "Use of Sparse and/or Complex Exponents in Batch
+ * Verification of Exponentiations", 2006).
  *
- * A weight has 31 signed digits in base 256. Of these, 13 are in 1..127 or -127..-1, and the others are 0. The highest digit that is not 0 is
- * positive. Such digits are unique, so there are C(31, 13) 254^13 / 2 > 2^130.4 weights. All of them are positive and below 2^247, and so different
- * modulo q. Each is drawn with a probability below 2^-130. That includes a small bias: if 24 random bits choose one of m places or digits, some of these
- * are up to 1 + m / 2^24 times as likely as 1 / m.
+ * A weight has 31 signed digits in base 256. Of these, 13 are in 1..127 or -127..-1, and the others are 0.
+ * The highest digit that is not 0 is positive. Such digits are unique, so there are C(31, 13) 254^13 / 2 >
+ * 2^130.4 weights. All of them are positive and below 2^247, and so different modulo q. Each is drawn with a
+ * probability below 2^-130. That includes a small bias: if 24 random bits choose one of m places or digits,
+ * some of these are up to 1 + m / 2^24 times as likely as 1 / m.
  */
 import type { Random } from './random.ts'
 
@@ -16,17 +18,29 @@ const DIGITS = 13
 const LARGEST_DIGIT = 127
 /** Random bytes that choose the place and the value of one digit. */
 const DIGIT_BYTES = 3
-/** Weights drawn in one call of the random generator. A call costs as much as 8 KB of its output, but a large output needs new pages of memory. */
+/**
+ * Weights drawn in one call of the random generator. A call costs as much as 8 KB of its output, but a large
+ * output needs new pages of memory.
+ */
 const DRAWN_AT_ONCE: number = Math.floor(16_384 / (DIGITS * DIGIT_BYTES))
-/** The number of points, or pairs of points, from which digits of 8 bits save more additions than their 128 buckets cost. */
+/**
+ * The number of points, or pairs of points, from which digits of 8 bits save more additions than their 128
+ * buckets cost.
+ */
 const WIDE_FROM = 320
 
-/** The digit size in bits with which this many points are multiplied fastest: a whole digit of a weight, or half of one. */
+/**
+ * The digit size in bits with which this many points are multiplied fastest: a whole digit of a weight, or
+ * half of one.
+ */
 export function digitBits(points: number): 4 | 8 {
   return points < WIDE_FROM ? 4 : 8
 }
 
-/** Draws `count` weights and returns them one after the other. What they will be multiplied by must already be fixed. */
+/**
+ * Draws `count` weights and returns them one after the other. What they will be multiplied by must already be
+ * fixed.
+ */
 export function drawWeights(random: Random, count: number): Uint8Array {
   const weights = new Int8Array(count * WEIGHT_BYTES)
   let bytes: Uint8Array = new Uint8Array()
@@ -37,10 +51,12 @@ export function drawWeights(random: Random, count: number): Uint8Array {
       bytes = random(wanted * DIGITS * DIGIT_BYTES)
       next = 0
     }
-    // Floyd's sampling (Bentley and Floyd 1987). `taken` has a bit for each place. If the drawn place is taken, the last candidate is free.
+    // Floyd's sampling (Bentley and Floyd 1987). `taken` has a bit for each place. If the drawn place is
+    // taken, the last candidate is free.
     let taken = 0
     for (let last = PLACES - DIGITS; last < PLACES; last++) {
-      // 24 random bits are a fraction. Times the number of candidates, its whole part is the place, and the rest is a fraction that gives the digit.
+      // 24 random bits are a fraction. Times the number of candidates, its whole part is the place, and the
+      // rest is a fraction that gives the digit.
       const product = (bytes[next]! | (bytes[next + 1]! << 8) | (bytes[next + 2]! << 16)) * (last + 1)
       next += DIGIT_BYTES
       const any = product >> 24

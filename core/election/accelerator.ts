@@ -1,10 +1,12 @@
 /**
- * Accelerators: bytes that travel beside a ballot, never as part of it, and allow many ballots to be verified at once
- * (`verify-accelerated.ts`). docs/accelerators.md explains why they are sound and why they reveal nothing.
+ * Accelerators: bytes that travel beside a ballot, never as part of it, and allow many ballots to be verified
+ * at once (`verify-accelerated.ts`). docs/accelerators.md explains why they are sound and why they reveal
+ * nothing.
  *
- * An accelerator holds one eighth of each point that the exact verification decodes or recomputes, as affine coordinates, in this order: the
- * credential; the commitment of the signature; for each question, alpha and beta of every choice, then A and B of every branch of every proof
- * (`answer-proofs.ts`). So its length depends only on the questions.
+ * An accelerator holds one eighth of each point that the exact verification decodes or recomputes, as affine
+ * coordinates, in this order: the credential; the commitment of the signature; for each question, alpha and
+ * beta of every choice, then A and B of every branch of every proof (`answer-proofs.ts`). So its length
+ * depends only on the questions.
  */
 import { assert, concatAll, ok, type Result } from '../base/index.ts'
 import {
@@ -34,7 +36,9 @@ export interface AnswerLayout {
     /** Place of A of the first branch. */
     readonly commitments: number
   })[]
-  /** Whether the sum of the counted choices is hashed and is a point of its own, not that of a single choice. */
+  /**
+   * Whether the sum of the counted choices is hashed and is a point of its own, not that of a single choice.
+   */
   readonly isSumHashed: boolean
 }
 
@@ -60,7 +64,10 @@ export function acceleratorBytes(questions: readonly Question[]): number {
   return acceleratorLayout(questions).points * COORDINATES_BYTES
 }
 
-/** Computes the accelerator of a ballot that came without one. It is right if the ballot is valid, of which only shape and points are checked here. */
+/**
+ * Computes the accelerator of a ballot that came without one. It is right if the ballot is valid, of which
+ * only shape and points are checked here.
+ */
 export function accelerateBallot(
   election: Election,
   ballot: Ballot,
@@ -97,7 +104,10 @@ function eighthOfProof({ challenge, response }: Proof): Proof {
   return { challenge: eighthOf(challenge), response: eighthOf(response) }
 }
 
-/** An answer's ciphertexts, with equations that yield first the eighths of the ciphertexts and then the eighths of their proofs' commitments. */
+/**
+ * An answer's ciphertexts, with equations that yield first the eighths of the ciphertexts and then the
+ * eighths of their proofs' commitments.
+ */
 function eighthsOf(question: Question, answer: EncryptedAnswer): CiphertextGroup {
   const group = ciphertextGroup(question, answer)
   const themselves = answer.choices.map((_, of) => ({ of, value: 0, ...ITSELF }))

@@ -1,12 +1,15 @@
 /**
- * The statements behind the proofs of one homomorphic answer (specification 4.11.1, 4.12, 4.13), and the texts that are hashed with them, for
- * the prover and all verifiers. The proofs of an answer always have the same order: a 0/1 proof for each choice, the overall proof, and the
- * blank proof if blank is allowed.
+ * The statements behind the proofs of one homomorphic answer (specification 4.11.1, 4.12, 4.13), and the
+ * texts that are hashed with them, for the prover and all verifiers. The proofs of an answer always have the
+ * same order: a 0/1 proof for each choice, the overall proof, and the blank proof if blank is allowed.
  */
 import { choiceCount } from './questions.ts'
 import type { EncodedCiphertext, EncryptedAnswer, Proof, Question } from './types.ts'
 
-/** One branch: a ciphertext (the index of a choice, or the sum of the counted choices) and the value that it is said to encrypt. */
+/**
+ * One branch: a ciphertext (the index of a choice, or the sum of the counted choices) and the value that it
+ * is said to encrypt.
+ */
 export interface Branch {
   readonly of: number | 'sum'
   readonly value: number
@@ -31,7 +34,10 @@ export function answerStatements(question: Question): readonly AnswerStatement[]
   return question.blank ? all : all.slice(0, -1)
 }
 
-/** The texts hashed before the commitments of each proof, in order. `sum` returns the text of the counted choices' product. */
+/**
+ * The texts hashed before the commitments of each proof, in order. `sum` returns the text of the counted
+ * choices' product.
+ */
 export function statementTexts(
   question: Question,
   s0: string,
@@ -103,7 +109,9 @@ export const BLANK_BRANCHES: readonly Branch[] = [
   { of: 'sum', value: 0 },
 ]
 
-/** Index of the first choice that counts towards min and max. A blank choice comes first and does not count. */
+/**
+ * Index of the first choice that counts towards min and max. A blank choice comes first and does not count.
+ */
 export function firstCounted(question: Question): number {
   return question.blank ? 1 : 0
 }

@@ -1,9 +1,9 @@
 /**
- * The `.bel` archive of an election (specification 4.4): a BELENIOS header, then data and event files, each named by the SHA-256 of its
- * content.
+ * The `.bel` archive of an election (specification 4.4): a BELENIOS header, then data and event files, each
+ * named by the SHA-256 of its content.
  *
- * No hash covers the timestamp, which is in the BELENIOS header and must be the same in every tar header. So two archives that differ only
- * in the timestamp are equally valid.
+ * No hash covers the timestamp, which is in the BELENIOS header and must be the same in every tar header. So
+ * two archives that differ only in the timestamp are equally valid.
  */
 import {
   assert,
@@ -68,7 +68,10 @@ export function writeArchive(timestamp: number, entries: Iterable<ArchiveEntry>)
   return encodeTar([headerFile(timestamp), ...files], timestamp)
 }
 
-/** Writes the same bytes in pieces of `pieceBytes` to twice as much, for boards larger than memory. The caller must not pass an event twice. */
+/**
+ * Writes the same bytes in pieces of `pieceBytes` to twice as much, for boards larger than memory. The caller
+ * must not pass an event twice.
+ */
 export async function* archivePieces(
   timestamp: number,
   entries: AsyncIterable<HashedEntry | LongEntry>,
@@ -116,7 +119,10 @@ function* longFile(name: string, { length, texts }: LongEntry, timestamp: number
 
 export type ArchivePart = { readonly kind: 'header'; readonly timestamp: number } | ArchiveFile
 
-/** Reads the parts of an archive in order, up to the first malformed one. The caller checks contents and looks for duplicates. */
+/**
+ * Reads the parts of an archive in order, up to the first malformed one. The caller checks contents and looks
+ * for duplicates.
+ */
 export function* archiveParts(
   source: ByteSource,
 ): Generator<Result<ArchivePart, Refusal<'archive-malformed'>>, void> {
@@ -158,7 +164,10 @@ function archivePart({
     : refuse('archive-malformed', `${HEADER_NAME}: timestamp ${timestamp}, files' time ${time}`)
 }
 
-/** Refuses duplicate events. Duplicate data are valid: the official tool writes two equal decryptions without questions as two files. */
+/**
+ * Refuses duplicate events. Duplicate data are valid: the official tool writes two equal decryptions without
+ * questions as two files.
+ */
 export function archiveDirectory(
   bytes: Uint8Array,
 ): Result<
@@ -190,7 +199,10 @@ export function isNamedByItsHash(file: ArchiveFile): boolean {
   return sha256Hex(file.content) === file.hash
 }
 
-/** Reads the entries of a `.bel`. Every name must be the hash of its content, every content UTF-8, and every header a plain one. */
+/**
+ * Reads the entries of a `.bel`. Every name must be the hash of its content, every content UTF-8, and every
+ * header a plain one.
+ */
 export function readArchive(
   bytes: Uint8Array,
 ): Result<

@@ -1,8 +1,9 @@
 /**
- * The JSON of ballots (specification 4.11, 4.17), whose hash is the tracker. Only the canonical JSON is accepted (T05).
+ * The JSON of ballots (specification 4.11, 4.17), whose hash is the tracker. Only the canonical JSON is
+ * accepted (T05).
  *
- * A decoded ballot does not keep the `hash` inside the signature, because it follows from the rest (4.16). The writer computes it again. A
- * text with any other hash is not canonical.
+ * A decoded ballot does not keep the `hash` inside the signature, because it follows from the rest (4.16).
+ * The writer computes it again. A text with any other hash is not canonical.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toBase64, utf8 } from '../base/index.ts'
 import { POINT_BYTES, sha256 } from '../crypto/index.ts'
@@ -111,7 +112,9 @@ export function parseUnsignedBallot(json: string): Result<UnsignedBallot, Refusa
   return decodeJson(FORM.unsigned, json, MAX_BALLOT_JSON, 'ballot-malformed')
 }
 
-/** The 32 bytes that commit to a ballot before it is signed, and that its signature contains: `hash` of 4.16. */
+/**
+ * The 32 bytes that commit to a ballot before it is signed, and that its signature contains: `hash` of 4.16.
+ */
 export function ballotCommitment(ballot: UnsignedBallot): Uint8Array {
   return sha256(unsignedBallotJson(ballot))
 }
@@ -133,12 +136,15 @@ export function parseBallot(
 
 const BEFORE_CREDENTIAL = /* @__PURE__ */ utf8('","credential":"')
 const CREDENTIAL_DIGITS = 2 * POINT_BYTES
-/** The credential begins within this many bytes, after a short text of at most six bytes a character, a hash, and their field names. */
+/**
+ * The credential begins within this many bytes, after a short text of at most six bytes a character, a hash,
+ * and their field names.
+ */
 const CREDENTIAL_WITHIN = 6 * MAX_UUID_LENGTH + 256
 
 /**
- * Reads only the credential of a ballot, as the bytes of its hexadecimal digits. No earlier value can contain the field name with its quotes, because texts escape them.
- * The caller checks the digits.
+ * Reads only the credential of a ballot, as the bytes of its hexadecimal digits. No earlier value can contain
+ * the field name with its quotes, because texts escape them. The caller checks the digits.
  */
 export function writtenCredential(json: Uint8Array): Uint8Array | undefined {
   const { length } = BEFORE_CREDENTIAL

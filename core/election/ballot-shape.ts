@@ -1,10 +1,16 @@
-/** The first checks of a ballot, which cost almost nothing: its election, and the shape that its questions require. */
+/**
+ * The first checks of a ballot, which cost almost nothing: its election, and the shape that its questions
+ * require.
+ */
 import { equalBytes, ok, type Result, refuse } from '../base/index.ts'
 import { BLANK_BRANCHES, overallBranches } from './answer-proofs.ts'
 import { choiceCount } from './questions.ts'
 import type { Ballot, BallotRefusal, BallotRefusalCode, Election, Place, Question } from './types.ts'
 
-/** Checks that a ballot is for this election and has the right numbers of answers, choices, proofs and branches. Does not check points. */
+/**
+ * Checks that a ballot is for this election and has the right numbers of answers, choices, proofs and
+ * branches. Does not check points.
+ */
 export function checkShape(election: Election, ballot: Ballot): Result<void, BallotRefusal> {
   const frame = checkFrame(election, ballot)
   if (!frame.ok) return frame

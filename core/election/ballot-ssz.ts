@@ -6,8 +6,8 @@
  *     Choice  alpha: Bytes32, beta: Bytes32, proofs: Vector[Proof, 2]
  *     Proof   challenge: uint256, response: uint256
  *
- * So the length depends only on the election, and the choices of all voters have the same length (T35). Each value has only one encoding
- * (T05), because the decoder checks every offset and requires scalars below q.
+ * So the length depends only on the election, and the choices of all voters have the same length (T35). Each
+ * value has only one encoding (T05), because the decoder checks every offset and requires scalars below q.
  */
 import { fromUtf8, lazily, littleEndian, ok, type Refusal, type Result, refuse, utf8 } from '../base/index.ts'
 import { ORDER, POINT_BYTES } from '../crypto/index.ts'
@@ -73,8 +73,9 @@ function writeProofs(view: DataView, from: number, proofs: readonly Proof[]): vo
 }
 
 /**
- * Decodes a ballot from its compact form. Its points and proofs are not verified. Never throws. The bytes must not change afterwards, because proofs are
- * converted to numbers only when they are first read. The SSZ library's decoder takes longer than all other work on a ballot except its proofs.
+ * Decodes a ballot from its compact form. Its points and proofs are not verified. Never throws. The bytes
+ * must not change afterwards, because proofs are converted to numbers only when they are first read. The SSZ
+ * library's decoder takes longer than all other work on a ballot except its proofs.
  */
 export function decodeBallot(bytes: Uint8Array): Result<Ballot, Refusal<'ballot-malformed'>> {
   if (bytes.length > MAX_BALLOT_BYTES)
@@ -167,7 +168,10 @@ function readAnswer({ bytes, view }: Source, from: number, to: number): Encrypte
   return blankCount === 0 ? withProofs({ choices }, proofs) : withBlankProofs({ choices }, proofs)
 }
 
-/** The number of parts of a size between two offsets; undefined if it is not a whole number from 0 to the limit. */
+/**
+ * The number of parts of a size between two offsets; undefined if it is not a whole number from 0 to the
+ * limit.
+ */
 function countOf(from: number, to: number, size: number, limit: number): number | undefined {
   const count = (to - from) / size
   return Number.isInteger(count) && count >= 0 && count <= limit ? count : undefined
@@ -181,7 +185,10 @@ function readProof(view: DataView, at: number): Proof {
   return { challenge: littleEndian(view, at), response: littleEndian(view, at + SCALAR_BYTES) }
 }
 
-/** Whether the scalars of this many proofs are below q, which has 253 bits. The highest byte nearly always decides. */
+/**
+ * Whether the scalars of this many proofs are below q, which has 253 bits. The highest byte nearly always
+ * decides.
+ */
 function areReduced(view: DataView, from: number, proofs: number): boolean {
   for (let at = from; at < from + proofs * PROOF_BYTES; at += SCALAR_BYTES)
     if (view.getUint8(at + SCALAR_BYTES - 1) >= ORDER_TOP && littleEndian(view, at) >= ORDER) return false

@@ -9,12 +9,17 @@ import type { EncodedBallot } from './encoded-ballot.ts'
 /** Cache of ids by ballot, because they are needed often and each one takes a hash of kilobytes. */
 const ids = new WeakMap<AnyBallot, Uint8Array>()
 
-/** Whether a ballot stays in its compact form. Does not need the class, which pages would then have to load. */
+/**
+ * Whether a ballot stays in its compact form. Does not need the class, which pages would then have to load.
+ */
 export function isEncoded(ballot: AnyBallot): ballot is EncodedBallot {
   return 'choicePoints' in ballot
 }
 
-/** The ballot's id: SHA-256 of its JSON, 32 bytes. In base64 it is the Belenios tracker. Cached for each ballot object. */
+/**
+ * The ballot's id: SHA-256 of its JSON, 32 bytes. In base64 it is the Belenios tracker. Cached for each
+ * ballot object.
+ */
 export function ballotId(ballot: AnyBallot): Uint8Array {
   if (isEncoded(ballot)) return ballot.id()
   let id = ids.get(ballot)
@@ -25,7 +30,10 @@ export function ballotId(ballot: AnyBallot): Uint8Array {
   return id
 }
 
-/** The id of a ballot that was decoded from these bytes. Writing its JSON directly from them is three times as fast. */
+/**
+ * The id of a ballot that was decoded from these bytes. Writing its JSON directly from them is three times as
+ * fast.
+ */
 export function ballotIdOf(election: AnyElection, ballot: AnyBallot, encoded: Uint8Array): Uint8Array {
   if (!isHomomorphic(election)) return ballotId(ballot)
   const plan = ballotPlan(election)

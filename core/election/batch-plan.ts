@@ -1,11 +1,12 @@
 /**
- * Builds the plan by which `core/crypto/batch.ts` verifies an election's ballots, for any format of their records. The code that writes ballots
- * for voters writes a *marked ballot*, in which every point and every scalar is a unique number, its mark. The offset of a mark is the offset
- * of that value in every ballot. Texts are split at their marks in the same way.
+ * Builds the plan by which `core/crypto/batch.ts` verifies an election's ballots, for any format of their
+ * records. The code that writes ballots for voters writes a *marked ballot*, in which every point and every
+ * scalar is a unique number, its mark. The offset of a mark is the offset of that value in every ballot.
+ * Texts are split at their marks in the same way.
  *
- * Marks are only searched for in bytes that hold nothing but marks and the format's own words. An administrator
- * chooses the uuid and could make it equal to a mark. So the election's uuid, hash and fingerprint are put in after
- * the search.
+ * Marks are only searched for in bytes that hold nothing but marks and the format's own words. An
+ * administrator chooses the uuid and could make it equal to a mark. So the election's uuid, hash and
+ * fingerprint are put in after the search.
  */
 import { assert, bigEndian, concatAll, toBase64, toBigEndian, toHex, utf8 } from '../base/index.ts'
 import {
@@ -48,7 +49,10 @@ export interface BallotPlan extends BatchPlan {
   readonly choices: BatchPlan['written']
 }
 
-/** Builds the plan of an election's ballots. `encode` writes a record, which must contain every value of a ballot exactly once. */
+/**
+ * Builds the plan of an election's ballots. `encode` writes a record, which must contain every value of a
+ * ballot exactly once.
+ */
 export function planBallots(election: Election, encode: (ballot: Ballot) => Uint8Array): BallotPlan {
   const { answers, points } = acceleratorLayout(election.questions)
   const hashed = answers.filter(({ isSumHashed }) => isSumHashed)
@@ -91,7 +95,9 @@ export function isRecord({ recordBytes, fixed }: BallotPlan, bytes: Uint8Array):
   return bytes.length === recordBytes && fixed.every((part) => isPart(part.bytes, bytes, part.at))
 }
 
-/** A plain loop: `every` would call a function for each byte, and a view would cost more than the comparison. */
+/**
+ * A plain loop: `every` would call a function for each byte, and a view would cost more than the comparison.
+ */
 function isPart(part: Uint8Array, bytes: Uint8Array, at: number): boolean {
   for (let i = 0; i < part.length; i++) if (bytes[at + i] !== part[i]) return false
   return true
@@ -224,7 +230,10 @@ function messagesOf(
   return messages
 }
 
-/** A mark in a text: 32 bytes in base64, or in hexadecimal or decimal digits. A format's own words are shorter. */
+/**
+ * A mark in a text: 32 bytes in base64, or in hexadecimal or decimal digits. A format's own words are
+ * shorter.
+ */
 const MARK = /([0-9A-Za-z+/]{43,})/
 
 function cutAtMarks(text: string, marked: MarkedBallot, offsets: Offsets): readonly MessagePart[] {

@@ -1,6 +1,7 @@
 /**
- * Compact forms: points of 32 bytes, and proofs of 64 (challenge and response, big-endian), one after the other. Each value has only one
- * form, because points must be canonical and scalars reduced. Decoding checks that points are in the group; it verifies no proof.
+ * Compact forms: points of 32 bytes, and proofs of 64 (challenge and response, big-endian), one after the
+ * other. Each value has only one form, because points must be canonical and scalars reduced. Decoding checks
+ * that points are in the group; it verifies no proof.
  */
 import {
   bigEndian,

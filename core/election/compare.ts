@@ -1,7 +1,8 @@
 /**
- * Compares two copies of one archive (specification 3.5.1; T25). The later copy must begin with the earlier one. Unlike the official tool's
- * `verify-diff`, this lists every event that is missing, changed, moved or inserted. It recognises an event by its type and payload, because one
- * missing event changes the heights and parents of all later ones.
+ * Compares two copies of one archive (specification 3.5.1; T25). The later copy must begin with the earlier
+ * one. Unlike the official tool's `verify-diff`, this lists every event that is missing, changed, moved or
+ * inserted. It recognises an event by its type and payload, because one missing event changes the heights and
+ * parents of all later ones.
  */
 import { fromUtf8, ok, type Refusal, type Result, refuse, toBase64, toHex } from '../base/index.ts'
 import { type ArchiveFile, archiveParts, isNamedByItsHash } from './archive.ts'
@@ -11,7 +12,10 @@ import { type ByteSource, sourceOf } from './tar.ts'
 
 type Malformed = Refusal<'archive-malformed'>
 
-/** Lists the parts of `earlier` that `later` lacks, changed or moved, one line each. Empty if `later` extends `earlier`. */
+/**
+ * Lists the parts of `earlier` that `later` lacks, changed or moved, one line each. Empty if `later` extends
+ * `earlier`.
+ */
 export function compareArchives(
   earlier: Uint8Array | ByteSource,
   later: Uint8Array | ByteSource,
@@ -41,7 +45,10 @@ interface Part {
   readonly owned?: OwnedPayload
 }
 
-/** Yields the parts of an archive, and compares each content with its name. At a fault, it notes the fault and stops. */
+/**
+ * Yields the parts of an archive, and compares each content with its name. At a fault, it notes the fault and
+ * stops.
+ */
 function* partsOf(
   archive: Uint8Array | ByteSource,
   which: string,
@@ -72,7 +79,9 @@ function* partsOf(
   return undefined
 }
 
-/** A part with a key that does not depend on the parts before it, and its index from the first difference on. */
+/**
+ * A part with a key that does not depend on the parts before it, and its index from the first difference on.
+ */
 interface Known {
   readonly part: Part
   readonly key: string
@@ -120,7 +129,8 @@ function differences(earlier: readonly Part[], later: readonly Part[]): readonly
     return `${describe(was)} is no longer in its place${where}`
   })
   const lines = [...lost, ...put, ...moved]
-  // The files and their order are the same, but the events differ: their heights or parents do not follow from the board.
+  // The files and their order are the same, but the events differ: their heights or parents do not follow
+  // from the board.
   return lines.length > 0 ? lines : [`${describe(before[0]!.part)} has other content`]
 }
 
@@ -154,7 +164,10 @@ function shortened(lines: readonly string[]): readonly string[] {
   return more <= 0 ? lines : [...lines.slice(0, MAX_COMPARISON_LINES), `and ${more} more`]
 }
 
-/** Indexes of a smallest set of numbers whose removal leaves the others in increasing order (Schensted 1961). All numbers must be different. */
+/**
+ * Indexes of a smallest set of numbers whose removal leaves the others in increasing order (Schensted 1961).
+ * All numbers must be different.
+ */
 function outOfOrder(numbers: readonly number[]): readonly number[] {
   /** For each length, the index of the smallest number that ends an increasing subsequence of that length. */
   const ends: number[] = []

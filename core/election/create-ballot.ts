@@ -1,7 +1,8 @@
 /**
- * Encrypts and signs ballots (specification 4.11.1, 4.16, 4.17). All choices take the same steps, random bytes and lengths (T35). Only the
- * signature, which comes last, needs the secret credential. Until then the voter can have the ballot opened instead of cast (`opening.ts`).
- * The accelerator needs the eighth of each point, so the code computes that and doubles it three times.
+ * Encrypts and signs ballots (specification 4.11.1, 4.16, 4.17). All choices take the same steps, random
+ * bytes and lengths (T35). Only the signature, which comes last, needs the secret credential. Until then the
+ * voter can have the ballot opened instead of cast (`opening.ts`). The accelerator needs the eighth of each
+ * point, so the code computes that and doubles it three times.
  */
 import { fromHex, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import {
@@ -38,7 +39,10 @@ export interface Secret {
   readonly plaintext: number
 }
 
-/** Encrypts and signs a ballot. `answers` has a 0 or 1 for each choice of each question. If blank is allowed, the first choice is "blank". */
+/**
+ * Encrypts and signs a ballot. `answers` has a 0 or 1 for each choice of each question. If blank is allowed,
+ * the first choice is "blank".
+ */
 export function createBallot(
   election: Election,
   secret: bigint,

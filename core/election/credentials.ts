@@ -1,6 +1,6 @@
 /**
- * Credentials (specification 4.8): 22 base58 characters that a voter keeps secret, the exponent derived from them for one election, and the
- * public credential on the roll. Also base58 itself, for identifiers.
+ * Credentials (specification 4.8): 22 base58 characters that a voter keeps secret, the exponent derived from
+ * them for one election, and the public credential on the roll. Also base58 itself, for identifiers.
  */
 import {
   assert,
@@ -47,7 +47,10 @@ export function isCredential(text: string): boolean {
   return CREDENTIAL.test(text)
 }
 
-/** The secret exponent of a private credential: 512 bits of SHA-256 modulo q. Asserts that the credential has the right form. */
+/**
+ * The secret exponent of a private credential: 512 bits of SHA-256 modulo q. Asserts that the credential has
+ * the right form.
+ */
 export function credentialSecret(uuid: string, credential: string): bigint {
   assert(isCredential(credential), 'a secret is derived from a credential of the right form')
   const half = (i: 0 | 1): Uint8Array => sha256(`derive_credential|${uuid}|${i}|${credential}`)
@@ -63,14 +66,18 @@ export function publicCredentials(secrets: readonly bigint[]): Uint8Array {
   return encodePoints(multiplySecrets(secrets.map((secret) => [[GENERATOR, secret]])))
 }
 
-/** Blanks, hyphens and dashes of any kind, quotation marks, invisible characters, and the character that a Japanese keyboard produces for a hyphen. */
+/**
+ * Blanks, hyphens and dashes of any kind, quotation marks, invisible characters, and the character that a
+ * Japanese keyboard produces for a hyphen.
+ */
 const IGNORED = /[\p{Z}\p{P}\p{C}\p{S}\u30fc]/gu
 /** For characters that never occur in a credential: the characters that the voter may have misread. */
 const LOOKS_LIKE: Readonly<Record<string, string>> = { 0: 'o, D or Q', I: '1 or i', l: '1, i or L' }
 
 /**
- * Converts a text that a person typed or copied to the credential's standard form. A refusal names the typing error and no other part of the credential. The
- * function never guesses a character, because there is no check digit, and after a wrong guess the voter would seem to be missing from the roll.
+ * Converts a text that a person typed or copied to the credential's standard form. A refusal names the typing
+ * error and no other part of the credential. The function never guesses a character, because there is no
+ * check digit, and after a wrong guess the voter would seem to be missing from the roll.
  */
 export function parseCredential(text: string): Result<string, Refusal<'credential-mistyped'>> {
   // Credentials never contain a capital O, so it must be a small one.

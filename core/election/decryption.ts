@@ -1,6 +1,7 @@
 /**
- * Partial decryptions (specification 4.20). A trustee with private key x publishes alpha^x for every ciphertext of the tally, each with a
- * proof that x belongs to its public key. A refusal names the place of the fault, and the key identifies the trustee (T19).
+ * Partial decryptions (specification 4.20). A trustee with private key x publishes alpha^x for every
+ * ciphertext of the tally, each with a proof that x belongs to its public key. A refusal names the place of
+ * the fault, and the key identifies the trustee (T19).
  */
 import { assert, ok, type Refusal, type Result, remembered, toHex } from '../base/index.ts'
 import {
@@ -39,7 +40,10 @@ const decryptionShape = (): Shape<PartialDecryption> =>
     proofs: named('decryption_proofs', table(proofShape)),
   })
 
-/** Decrypts the whole tally with a trustee's key. `privateKey` is in 1..q-1; for a threshold member it is the share S_j. */
+/**
+ * Decrypts the whole tally with a trustee's key. `privateKey` is in 1..q-1; for a threshold member it is the
+ * share S_j.
+ */
 export function createPartialDecryption(
   election: Decrypted,
   tally: EncryptedTally,
@@ -84,7 +88,9 @@ export const encodedAlphas: (tally: EncryptedTally) => Uint8Array = remembered((
 /** Ciphertexts whose proofs are verified together, because they share an inversion. */
 const VERIFIED_AT_ONCE = 256
 
-/** Yields every fault of a partial decryption, in order. It does little more work than the caller asks for. */
+/**
+ * Yields every fault of a partial decryption, in order. It does little more work than the caller asks for.
+ */
 export function* decryptionProblems(
   election: Decrypted,
   tally: EncryptedTally,

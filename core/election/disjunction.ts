@@ -1,12 +1,15 @@
 /**
- * Proofs that one of several statements is true, without revealing which one (specification 4.12 and 4.13; Cramer, Damgard, Schoenmakers
- * 1994). Branch j states: "this ciphertext encrypts the value M_j". The interval, overall and blank proofs of a ballot have this form.
+ * Proofs that one of several statements is true, without revealing which one (specification 4.12 and 4.13;
+ * Cramer, Damgard, Schoenmakers 1994). Branch j states: "this ciphertext encrypts the value M_j". The
+ * interval, overall and blank proofs of a ballot have this form.
  *
- * The verifier recomputes A_j = g^response alpha^challenge and B_j = y^response (beta / g^M_j)^challenge. The challenges must add up to the
- * hash of a text and all commitments. The text binds election, credential and ciphertexts (T01, T02, T03).
+ * The verifier recomputes A_j = g^response alpha^challenge and B_j = y^response (beta / g^M_j)^challenge. The
+ * challenges must add up to the hash of a text and all commitments. The text binds election, credential and
+ * ciphertexts (T01, T02, T03).
  *
- * The prover knows the randomness r and the plaintext m of every ciphertext. So it computes each commitment from g and y alone, even in false
- * branches: A_j = g^(response + r challenge), B_j = y^(same) g^(challenge (m - M_j)). All branches take the same steps with secret scalars.
+ * The prover knows the randomness r and the plaintext m of every ciphertext. So it computes each commitment
+ * from g and y alone, even in false branches: A_j = g^(response + r challenge), B_j = y^(same) g^(challenge
+ * (m - M_j)). All branches take the same steps with secret scalars.
  */
 import {
   eighthOf,
@@ -27,7 +30,9 @@ export interface Witness {
   readonly value: number
 }
 
-/** A proof whose commitments are still to be computed, so that those of many proofs can be computed at once. */
+/**
+ * A proof whose commitments are still to be computed, so that those of many proofs can be computed at once.
+ */
 export interface DraftedDisjunction {
   /** The eighths of the commitments A and B of each branch. */
   readonly eighths: readonly SecretSum[]

@@ -1,11 +1,11 @@
 /**
  * Elections (specification 4.10): the JSON that every voter gets. Its hash phi is part of every proof.
  *
- * `Ed25519` is the only group that is read or written (T07). Stricter than the specification: the election key may not be the neutral
- * element, because it would encrypt nothing.
+ * `Ed25519` is the only group that is read or written (T07). Stricter than the specification: the election
+ * key may not be the neutral element, because it would encrypt nothing.
  *
- * `language` is not in the specification. The official server writes it from release 3.3.0 on: the language of the election's texts and its
- * writing direction.
+ * `language` is not in the specification. The official server writes it from release 3.3.0 on: the language
+ * of the election's texts and its writing direction.
  */
 import { assert, ok, type Refusal, type Result, refuse, toBase64 } from '../base/index.ts'
 import { type Random, sha256 } from '../crypto/index.ts'
@@ -62,7 +62,10 @@ export function createElection(parameters: ElectionParameters): Election {
   return { ...election.value, publicKey: parameters.publicKey }
 }
 
-/** Parses an election from its canonical JSON, which may come from another server's archive; see {@link readQuestions}. */
+/**
+ * Parses an election from its canonical JSON, which may come from another server's archive; see
+ * {@link readQuestions}.
+ */
 export function parseElection(
   json: string,
 ): Result<Election, Refusal<'election-malformed' | 'questions-invalid' | 'question-type-unsupported'>> {

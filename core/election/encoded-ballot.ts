@@ -1,8 +1,10 @@
 /**
- * A ballot of a known election that stays in its compact form. A node holds thousands of ballots until they are final. Decoded, each would be some thirty
- * objects, and collecting and finding those costs more than verifying the ballot.
+ * A ballot of a known election that stays in its compact form. A node holds thousands of ballots until they
+ * are final. Decoded, each would be some thirty objects, and collecting and finding those costs more than
+ * verifying the ballot.
  *
- * Most properties are getters of the class, so a copy by `...` lacks them. Only a node's own paths use such ballots.
+ * Most properties are getters of the class, so a copy by `...` lacks them. Only a node's own paths use such
+ * ballots.
  */
 import { concatAll, equalBytes, fromUtf8, unwrap } from '../base/index.ts'
 import { arithmetic, type BatchProof, COORDINATES_BYTES, ORDER, POINT_BYTES } from '../crypto/index.ts'
@@ -11,7 +13,10 @@ import { CREDENTIAL_AT, decodeBallot, uuidBytesOf } from './ballot-ssz.ts'
 import { type BallotPlan, ballotPlan, isRecord } from './batch-plan.ts'
 import type { Ballot, Election } from './types.ts'
 
-/** A scalar whose highest byte is below that of the order is reduced. Fewer than one in 2^120 reduced scalars have a higher one. */
+/**
+ * A scalar whose highest byte is below that of the order is reduced. Fewer than one in 2^120 reduced scalars
+ * have a higher one.
+ */
 const ORDER_TOP = Number(ORDER >> 248n)
 const TOP_AT = 31
 /** The credential that is being searched for. A new array for each would take as long as the search. */
@@ -33,8 +38,9 @@ export class EncodedBallot implements Ballot {
   }
 
   /**
-   * The ballot whose compact form begins at `at` and ends with the bytes, which must not change afterwards. Undefined unless it certainly has the form of
-   * its election's ballots; `decodeAnyBallot` then decides. Never throws.
+   * The ballot whose compact form begins at `at` and ends with the bytes, which must not change afterwards.
+   * Undefined unless it certainly has the form of its election's ballots; `decodeAnyBallot` then decides.
+   * Never throws.
    */
   static read(
     bytes: Uint8Array,
@@ -91,7 +97,9 @@ export class EncodedBallot implements Ballot {
     return points
   }
 
-  /** The parts of an accelerator for {@link choicePoints}, unchecked; undefined if it has the wrong length. */
+  /**
+   * The parts of an accelerator for {@link choicePoints}, unchecked; undefined if it has the wrong length.
+   */
   choiceEighths(accelerator: Uint8Array): Uint8Array | undefined {
     const { choices, points } = ballotPlan(this.#election)
     if (accelerator.length !== points * COORDINATES_BYTES) return undefined
@@ -102,7 +110,10 @@ export class EncodedBallot implements Ballot {
       : concatAll(choices.map(({ place }) => eighthsIn(accelerator, place, place)))
   }
 
-  /** Returns what `find` returns for this roll and the credential. Remembers it, because a search in a long roll waits for the memory. */
+  /**
+   * Returns what `find` returns for this roll and the credential. Remembers it, because a search in a long
+   * roll waits for the memory.
+   */
   placeOn<R extends object>(
     roll: R,
     find: (roll: R, credential: Uint8Array) => number | undefined,
@@ -126,7 +137,10 @@ function eighthsIn(accelerator: Uint8Array, from: number, to: number): Uint8Arra
   return accelerator.subarray(from * COORDINATES_BYTES, (to + 2) * COORDINATES_BYTES)
 }
 
-/** The uuid that was read last. Most ballots are for the same election as the one before, and comparing bytes is faster than decoding them. */
+/**
+ * The uuid that was read last. Most ballots are for the same election as the one before, and comparing bytes
+ * is faster than decoding them.
+ */
 let last: { readonly bytes: Uint8Array; readonly uuid: string | undefined } | undefined
 
 function uuidIn(encoded: Uint8Array): string | undefined {

@@ -1,8 +1,10 @@
 /**
- * Enrolment: a voter's device creates the credential itself and submits only the public part, so no registrar ever has the private part.
+ * Enrolment: a voter's device creates the credential itself and submits only the public part, so no registrar
+ * ever has the private part.
  *
- * The device adds a proof that it knows the private part (Schnorr, as in specification 4.5), which covers the election and the voter's name.
- * So nobody can enrol with a copied public credential. Belenios has no such step, but the resulting roll is an ordinary one.
+ * The device adds a proof that it knows the private part (Schnorr, as in specification 4.5), which covers the
+ * election and the voter's name. So nobody can enrol with a copied public credential. Belenios has no such
+ * step, but the resulting roll is an ordinary one.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import { decodePoint, encodePoint, IDENTITY, type Random } from '../crypto/index.ts'
@@ -19,7 +21,9 @@ export interface Enrolment {
   readonly proof: Uint8Array
 }
 
-/** An enrolment as text: the fields of the submitted JSON object, and the columns of a CSV line in this order. */
+/**
+ * An enrolment as text: the fields of the submitted JSON object, and the columns of a CSV line in this order.
+ */
 export interface EnrolmentTexts {
   readonly name: string
   readonly credential: string
@@ -38,7 +42,10 @@ export function createEnrolment(uuid: string, name: string, credential: string, 
   return { name, credential: point, proof: encodeProof(proof) }
 }
 
-/** Verifies that the author knows the private credential and made the enrolment for this election and name. Accepts any bytes. */
+/**
+ * Verifies that the author knows the private credential and made the enrolment for this election and name.
+ * Accepts any bytes.
+ */
 export function verifyEnrolment(
   uuid: string,
   { name, credential, proof }: Enrolment,
@@ -55,7 +62,10 @@ export function verifyEnrolment(
 
 const NEUTRAL = /* @__PURE__ */ encodePoint(IDENTITY)
 
-/** Unambiguous, because only the name may contain any character, and only the commitment, whose length is fixed, follows it. */
+/**
+ * Unambiguous, because only the name may contain any character, and only the commitment, whose length is
+ * fixed, follows it.
+ */
 function enrolmentText(uuid: string, name: string, credential: Uint8Array): (commitment: string) => string {
   const prefix = `psephos/enrolment/1|Ed25519|${uuid}|${toHex(credential)}|${name}|`
   return (commitment) => prefix + commitment

@@ -1,8 +1,9 @@
 /**
- * The public board of an election (specification 4.4): a hash chain of events. Each event names its payload by hash.
+ * The public board of an election (specification 4.4): a hash chain of events. Each event names its payload
+ * by hash.
  *
- * An event is `{parent?, height, type, payload?}`; `parent` is the SHA-256 of the previous event's JSON. `EndBallots` and `EndShuffles`
- * have no payload; every other type has one.
+ * An event is `{parent?, height, type, payload?}`; `parent` is the SHA-256 of the previous event's JSON.
+ * `EndBallots` and `EndShuffles` have no payload; every other type has one.
  */
 import { assert, fromHex, ok, type Refusal, type Result, refuse, toHex, utf8 } from '../base/index.ts'
 import { sha256, sha256Hex } from '../crypto/index.ts'
@@ -32,11 +33,17 @@ export interface Setup {
   readonly election: Uint8Array
   readonly trustees: Uint8Array
   readonly credentials: Uint8Array
-  /** Not in the specification. The official server writes it from release 3.2.0 on if a credential server made the roll. */
+  /**
+   * Not in the specification. The official server writes it from release 3.2.0 on if a credential server made
+   * the roll.
+   */
   readonly credentials_certificate?: Uint8Array
 }
 
-/** The payload of a PartialDecryption event (4.20): the number of the trustee, and the hash of the decryption's data file. */
+/**
+ * The payload of a PartialDecryption event (4.20): the number of the trustee, and the hash of the
+ * decryption's data file.
+ */
 export interface OwnedPayload {
   /** Counts all trustees of all items in order, from 1. */
   readonly owner: number
@@ -99,13 +106,19 @@ export function setupJson(election: Uint8Array, trustees: Uint8Array, credential
   return setupShape.write({ election, trustees, credentials })
 }
 
-/** Writes the payload of a PartialDecryption event. `owner` counts all trustees from 1; `payload` is the hash of the decryption's JSON. */
+/**
+ * Writes the payload of a PartialDecryption event. `owner` counts all trustees from 1; `payload` is the hash
+ * of the decryption's JSON.
+ */
 export function ownedDecryptionJson(owner: number, payload: Uint8Array): string {
   assert(owner >= 1, 'trustees are counted from 1')
   return ownedShape.write({ owner, payload })
 }
 
-/** Creates the next event after `parent`: its JSON and the board's new head. Only the Setup event has no parent. */
+/**
+ * Creates the next event after `parent`: its JSON and the board's new head. Only the Setup event has no
+ * parent.
+ */
 export function nextEvent(
   parent: BoardHead | undefined,
   type: EventType,
@@ -127,7 +140,10 @@ export function headAfterBallots(parent: BoardHead, ids: readonly string[]): Boa
   return { hash: fromHex(hash)!, height }
 }
 
-/** The same as `eventShape.write`, which takes longer than hashing the text. A board has an event for each ballot. */
+/**
+ * The same as `eventShape.write`, which takes longer than hashing the text. A board has an event for each
+ * ballot.
+ */
 function eventText(parent: string | undefined, height: number, type: EventType, payload?: string): string {
   const before = parent === undefined ? '' : `"parent":"${parent}",`
   const after = payload === undefined ? '' : `,"payload":"${payload}"`
@@ -157,8 +173,9 @@ const BALLOT_PARTS = ['{"parent":"', '","height":', ',"type":"Ballot","payload":
 const [ZERO, NINE] = [0x30, 0x39]
 
 /**
- * Whether this is the JSON of a ballot's event with this parent, height (from 1) and payload. The hashes are given as hexadecimal digits. This takes a tenth of the time
- * of parsing the event, and an archive has one for each ballot.
+ * Whether this is the JSON of a ballot's event with this parent, height (from 1) and payload. The hashes are
+ * given as hexadecimal digits. This takes a tenth of the time of parsing the event, and an archive has one
+ * for each ballot.
  */
 export function isBallotAfter(
   json: Uint8Array,

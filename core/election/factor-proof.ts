@@ -1,14 +1,16 @@
 /**
- * The factor proof: one proof that all factors of a partial decryption are right. docs/protocol.md defines its bytes.
+ * The factor proof: one proof that all factors of a partial decryption are right. docs/protocol.md defines
+ * its bytes.
  *
- * The challenge of Belenios' own proof (specification 4.20) does not hash the factor. So a trustee can choose a false
- * factor after the challenge, and that proof still verifies. Here a digest first fixes the key, all alphas and all
- * factors. It gives a weight of 128 bits to each pair, and one proof of Chaum and Pedersen shows that the weighted sum
- * of the factors is the same power of the weighted sum of the alphas as the key is of g (the small exponents test of
- * Bellare, Garay and Rabin 1998).
+ * The challenge of Belenios' own proof (specification 4.20) does not hash the factor. So a trustee can choose
+ * a false factor after the challenge, and that proof still verifies. Here a digest first fixes the key, all
+ * alphas and all factors. It gives a weight of 128 bits to each pair, and one proof of Chaum and Pedersen
+ * shows that the weighted sum of the factors is the same power of the weighted sum of the alphas as the key
+ * is of g (the small exponents test of Bellare, Garay and Rabin 1998).
  *
- * A weighted sum can hide a component of small order, so the subgroup of every factor is checked. The key and the
- * alphas are `Point`s, which are in the subgroup. For an empty tally, the proof only shows knowledge of the key.
+ * A weighted sum can hide a component of small order, so the subgroup of every factor is checked. The key and
+ * the alphas are `Point`s, which are in the subgroup. For an empty tally, the proof only shows knowledge of
+ * the key.
  */
 import { assert, concatAll, toHex, utf8 } from '../base/index.ts'
 import {
@@ -71,7 +73,8 @@ export function proveFactors(
 }
 
 /**
- * Verifies that every factor is the same power of its alpha as `publicKey` is of g. Takes any factors and any proof.
+ * Verifies that every factor is the same power of its alpha as `publicKey` is of g. Takes any factors and any
+ * proof.
  */
 export function verifyFactors(
   election: Decrypted,
@@ -87,8 +90,8 @@ export function verifyFactors(
 }
 
 /**
- * Does the same in half the time for factors that are known to be in the subgroup, because `verifyPartialDecryption`
- * has accepted them.
+ * Does the same in half the time for factors that are known to be in the subgroup, because
+ * `verifyPartialDecryption` has accepted them.
  */
 export function verifyCheckedFactors(
   election: Decrypted,

@@ -1,9 +1,15 @@
-/** Finds the wrong items among many by halving, with a test that only says whether all items of a group are right. The cost has a limit. */
+/**
+ * Finds the wrong items among many by halving, with a test that only says whether all items of a group are
+ * right. The cost has a limit.
+ */
 
 /** `unknown`: the search reached its limit before it could decide. */
 export type Found = 'right' | 'wrong' | 'unknown'
 
-/** Searches until the tests have cost `passes` times a test of all items. One wrong item costs up to two passes besides the first. */
+/**
+ * Searches until the tests have cost `passes` times a test of all items. One wrong item costs up to two
+ * passes besides the first.
+ */
 export function findWrong<T>(
   items: readonly T[],
   areAllRight: (part: readonly T[]) => boolean,
@@ -11,7 +17,10 @@ export function findWrong<T>(
 ): readonly Found[] {
   const found: Found[] = items.map(() => 'unknown')
   let left = passes * items.length
-  /** Whether all of from..to-1 are right. If one of them is already known to be wrong, the search skips the test of the whole group. */
+  /**
+   * Whether all of from..to-1 are right. If one of them is already known to be wrong, the search skips the
+   * test of the whole group.
+   */
   const search = (from: number, to: number, isOneWrong: boolean): boolean => {
     if (!isOneWrong) {
       left -= to - from

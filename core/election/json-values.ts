@@ -1,4 +1,7 @@
-/** The values of the group, hashes and large numbers in Belenios' JSON (specification 4.1 to 4.3). Each value has only one form. */
+/**
+ * The values of the group, hashes and large numbers in Belenios' JSON (specification 4.1 to 4.3). Each value
+ * has only one form.
+ */
 import { fromBase64, hexAt, toBase64, toHex } from '../base/index.ts'
 import { decodePoint, encodePoint, ORDER, POINT_BYTES, type Point } from '../crypto/index.ts'
 import {
@@ -79,10 +82,16 @@ export const pointShape: Shape<Point> = shapeOf({
 /** A proof: (challenge, response), 4.3. */
 export const proofShape: Shape<Proof> = objectShape({ challenge: scalarShape, response: scalarShape })
 
-/** The official tool prints numbers from here on as strings (releases 2.5 to 3.3, found by running it). It is the range of integers on its smallest platform. */
+/**
+ * The official tool prints numbers from here on as strings (releases 2.5 to 3.3, found by running it). It is
+ * the range of integers on its smallest platform.
+ */
 const FIRST_AS_STRING = 2n ** 30n
 
-/** A "small integer" of the specification (4.2, 4.18, 4.21): a JSON number below 2^30, a decimal string from there on. */
+/**
+ * A "small integer" of the specification (4.2, 4.18, 4.21): a JSON number below 2^30, a decimal string from
+ * there on.
+ */
 export function naturalShape(max: bigint): Shape<bigint> {
   return leafShape(
     `a number in 0..${max} in its only form`,

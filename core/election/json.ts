@@ -1,13 +1,15 @@
 /**
- * JSON exactly as Belenios prints it (specification 4.1 and 4.2): compact, with fields in the order of the specification.
+ * JSON exactly as Belenios prints it (specification 4.1 and 4.2): compact, with fields in the order of the
+ * specification.
  *
- * A {@link Shape} writes one kind of value and accepts only the text that it would write. So each value has only one JSON, and its hash is
- * well defined. Spaces, reordered, unknown or repeated fields, other escapes, `1.0`, `-0`, upper-case hexadecimal and scalars not reduced
- * modulo q are refused (T05). A text is read in a single pass, because ballots come by the million.
+ * A {@link Shape} writes one kind of value and accepts only the text that it would write. So each value has
+ * only one JSON, and its hash is well defined. Spaces, reordered, unknown or repeated fields, other escapes,
+ * `1.0`, `-0`, upper-case hexadecimal and scalars not reduced modulo q are refused (T05). A text is read in a
+ * single pass, because ballots come by the million.
  *
- * Strings (found by running the official tool): `\b \t \n \f \r \" \\` by name, the other controls below U+0020 and U+007F as `\u00xx` in
- * lower case, everything else unescaped (also `/`, U+2028 and characters beyond the basic plane). A lone surrogate has no UTF-8 and is
- * refused.
+ * Strings (found by running the official tool): `\b \t \n \f \r \" \\` by name, the other controls below
+ * U+0020 and U+007F as `\u00xx` in lower case, everything else unescaped (also `/`, U+2028 and characters
+ * beyond the basic plane). A lone surrogate has no UTF-8 and is refused.
  */
 import { ok, type Refusal, type Result, refuse } from '../base/index.ts'
 
@@ -19,10 +21,15 @@ export interface Cursor {
 }
 
 export interface Shape<T> {
-  /** Reads the value whose {@link write} begins at the cursor, and moves the cursor to its end. If there is none, returns undefined and notes the fault. */
+  /**
+   * Reads the value whose {@link write} begins at the cursor, and moves the cursor to its end. If there is
+   * none, returns undefined and notes the fault.
+   */
   scan(cursor: Cursor): T | undefined
   write(value: T): string
-  /** Reads a value of parsed JSON, with the fields of objects in any order. `path` is its name in refusals. */
+  /**
+   * Reads a value of parsed JSON, with the fields of objects in any order. `path` is its name in refusals.
+   */
   read(json: unknown, path: string): Result<T, Refusal<'json-malformed'>>
   /** Puts the fields of parsed JSON into the order of the specification. */
   arrange(json: unknown): unknown
@@ -76,7 +83,10 @@ export const QUOTE = 0x22
 const BACKSLASH = 0x5c
 const NUMBER_ENDS = ',]}'
 
-/** Decodes a text that must be the canonical JSON of its value, with at most `maxLength` UTF-16 units. A refusal has the given code. Never throws. */
+/**
+ * Decodes a text that must be the canonical JSON of its value, with at most `maxLength` UTF-16 units. A
+ * refusal has the given code. Never throws.
+ */
 export function decodeJson<T, C extends string = 'json-malformed'>(
   shape: Shape<T>,
   text: string,
@@ -93,7 +103,10 @@ export function decodeJson<T, C extends string = 'json-malformed'>(
   return faultAt(cursor, '', code)
 }
 
-/** Parses any JSON text within the limit, canonical or not; undefined if it is not JSON. Callers must not treat the text as canonical. */
+/**
+ * Parses any JSON text within the limit, canonical or not; undefined if it is not JSON. Callers must not
+ * treat the text as canonical.
+ */
 export function parseJson(text: string, maxLength: number): unknown {
   if (text.length > maxLength) return undefined
   try {
@@ -103,7 +116,10 @@ export function parseJson(text: string, maxLength: number): unknown {
   }
 }
 
-/** Writes any JSON value, such as a string, with Belenios' escapes. Its texts must not contain lone surrogates. */
+/**
+ * Writes any JSON value, such as a string, with Belenios' escapes. Its texts must not contain lone
+ * surrogates.
+ */
 export function jsonString(value: unknown): string {
   return JSON.stringify(value).replaceAll('\u007f', '\\u007f')
 }
@@ -132,7 +148,10 @@ export function skip(cursor: Cursor, expected: string): boolean {
   return true
 }
 
-/** The shape of a string, number or boolean. `read` returns undefined for a JSON value that is not as `expected` says. */
+/**
+ * The shape of a string, number or boolean. `read` returns undefined for a JSON value that is not as
+ * `expected` says.
+ */
 export function leafShape<T>(
   expected: string,
   read: (json: unknown) => T | undefined,
@@ -295,7 +314,10 @@ function unknownIn(given: object, known: readonly { readonly key: string }[]): o
   return Object.fromEntries(Object.entries(given).filter(([name]) => !known.some(({ key }) => key === name)))
 }
 
-/** A shape whose values have another form in the program. `to` returns undefined for a value that is not as `expected` says. */
+/**
+ * A shape whose values have another form in the program. `to` returns undefined for a value that is not as
+ * `expected` says.
+ */
 export function mappedShape<J, T>(
   shape: Shape<J>,
   expected: string,

@@ -1,6 +1,7 @@
 /**
- * Every limit for the values of the Belenios protocol, with its reason. The limits bound the cost of hostile input. All are far above the
- * requirements of the design (1,000,000 voters, 100 trustees, ballots of 50 options).
+ * Every limit for the values of the Belenios protocol, with its reason. The limits bound the cost of hostile
+ * input. All are far above the requirements of the design (1,000,000 voters, 100 trustees, ballots of 50
+ * options).
  */
 import { COORDINATES_BYTES, MAX_LOGARITHM } from '../crypto/index.ts'
 
@@ -32,25 +33,40 @@ export const MAX_BALLOT_BYTES: number = 192 * 1024
 export const MAX_ACCELERATOR_POINTS: number = 8 * MAX_CHOICES + 6 * MAX_QUESTIONS + 2
 /** Bytes of an accelerator: 287 kB for the largest ballot. */
 export const MAX_ACCELERATOR_BYTES: number = MAX_ACCELERATOR_POINTS * COORDINATES_BYTES
-/** Ballots whose equations are checked together. Twice as many would be only a few percent faster, and one invalid ballot would delay twice as many. */
+/**
+ * Ballots whose equations are checked together. Twice as many would be only a few percent faster, and one
+ * invalid ballot would delay twice as many.
+ */
 export const MAX_BATCH_BALLOTS = 256
-/** Cost of a search for invalid ballots, in checks of the whole batch: finds eight among 256. Attackers who send more cannot double the work. */
+/**
+ * Cost of a search for invalid ballots, in checks of the whole batch: finds eight among 256. Attackers who
+ * send more cannot double the work.
+ */
 export const MAX_SEARCH_PASSES = 6
 
 // ---- the roll -----------------------------------------------------------------------------------------------------
 /** The design asks for 1,000,000 voters. */
 export const MAX_ROLL_ENTRIES: number = 2 ** 20
-/** UTF-16 units of a roll's JSON. A line has 64 digits, a comma, a weight of up to 13 digits, quotes and a comma. */
+/**
+ * UTF-16 units of a roll's JSON. A line has 64 digits, a comma, a weight of up to 13 digits, quotes and a
+ * comma.
+ */
 export const MAX_ROLL_JSON: number = MAX_ROLL_ENTRIES * 81 + 2
 
 // ---- trustees and tally -------------------------------------------------------------------------------------------
 /** Items of a trustees structure, and members of one threshold item. The design asks for 100 validators. */
 export const MAX_TRUSTEES = 256
-/** Verification computes with members times threshold points, and 256 of 256 would take a minute. The limit allows 128 of 128 members, or 64 of 256. */
+/**
+ * Verification computes with members times threshold points, and 256 of 256 would take a minute. The limit
+ * allows 128 of 128 members, or 64 of 256.
+ */
 export const MAX_THRESHOLD_COEFFICIENTS = 16384
 /** Characters of the trustees' JSON. Enough for 256 threshold members with 64 coefficients each. */
 export const MAX_TRUSTEES_JSON: number = 4 * 1024 * 1024
-/** Bytes of an encrypted share. A valid one has at most 483 (two points, JSON with the longest scalars, a tag). */
+/**
+ * Bytes of an encrypted share. A valid one has at most 483 (two points, JSON with the longest scalars, a
+ * tag).
+ */
 export const MAX_SHARE_BYTES = 512
 /** UTF-16 units of a tally's JSON. A ciphertext takes 156 characters. */
 export const MAX_TALLY_JSON: number = MAX_CHOICES * 160 + MAX_QUESTIONS * 4 + 16
@@ -66,7 +82,10 @@ export const MAX_TOTAL_WEIGHT: bigint = MAX_LOGARITHM
 export const MAX_ARCHIVE_FILES: number = 2 ** 23
 /** The largest file is the roll: 1,000,000 lines of 80 bytes. The limit is twice that. */
 export const MAX_ARCHIVE_FILE_BYTES: number = 160 * 1024 * 1024
-/** Places that an audit lists for one failing check. It only counts the rest, so that a million bad ballots do not produce a million lines. */
+/**
+ * Places that an audit lists for one failing check. It only counts the rest, so that a million bad ballots do
+ * not produce a million lines.
+ */
 export const MAX_AUDIT_PLACES = 100
 /** Lines in the comparison of two archives. The rest is only counted. */
 export const MAX_COMPARISON_LINES = 1000

@@ -1,9 +1,11 @@
 /**
- * Enrolment with a log-in: one log-in at an identity provider (OpenID Connect) stands for the tickets of one voter.
+ * Enrolment with a log-in: one log-in at an identity provider (OpenID Connect) stands for the tickets of one
+ * voter.
  *
- * A ticket is a public credential for a named roll: that of the election itself, or of an exchange (`any/exchange.ts`). The device sends the provider a nonce,
- * which the provider signs into its token. The nonce is a hash of the tickets and of random bytes. So a token is valid for these tickets only, and the provider
- * learns nothing about them.
+ * A ticket is a public credential for a named roll: that of the election itself, or of an exchange
+ * (`any/exchange.ts`). The device sends the provider a nonce, which the provider signs into its token. The
+ * nonce is a hash of the tickets and of random bytes. So a token is valid for these tickets only, and the
+ * provider learns nothing about them.
  */
 import { assert, toHex } from '../base/index.ts'
 import { sha256 } from '../crypto/index.ts'

@@ -1,4 +1,7 @@
-/** Says where a ballot differs from the one that its opening gives (`opening.ts`): the first ciphertext or proof that is another one. */
+/**
+ * Says where a ballot differs from the one that its opening gives (`opening.ts`): the first ciphertext or
+ * proof that is another one.
+ */
 import { equalBytes, toHex } from '../base/index.ts'
 import { decodePoint, encodePoint, GENERATOR, type Point } from '../crypto/index.ts'
 import { decodeNumbers, encodeNumbers } from './any/numbers.ts'
@@ -72,7 +75,10 @@ function numbersDifference(
     : `the ciphertext encrypts the numbers ${held.join(', ')}, the answer is ${plain.join(', ')}`
 }
 
-/** The difference of the plaintexts of two ciphertexts with the same randomness; undefined if a point is invalid. */
+/**
+ * The difference of the plaintexts of two ciphertexts with the same randomness; undefined if a point is
+ * invalid.
+ */
 function shiftOf(given: EncodedCiphertext, right: EncodedCiphertext): Point | undefined {
   const [shown, expected] = [decodePoint(given.beta), decodePoint(right.beta)]
   return shown.ok && expected.ok ? shown.value.subtract(expected.value) : undefined

@@ -1,7 +1,8 @@
 /**
- * Opened ballots (Benaloh, Simple verifiable elections, 2006; T39), by which a voter detects a device that encrypts other answers than it
- * shows. The device commits to a ballot before it learns whether the voter casts or opens it. To open it, the device reveals all random bytes of
- * the encryption, so that any other device can repeat it. Those of the signature are never kept, because they would reveal the credential.
+ * Opened ballots (Benaloh, Simple verifiable elections, 2006; T39), by which a voter detects a device that
+ * encrypts other answers than it shows. The device commits to a ballot before it learns whether the voter
+ * casts or opens it. To open it, the device reveals all random bytes of the encryption, so that any other
+ * device can repeat it. Those of the signature are never kept, because they would reveal the credential.
  */
 import { assert, concatAll, equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import type { Random } from '../crypto/index.ts'
@@ -21,9 +22,14 @@ import {
 import { ballotDifference } from './opening-difference.ts'
 import { choiceCount } from './questions.ts'
 
-/** The data that opens a ballot: the answers that it is said to encrypt, and all random bytes of the encryption. */
+/**
+ * The data that opens a ballot: the answers that it is said to encrypt, and all random bytes of the
+ * encryption.
+ */
 export interface Opening {
-  /** A flat row for each question: a 0 or 1 for each choice, list and candidate, or a number for each answer. */
+  /**
+   * A flat row for each question: a 0 or 1 for each choice, list and candidate, or a number for each answer.
+   */
   readonly answers: readonly (readonly number[])[]
   /** Draws of {@link DRAW_BYTES} bytes, one after the other. */
   readonly randomness: Uint8Array
@@ -36,7 +42,10 @@ export function encryptionBytes(questions: readonly AnyQuestion[]): number {
   return DRAW_BYTES * questions.reduce((sum, question) => sum + drawsFor(question), 0)
 }
 
-/** One scalar for each ciphertext, two for each branch of a proof, three for the proof that a candidate is chosen, and one for that of knowledge. */
+/**
+ * One scalar for each ciphertext, two for each branch of a proof, three for the proof that a candidate is
+ * chosen, and one for that of knowledge.
+ */
 function drawsFor(question: AnyQuestion): number {
   if (isNumbers(question)) return 2
   const statements = isLists(question)
@@ -70,7 +79,10 @@ function replayed(bytes: Uint8Array): Random {
 
 export type OpeningRefusalCode = 'wrong-election' | 'answers-invalid' | 'randomness' | 'other-ballot'
 
-/** Verifies that these answers and random bytes give exactly this ballot. A refusal names the first difference. */
+/**
+ * Verifies that these answers and random bytes give exactly this ballot. A refusal names the first
+ * difference.
+ */
 export function verifyOpening(
   election: AnyElection,
   ballot: UnsignedAnyBallot,
@@ -99,7 +111,10 @@ function drawsOf(randomness: Uint8Array): ReadonlySet<string> {
 
 type AnyAnswers = Pick<AnyBallot, 'answers'>
 
-/** Whether two ballots share the randomness of a ciphertext. Then anyone who sees one of them opened can read the other. */
+/**
+ * Whether two ballots share the randomness of a ciphertext. Then anyone who sees one of them opened can read
+ * the other.
+ */
 export function shareRandomness(some: AnyAnswers, others: AnyAnswers): boolean {
   const alphas = ({ answers }: AnyAnswers): readonly string[] =>
     answers.flatMap((answer) => ciphertextsOf(answer).map(({ alpha }) => toHex(alpha)))

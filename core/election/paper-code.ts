@@ -1,8 +1,11 @@
 /**
- * Codes with which voters give up their credential to vote on paper. The voter's device shows the code to a polling station, and registrars strike the credential off.
+ * Codes with which voters give up their credential to vote on paper. The voter's device shows the code to a
+ * polling station, and registrars strike the credential off.
  *
- * The code has the public credential and a proof that its maker knows the private one (Schnorr, as in specification 4.5). The proof covers the election and the polling
- * station. So nobody can give up the credential of somebody else, and a code that one station has seen is of no use at another one. Belenios has no such codes.
+ * The code has the public credential and a proof that its maker knows the private one (Schnorr, as in
+ * specification 4.5). The proof covers the election and the polling station. So nobody can give up the
+ * credential of somebody else, and a code that one station has seen is of no use at another one. Belenios has
+ * no such codes.
  */
 import {
   equalBytes,
@@ -32,7 +35,10 @@ export interface PaperCode {
 const PREFIX = 'psephos:paper/1/'
 const PROOF_BYTES = 64
 
-/** Makes the code with which the owner of a private credential, which must have the right form, gives it up at a polling station. */
+/**
+ * Makes the code with which the owner of a private credential, which must have the right form, gives it up at
+ * a polling station.
+ */
 export function createPaperCode(
   uuid: string,
   station: string,
@@ -63,18 +69,27 @@ export function verifyPaperCode(
 
 const NEUTRAL = encodePoint(IDENTITY)
 
-/** Unambiguous, because only the station may contain any character, and only the commitment, whose length is fixed, follows it. */
+/**
+ * Unambiguous, because only the station may contain any character, and only the commitment, whose length is
+ * fixed, follows it.
+ */
 function codeText(uuid: string, station: string, credential: Uint8Array): (commitment: string) => string {
   const prefix = `psephos/paper/1|Ed25519|${uuid}|${toHex(credential)}|${plainStation(station)}|`
   return (commitment) => prefix + commitment
 }
 
-/** The name of a polling station without what people write in different ways: capital letters, blanks, and full-width characters. */
+/**
+ * The name of a polling station without what people write in different ways: capital letters, blanks, and
+ * full-width characters.
+ */
 export function plainStation(name: string): string {
   return name.normalize('NFKC').toLowerCase().trim().replace(/\s+/g, ' ')
 }
 
-/** The code as text, for a QR code: `psephos:paper/1/UUID/CREDENTIAL/PROOF`, the last two in base64url without padding (RFC 4648, section 5). */
+/**
+ * The code as text, for a QR code: `psephos:paper/1/UUID/CREDENTIAL/PROOF`, the last two in base64url without
+ * padding (RFC 4648, section 5).
+ */
 export function paperCodeText({ election, credential, proof }: PaperCode): string {
   return `${PREFIX}${election}/${toBase64Url(credential)}/${toBase64Url(proof)}`
 }
@@ -84,7 +99,10 @@ export function isPaperCode(text: string): boolean {
   return text.trimStart().startsWith(PREFIX)
 }
 
-/** Parses the text of a code, but does not verify it. Ignores blanks and line ends that were added when it was copied. */
+/**
+ * Parses the text of a code, but does not verify it. Ignores blanks and line ends that were added when it was
+ * copied.
+ */
 export function parsePaperCode(copied: string): Result<PaperCode, Refusal<'paper-code-invalid'>> {
   const text = copied.replace(/\s+/g, '')
   const [election = '', point, response, ...more] = text.slice(PREFIX.length).split('/')

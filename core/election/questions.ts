@@ -1,10 +1,12 @@
 /**
- * Homomorphic questions (specification 4.9.1): choose between min and max of the answers, or vote blank if that is allowed.
+ * Homomorphic questions (specification 4.9.1): choose between min and max of the answers, or vote blank if
+ * that is allowed.
  *
- * Stricter than the specification: every question must have an answer, and min must not be negative. Drafts must also have at least one
- * question, and min <= max <= number of answers, because voters could not answer any other question. These two rules do not apply to
- * archives of other servers, as in the official tool. `any/questions.ts` also has the two other types of question, `Lists` and
- * `NonHomomorphic` (4.9.2, 4.9.3), which this module refuses by name.
+ * Stricter than the specification: every question must have an answer, and min must not be negative. Drafts
+ * must also have at least one question, and min <= max <= number of answers, because voters could not answer
+ * any other question. These two rules do not apply to archives of other servers, as in the official tool.
+ * `any/questions.ts` also has the two other types of question, `Lists` and `NonHomomorphic` (4.9.2, 4.9.3),
+ * which this module refuses by name.
  */
 import { ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from './any/types.ts'
@@ -24,7 +26,9 @@ import type { Question } from './types.ts'
 
 export type QuestionsRefusal = Refusal<'questions-invalid' | 'question-type-unsupported'>
 
-/** A question with the fields of its JSON. An absent `blank` means false; existing elections have both forms. */
+/**
+ * A question with the fields of its JSON. An absent `blank` means false; existing elections have both forms.
+ */
 export interface WrittenQuestion {
   readonly answers: readonly string[]
   readonly blank?: boolean
@@ -43,7 +47,10 @@ const QUESTION_FIELDS = {
 export const questionShape: Shape<WrittenQuestion> = objectShape(QUESTION_FIELDS)
 export const questionsShape: Shape<readonly WrittenQuestion[]> = arrayShape(questionShape, MAX_QUESTIONS)
 
-/** Parses questions from JSON values in Belenios' form, with their fields in any order. Refuses `Lists` and `NonHomomorphic` by name. */
+/**
+ * Parses questions from JSON values in Belenios' form, with their fields in any order. Refuses `Lists` and
+ * `NonHomomorphic` by name.
+ */
 export function parseQuestions(json: unknown): Result<readonly Question[], QuestionsRefusal> {
   const unsupported = unsupportedQuestion(json)
   if (unsupported !== undefined) return refuse('question-type-unsupported', unsupported)
@@ -80,8 +87,8 @@ export function writtenQuestion(question: Question): WrittenQuestion {
 }
 
 /**
- * Number of choices whose votes are added up: one for each answer, and one more if blank is allowed; for lists, each list and each candidate. None for numbers,
- * which stay apart.
+ * Number of choices whose votes are added up: one for each answer, and one more if blank is allowed; for
+ * lists, each list and each candidate. None for numbers, which stay apart.
  */
 export function choiceCount(question: AnyQuestion): number {
   if (isNumbers(question)) return 0
@@ -90,8 +97,8 @@ export function choiceCount(question: AnyQuestion): number {
 }
 
 /**
- * The names of the choices whose votes are added up, as in a result: first the blank vote, if it is allowed; for lists, each list followed by its candidates. None
- * for numbers.
+ * The names of the choices whose votes are added up, as in a result: first the blank vote, if it is allowed;
+ * for lists, each list followed by its candidates. None for numbers.
  */
 export function choiceNames(question: AnyQuestion, blank: string): readonly string[] {
   if (isNumbers(question)) return []
@@ -99,12 +106,16 @@ export function choiceNames(question: AnyQuestion, blank: string): readonly stri
   return question.blank ? [blank, ...question.answers] : question.answers
 }
 
-/** Whether one ballot can give votes to several choices, so that their shares may add up to more than 100 %. */
+/**
+ * Whether one ballot can give votes to several choices, so that their shares may add up to more than 100 %.
+ */
 export function isForSeveral(question: AnyQuestion): boolean {
   return isLists(question) || (!isNumbers(question) && question.max > 1)
 }
 
-/** Checks the questions of a draft: voters must be able to answer them, and they must be within the limits. */
+/**
+ * Checks the questions of a draft: voters must be able to answer them, and they must be within the limits.
+ */
 export function checkQuestions(
   written: readonly WrittenQuestion[],
 ): Result<readonly Question[], Refusal<'questions-invalid'>> {
@@ -118,7 +129,10 @@ export function checkQuestions(
   return readQuestions(written)
 }
 
-/** Checks the questions of an archive: they must be within the limits. There may be none, and any min and max are valid. */
+/**
+ * Checks the questions of an archive: they must be within the limits. There may be none, and any min and max
+ * are valid.
+ */
 export function readQuestions(
   written: readonly WrittenQuestion[],
 ): Result<readonly Question[], Refusal<'questions-invalid'>> {
@@ -129,12 +143,18 @@ export function questionOf({ answers, blank = false, min, max, question }: Writt
   return { question, answers, blank, min, max }
 }
 
-/** The size of an answer in choices. A maximum above the number of answers makes the overall proof longer, so it counts like more choices. */
+/**
+ * The size of an answer in choices. A maximum above the number of answers makes the overall proof longer, so
+ * it counts like more choices.
+ */
 export function choiceCost(question: Question): number {
   return choiceCount(question) + Math.max(0, question.max - question.answers.length)
 }
 
-/** Checks that every question has an answer, and that a ballot for all of them is within the limits. `costOf` is the size of an answer in choices. */
+/**
+ * Checks that every question has an answer, and that a ballot for all of them is within the limits. `costOf`
+ * is the size of an answer in choices.
+ */
 export function withinLimits<Q extends { readonly answers: readonly unknown[] }>(
   questions: readonly Q[],
   costOf: (question: Q) => number,

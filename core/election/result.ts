@@ -1,8 +1,10 @@
 /**
- * The result (specification 4.21): combines partial decryptions to [m]G for every ciphertext, and computes the logarithm m.
+ * The result (specification 4.21): combines partial decryptions to [m]G for every ciphertext, and computes
+ * the logarithm m.
  *
- * For a `Single` item the factor is the trustee's own. For a `Pedersen` item it is interpolated from the factors of the first `threshold`
- * members, in the order of their numbers. Any other members would give the same factor.
+ * For a `Single` item the factor is the trustee's own. For a `Pedersen` item it is interpolated from the
+ * factors of the first `threshold` members, in the order of their numbers. Any other members would give the
+ * same factor.
  */
 import { assert, concatAll, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import { arithmetic, modOrder, ORDER, type Point } from '../crypto/index.ts'
@@ -26,7 +28,10 @@ export function canCombine(trustees: readonly TrusteeKind[], owners: ReadonlySet
   return missingDecryptions(trustees, owners).length === 0
 }
 
-/** Describes each item of the trustees for which these owners' decryptions do not suffice, in one sentence each. Empty if all can be combined. */
+/**
+ * Describes each item of the trustees for which these owners' decryptions do not suffice, in one sentence
+ * each. Empty if all can be combined.
+ */
 export function missingDecryptions(
   trustees: readonly TrusteeKind[],
   owners: ReadonlySet<number>,
@@ -38,7 +43,10 @@ export function missingDecryptions(
   })
 }
 
-/** Combines VERIFIED partial decryptions (Lagrange inside Pedersen items) and computes the logarithms up to `totalWeight`. */
+/**
+ * Combines VERIFIED partial decryptions (Lagrange inside Pedersen items) and computes the logarithms up to
+ * `totalWeight`.
+ */
 export function computeResult(
   trustees: readonly TrusteeKind[],
   tally: EncryptedTally,
@@ -68,7 +76,10 @@ export function computeResult(
   return ok(counts)
 }
 
-/** Computes [m]G for every question and choice: removes the combined decryption factors from the tally's betas. */
+/**
+ * Computes [m]G for every question and choice: removes the combined decryption factors from the tally's
+ * betas.
+ */
 export function combineDecryptions(
   trustees: readonly TrusteeKind[],
   tally: EncryptedTally,
@@ -109,7 +120,9 @@ function lagrange(numbers: readonly number[], own: number): bigint {
   return modOrder(numerator * invert(denominator, ORDER))
 }
 
-/** The inverse of a nonzero number modulo a prime. For public numbers only, because its time depends on them. */
+/**
+ * The inverse of a nonzero number modulo a prime. For public numbers only, because its time depends on them.
+ */
 export function invert(value: bigint, modulus: bigint): bigint {
   let [a, b, u, v] = [((value % modulus) + modulus) % modulus, modulus, 1n, 0n]
   while (a !== 0n) {

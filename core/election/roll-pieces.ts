@@ -1,4 +1,7 @@
-/** Reads the canonical JSON of a roll piece by piece, so that neither its text nor its credentials need to be in memory. `roll.ts` says what a roll is. */
+/**
+ * Reads the canonical JSON of a roll piece by piece, so that neither its text nor its credentials need to be
+ * in memory. `roll.ts` says what a roll is.
+ */
 import { hexDigit, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import { POINT_BYTES } from '../crypto/index.ts'
 import { QUOTE } from './json.ts'
@@ -14,7 +17,10 @@ export type RollRefusal = Refusal<
   | 'point-outside-subgroup'
 >
 
-/** A roll, or some lines of it, in flat arrays: 40 bytes a voter. The place of a voter is its line in the list, counted from 0. */
+/**
+ * A roll, or some lines of it, in flat arrays: 40 bytes a voter. The place of a voter is its line in the
+ * list, counted from 0.
+ */
 export interface FlatRoll {
   readonly voters: number
   readonly isWeighted: boolean
@@ -34,7 +40,10 @@ const [OPENING, CLOSING, COMMA, ZERO] = [0x5b, 0x5d, 0x2c, 0x30]
 const NO_LIST = 'not the canonical JSON of a list'
 const NO_LINE = 'is not "point" or "point,weight"'
 
-/** Yields the pieces in order, and stops after the first refusal. It does not check the credentials: `credentialsRefusal` does that. */
+/**
+ * Yields the pieces in order, and stops after the first refusal. It does not check the credentials:
+ * `credentialsRefusal` does that.
+ */
 export function* rollPieces(
   json: ByteSource,
   leastWeight: number,
@@ -57,7 +66,10 @@ export function* rollPieces(
   }
 }
 
-/** Reads the lines of a piece, of which there are fewer if the list ends. `before` is the number of lines before it. */
+/**
+ * Reads the lines of a piece, of which there are fewer if the list ends. `before` is the number of lines
+ * before it.
+ */
 function readLines(
   text: Uint8Array,
   before: number,

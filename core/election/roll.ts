@@ -1,10 +1,11 @@
 /**
  * The roll: Belenios' `public_credentials` (specification 4.8), a list of `point` or `point,weight`.
  *
- * The specification says "sorted" but not how. The official tool sorts the encoded points as little-endian numbers (by their last digits
- * first), and so does this module. Stricter than the specification: weights have no leading zeros and are on every line or on none, no
- * credential is the neutral element (everybody knows its secret), and none appears twice. Weights are at least 1. The official server also
- * accepts 0, so archives of other servers are read with `leastWeight` 0.
+ * The specification says "sorted" but not how. The official tool sorts the encoded points as little-endian
+ * numbers (by their last digits first), and so does this module. Stricter than the specification: weights
+ * have no leading zeros and are on every line or on none, no credential is the neutral element (everybody
+ * knows its secret), and none appears twice. Weights are at least 1. The official server also accepts 0, so
+ * archives of other servers are read with `leastWeight` 0.
  */
 import { assert, equalBytes, ok, type Result, refuse, toHex, utf8 } from '../base/index.ts'
 import { encodePoint, IDENTITY, POINT_BYTES, pointRefusals } from '../crypto/index.ts'
@@ -15,7 +16,9 @@ import type { RollEntry } from './types.ts'
 
 const NEUTRAL = /* @__PURE__ */ encodePoint(IDENTITY)
 
-/** The sorted list. With `weighted`, every line has a weight; otherwise none has, and all weights must be 1. */
+/**
+ * The sorted list. With `weighted`, every line has a weight; otherwise none has, and all weights must be 1.
+ */
 export function publicCredentialsJson(entries: readonly RollEntry[], weighted: boolean): string {
   assert(weighted || entries.every(({ weight }) => weight === 1n), 'a roll without weights has weights of 1')
   const lines = [...entries]
@@ -39,7 +42,10 @@ export function parsePublicCredentials(
   return ok({ entries, weighted: isWeighted })
 }
 
-/** Like {@link parsePublicCredentials}, but for UTF-8 bytes and a roll of any size: it makes no text, object or bigint for a voter. */
+/**
+ * Like {@link parsePublicCredentials}, but for UTF-8 bytes and a roll of any size: it makes no text, object
+ * or bigint for a voter.
+ */
 export function parseRoll(json: Uint8Array, leastWeight: 0n | 1n = 1n): Result<FlatRoll, RollRefusal> {
   const roll = scanRoll(json, Number(leastWeight))
   if (!roll.ok) return roll
@@ -104,8 +110,9 @@ function scanRoll(json: Uint8Array, leastWeight: number): Result<FlatRoll, RollR
 }
 
 /**
- * Refuses the first credential that is not a point of the subgroup, or neutral, or not after the one before it. This takes much longer than reading a roll. `line`
- * is the number of lines before these credentials, and `last` the credential of the last one.
+ * Refuses the first credential that is not a point of the subgroup, or neutral, or not after the one before
+ * it. This takes much longer than reading a roll. `line` is the number of lines before these credentials, and
+ * `last` the credential of the last one.
  */
 export function credentialsRefusal(
   credentials: Uint8Array,
@@ -130,7 +137,10 @@ export function credentialsRefusal(
   return undefined
 }
 
-/** Compares two encoded points as little-endian numbers, the order of a roll. Longer arrays have their points at `at` and `bAt`. */
+/**
+ * Compares two encoded points as little-endian numbers, the order of a roll. Longer arrays have their points
+ * at `at` and `bAt`.
+ */
 export function compareCredentials(a: Uint8Array, b: Uint8Array, at = 0, bAt = 0): number {
   for (let i = POINT_BYTES - 1; i >= 0; i--) {
     const difference = a[at + i]! - b[bAt + i]!

@@ -1,6 +1,7 @@
 /**
- * Schnorr proofs as Belenios makes them (specification 4.5, 4.6.1): (challenge, response) with A = g^w, challenge = H(A) and
- * response = w - x * challenge. The verifier computes A = g^response X^challenge and compares the challenges.
+ * Schnorr proofs as Belenios makes them (specification 4.5, 4.6.1): (challenge, response) with A = g^w,
+ * challenge = H(A) and response = w - x * challenge. The verifier computes A = g^response X^challenge and
+ * compares the challenges.
  */
 import {
   combination,
@@ -34,7 +35,10 @@ export function verifyKnowledge(key: Point, proof: Proof, text: (commitment: str
   return hashToScalar(text(pointToHex(commitment))) === challenge
 }
 
-/** Proves that two points are the same power of g and `base` (Chaum, Pedersen 1992). `text` builds the hashed text. */
+/**
+ * Proves that two points are the same power of g and `base` (Chaum, Pedersen 1992). `text` builds the hashed
+ * text.
+ */
 export function proveSamePower(
   secret: bigint,
   base: Point,

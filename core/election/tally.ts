@@ -1,7 +1,8 @@
 /**
- * The encrypted tally (specification 4.18): for each question and choice, the product of the ballots' ciphertexts, each raised to the
- * weight of its voter. The row of a question for numbers is empty, because its ciphertexts are shuffled instead of added up. A replaced ballot is added again with the negated weight. Without ballots, every ciphertext is a pair of neutral
- * elements, as in the official tool (tried).
+ * The encrypted tally (specification 4.18): for each question and choice, the product of the ballots'
+ * ciphertexts, each raised to the weight of its voter. The row of a question for numbers is empty, because
+ * its ciphertexts are shuffled instead of added up. A replaced ballot is added again with the negated weight.
+ * Without ballots, every ciphertext is a pair of neutral elements, as in the official tool (tried).
  */
 import { assert, concatAll, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import {
@@ -45,7 +46,9 @@ export function emptyTally(questions: readonly AnyQuestion[]): EncryptedTally {
   }
 }
 
-/** A VERIFIED ballot with the weight of its voter. The weight is negative to remove the ballot from the tally. */
+/**
+ * A VERIFIED ballot with the weight of its voter. The weight is negative to remove the ballot from the tally.
+ */
 export interface WeightedBallot {
   readonly ballot: AnyBallot
   readonly weight: bigint
@@ -53,7 +56,10 @@ export interface WeightedBallot {
   readonly accelerator?: Uint8Array | undefined
 }
 
-/** Adds VERIFIED ballots, whose points are decoded without the subgroup check. One call with many ballots costs less than many calls. */
+/**
+ * Adds VERIFIED ballots, whose points are decoded without the subgroup check. One call with many ballots
+ * costs less than many calls.
+ */
 export function addBallots(tally: EncryptedTally, ballots: readonly WeightedBallot[]): EncryptedTally {
   if (ballots.length === 0 || tally.ciphertexts.flat().length === 0) return tally
   const counts = tally.ciphertexts.map((sums) => sums.length)
@@ -112,7 +118,9 @@ export function tallyJson(tally: EncryptedTally): string {
   return tallyShape().write(tally.ciphertexts)
 }
 
-/** Parses a tally from canonical JSON and checks its points. Does not compare its shape with any questions. */
+/**
+ * Parses a tally from canonical JSON and checks its points. Does not compare its shape with any questions.
+ */
 export function parseTally(json: string): Result<EncryptedTally, Refusal<'tally-malformed'>> {
   const ciphertexts = decodeJson(tallyShape(), json, MAX_TALLY_JSON, 'tally-malformed')
   return ciphertexts.ok ? ok({ ciphertexts: ciphertexts.value }) : ciphertexts

@@ -1,12 +1,13 @@
 /**
  * The tar format of a `.bel` (specification 4.4: "an old-style tar archive" that grows by appending).
  *
- * The bytes are exactly those of the official tool. Each file has a 512-byte header in the form of Unix version 7 (no `ustar` magic, no
- * prefix, no owner names), with mode 644, owner and group 0, type `0`, and the same modification time for all files. Contents are padded
- * with zeros to 512 bytes. There are no blocks of zeros at the end, so that new files can simply be appended.
+ * The bytes are exactly those of the official tool. Each file has a 512-byte header in the form of Unix
+ * version 7 (no `ustar` magic, no prefix, no owner names), with mode 644, owner and group 0, type `0`, and
+ * the same modification time for all files. Contents are padded with zeros to 512 bytes. There are no blocks
+ * of zeros at the end, so that new files can simply be appended.
  *
- * The reader accepts only the header that {@link encodeTar} would write for the same name, size and time. So a list of files has only one
- * valid archive, and unused fields cannot hide data.
+ * The reader accepts only the header that {@link encodeTar} would write for the same name, size and time. So
+ * a list of files has only one valid archive, and unused fields cannot hide data.
  */
 import {
   assert,
@@ -84,8 +85,9 @@ export function sourceOf(bytes: Uint8Array): ByteSource {
 }
 
 /**
- * A source that reads at least `aheadBytes` at once, because most readers go on from where they are. `read` reads exactly the bytes that it is asked for. The
- * caller may keep the returned bytes, because they are never overwritten.
+ * A source that reads at least `aheadBytes` at once, because most readers go on from where they are. `read`
+ * reads exactly the bytes that it is asked for. The caller may keep the returned bytes, because they are
+ * never overwritten.
  */
 export function readingAhead(
   length: number,
@@ -114,7 +116,10 @@ export interface DatedFile extends TarFile {
 
 type Refused = Refusal<'archive-malformed'>
 
-/** Yields the files of a tar in order, one at a time. Yields a refusal and stops at the first part that {@link encodeTar} would not write. */
+/**
+ * Yields the files of a tar in order, one at a time. Yields a refusal and stops at the first part that
+ * {@link encodeTar} would not write.
+ */
 export function* tarFiles(
   source: ByteSource,
   limits: TarLimits = ARCHIVE_LIMITS,
@@ -161,7 +166,10 @@ export async function* arrivingTarFiles(
 
 const EMPTY: Result<never, Refused> = refuse('archive-malformed', 'empty')
 
-/** Number of bytes that are needed to read or refuse the file at the front. For a refused header, the header suffices. */
+/**
+ * Number of bytes that are needed to read or refuse the file at the front. For a refused header, the header
+ * suffices.
+ */
 function neededBytes(bytes: Uint8Array, limits: TarLimits): number {
   const size = (bytes.length < BLOCK ? undefined : readHeader(bytes.subarray(0, BLOCK)))?.size ?? 0
   return size > limits.fileBytes ? BLOCK : BLOCK + size + padding(size)
@@ -171,7 +179,10 @@ function endOf({ at, content }: DatedFile): number {
   return at + content.length + padding(content.length)
 }
 
-/** Returns a function that reads the files of a tar in order, each with its header at `at` in a source that begins at `start` in the tar. */
+/**
+ * Returns a function that reads the files of a tar in order, each with its header at `at` in a source that
+ * begins at `start` in the tar.
+ */
 function createReader(
   limits: TarLimits,
 ): (source: ByteSource, at: number, start?: number) => Result<DatedFile, Refused> {

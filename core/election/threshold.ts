@@ -1,11 +1,11 @@
 /**
- * Verifies the parameters that a Pedersen ceremony produces (specification 4.6), as far as that is possible without a secret. Each problem
- * names its member; members count from 1. Stricter than the official tool: no key may be the neutral element, and messages must be canonical
- * JSON.
+ * Verifies the parameters that a Pedersen ceremony produces (specification 4.6), as far as that is possible
+ * without a secret. Each problem names its member; members count from 1. Stricter than the official tool: no
+ * key may be the neutral element, and messages must be canonical JSON.
  *
- * Releases before 2.5.1 made no signatures over certificates and no contexts. Such parameters can be read but are invalid, as in the official
- * tool (3.0): without these signatures, members cannot know that all of them saw the same certificates. If they were optional, an attacker
- * could remove them unnoticed.
+ * Releases before 2.5.1 made no signatures over certificates and no contexts. Such parameters can be read but
+ * are invalid, as in the official tool (3.0): without these signatures, members cannot know that all of them
+ * saw the same certificates. If they were optional, an attacker could remove them unnoticed.
  */
 import { type Refusal, type Result, refuse } from '../base/index.ts'
 import { IDENTITY, type Point, pointToHex } from '../crypto/index.ts'
@@ -16,7 +16,10 @@ import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES_JSON } from './limits.ts'
 import { knowledgeText, verifyKnowledge, verifyMessage } from './schnorr.ts'
 import type { ThresholdParameters } from './types.ts'
 
-/** The sub-key of a Pedersen item: the product of all constant coefficients. Refused if a commitment cannot be read. */
+/**
+ * The sub-key of a Pedersen item: the product of all constant coefficients. Refused if a commitment cannot be
+ * read.
+ */
 export function thresholdKey(parameters: ThresholdParameters): Result<Point, Refusal<'trustees-invalid'>> {
   let key = IDENTITY
   for (const [index, { message }] of parameters.coefficients.entries()) {
@@ -50,7 +53,10 @@ export function thresholdProblems(parameters: ThresholdParameters): readonly str
   return problems
 }
 
-/** Checks a member's certificate, coefficients and signatures. Returns its commitments, or an empty list if they cannot be read. */
+/**
+ * Checks a member's certificate, coefficients and signatures. Returns its commitments, or an empty list if
+ * they cannot be read.
+ */
 function verifyMember(
   parameters: ThresholdParameters,
   index: number,
@@ -91,7 +97,10 @@ function verifyMember(
   return coefficients
 }
 
-/** Checks members' keys: the key of member j must be the product over all i and k of A_ik to the power of j^k (4.6.6). */
+/**
+ * Checks members' keys: the key of member j must be the product over all i and k of A_ik to the power of j^k
+ * (4.6.6).
+ */
 function verificationKeyProblems(
   { verificationKeys }: ThresholdParameters,
   commitments: readonly (readonly Point[])[],

@@ -1,11 +1,13 @@
 /**
- * The trustees of an election (specification 4.5 and 4.7). Each trustee of a `Single` item must decrypt; of a `Pedersen` item, as many as
- * its threshold. The product of the sub-keys of all items is the election's key. Each key share has a proof that the trustee knows its private
- * part, so no trustee can choose a share that cancels out the others.
+ * The trustees of an election (specification 4.5 and 4.7). Each trustee of a `Single` item must decrypt; of a
+ * `Pedersen` item, as many as its threshold. The product of the sub-keys of all items is the election's key.
+ * Each key share has a proof that the trustee knows its private part, so no trustee can choose a share that
+ * cancels out the others.
  *
- * The official server adds `name`, which is not in the specification. Stricter than the specification: no key is the neutral element; a
- * `Single` key has no signature, because nothing could verify it; and no two trustees have the same key, because a trustee that copies a key
- * can copy its proofs and decryptions, too, and adds no security.
+ * The official server adds `name`, which is not in the specification. Stricter than the specification: no key
+ * is the neutral element; a `Single` key has no signature, because nothing could verify it; and no two
+ * trustees have the same key, because a trustee that copies a key can copy its proofs and decryptions, too,
+ * and adds no security.
  */
 import { assert, ok, type Refusal, type Result, refuse, unwrap } from '../base/index.ts'
 import {
@@ -129,7 +131,10 @@ export function trusteesProblems(trustees: readonly TrusteeKind[]): readonly str
   return problems
 }
 
-/** Finds keys that two trustees share. Only members of an item with threshold 1 may have the same key, because each of them can decrypt alone. */
+/**
+ * Finds keys that two trustees share. Only members of an item with threshold 1 may have the same key, because
+ * each of them can decrypt alone.
+ */
 function copiedKeys(trustees: readonly TrusteeKind[]): readonly string[] {
   const problems: string[] = []
   const owners = new Map<string, number>()

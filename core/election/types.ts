@@ -1,8 +1,14 @@
-/** The types of the Belenios protocol, version 1, group Ed25519. Section numbers refer to the specification (version 3.0). */
+/**
+ * The types of the Belenios protocol, version 1, group Ed25519. Section numbers refer to the specification
+ * (version 3.0).
+ */
 import type { Refusal } from '../base/index.ts'
 import type { Point } from '../crypto/index.ts'
 
-/** A homomorphic question (4.9.1): choose between min and max of the answers, or vote blank if that is allowed. */
+/**
+ * A homomorphic question (4.9.1): choose between min and max of the answers, or vote blank if that is
+ * allowed.
+ */
 export interface Question {
   readonly question: string
   readonly answers: readonly string[]
@@ -68,7 +74,10 @@ export interface Ballot {
   /** The voter's public credential: an encoded point. */
   readonly credential: Uint8Array
   readonly answers: readonly EncryptedAnswer[]
-  /** Schnorr signature over the rest (4.16). The signed `hash` is not stored, because it follows from the rest. */
+  /**
+   * Schnorr signature over the rest (4.16). The signed `hash` is not stored, because it follows from the
+   * rest.
+   */
   readonly signature: Proof
 }
 
@@ -109,7 +118,10 @@ export interface EncryptedTally {
   readonly ciphertexts: readonly (readonly Ciphertext[])[]
 }
 
-/** A trustee's public key with its proof of knowledge (4.5). Only keys inside threshold parameters have a `signature`. */
+/**
+ * A trustee's public key with its proof of knowledge (4.5). Only keys inside threshold parameters have a
+ * `signature`.
+ */
 export interface TrusteePublicKey {
   readonly publicKey: Point
   readonly proof: Proof
@@ -138,7 +150,10 @@ export type TrusteeKind =
   | { readonly kind: 'single'; readonly key: TrusteePublicKey }
   | { readonly kind: 'pedersen'; readonly parameters: ThresholdParameters }
 
-/** A partial decryption (4.20): a factor and a proof for each question and choice. Its points are encoded and not checked. */
+/**
+ * A partial decryption (4.20): a factor and a proof for each question and choice. Its points are encoded and
+ * not checked.
+ */
 export interface PartialDecryption {
   readonly factors: readonly (readonly Uint8Array[])[]
   readonly proofs: readonly (readonly Proof[])[]

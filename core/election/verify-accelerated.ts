@@ -1,8 +1,10 @@
 /**
- * Verifies many ballots at once with their accelerators, also those of different elections. Two sums with random weights cover all equations of all proofs (the small exponents
- * test of Bellare, Garay and Rabin 1998, with the sparse exponents of Cheon and Lee 2006). docs/accelerators.md has the argument.
+ * Verifies many ballots at once with their accelerators, also those of different elections. Two sums with
+ * random weights cover all equations of all proofs (the small exponents test of Bellare, Garay and Rabin
+ * 1998, with the sparse exponents of Cheon and Lee 2006). docs/accelerators.md has the argument.
  *
- * If a ballot passes, `verifyBallot` would accept it. A ballot that fails may still be valid: only `verifyBallot` decides that.
+ * If a ballot passes, `verifyBallot` would accept it. A ballot that fails may still be valid: only
+ * `verifyBallot` decides that.
  */
 import { assert, ok, type Result } from '../base/index.ts'
 import {
@@ -33,7 +35,10 @@ export interface SentBallot {
 
 export interface BallotOutcome {
   readonly verdict: Result<void, BallotRefusal>
-  /** A wrong accelerator costs this node time, so its sender should lose priority. The accelerator of an invalid ballot is always wrong. */
+  /**
+   * A wrong accelerator costs this node time, so its sender should lose priority. The accelerator of an
+   * invalid ballot is always wrong.
+   */
   readonly accelerator: 'none' | 'right' | 'wrong'
   /** The right accelerator of a valid ballot, if none came with it and one was wanted. */
   readonly made?: Uint8Array
@@ -45,7 +50,9 @@ export interface BatchTools {
   readonly random: Random
 }
 
-/** Returns the verdicts of `verifyBallot` on many ballots. This is faster for ballots with right accelerators. */
+/**
+ * Returns the verdicts of `verifyBallot` on many ballots. This is faster for ballots with right accelerators.
+ */
 export function verifySentBallots(all: readonly SentBallot[], tools: BatchTools): readonly BallotOutcome[] {
   const sent = all.map(withAccelerator)
   const found = verifyAccelerated(sent, tools)
@@ -63,7 +70,10 @@ export function verifySentBallots(all: readonly SentBallot[], tools: BatchTools)
   })
 }
 
-/** Creates the accelerator of a ballot that wants one. The ballot is then verified with it like any other, which shows whether the accelerator is right. */
+/**
+ * Creates the accelerator of a ballot that wants one. The ballot is then verified with it like any other,
+ * which shows whether the accelerator is right.
+ */
 function withAccelerator(sent: SentBallot): SentBallot {
   if (sent.accelerator !== undefined || sent.wantsAccelerator !== true) return sent
   const accelerator = accelerateBallot(sent.election, decoded(sent))
@@ -89,7 +99,10 @@ function verifyExactly(sent: readonly SentBallot[]): readonly BallotOutcome['ver
   return verdicts
 }
 
-/** `wrong`: the accelerator is missing or not that of a valid ballot. `unknown`: the search for wrong ballots reached its limit. */
+/**
+ * `wrong`: the accelerator is missing or not that of a valid ballot. `unknown`: the search for wrong ballots
+ * reached its limit.
+ */
 export function verifyAccelerated(
   sent: readonly SentBallot[],
   { withBatch, random }: BatchTools,
@@ -115,7 +128,10 @@ interface Candidates extends BatchGroup {
   readonly records: Candidate[]
 }
 
-/** Divides the candidates into batches of limited ballots and points. Elections share batches, because a ballot alone costs several times as much. */
+/**
+ * Divides the candidates into batches of limited ballots and points. Elections share batches, because a
+ * ballot alone costs several times as much.
+ */
 function batchesOf(sent: readonly SentBallot[]): readonly (readonly Candidates[])[] {
   const batches: Candidates[][] = []
   let [ballots, points] = [MAX_BATCH_BALLOTS, 0]

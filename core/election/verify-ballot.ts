@@ -1,9 +1,10 @@
 /**
  * Verifies ballots (specification 4.11 to 4.17), except for the checks that need the roll.
  *
- * Cheap checks come first (T10): election and shape, then credential and signature, which only the owner of a credential can make, and last
- * the ciphertexts and their proofs. Each point must be canonical, on the curve and in the subgroup before any result that depends on it is
- * used (T05, T06). Many ballots are verified together, because they share arithmetic. Each gets the same verdict as it would alone.
+ * Cheap checks come first (T10): election and shape, then credential and signature, which only the owner of a
+ * credential can make, and last the ciphertexts and their proofs. Each point must be canonical, on the curve
+ * and in the subgroup before any result that depends on it is used (T05, T06). Many ballots are verified
+ * together, because they share arithmetic. Each gets the same verdict as it would alone.
  */
 import { ok, type Result, toHex } from '../base/index.ts'
 import {
@@ -47,7 +48,10 @@ export function verifyBallot(election: Election, ballot: Ballot): Verdict {
   return verifyBallots(election, [ballot])[0]!
 }
 
-/** Verifies many ballots and returns the verdicts in their order. Tests and benchmarks can choose another arithmetic than the fastest one. */
+/**
+ * Verifies many ballots and returns the verdicts in their order. Tests and benchmarks can choose another
+ * arithmetic than the fastest one.
+ */
 export function verifyBallots(
   election: Election,
   ballots: readonly Ballot[],
@@ -58,12 +62,18 @@ export function verifyBallots(
   )
 }
 
-/** Every fault of a ballot with its place. If the ballot is for another election or has another shape, that is the only fault. */
+/**
+ * Every fault of a ballot with its place. If the ballot is for another election or has another shape, that is
+ * the only fault.
+ */
 export function ballotFaults(election: Election, ballot: Ballot): readonly BallotRefusal[] {
   return faults(election, [ballot], true, arithmetic())[0]!
 }
 
-/** The faults of each ballot: all of them if `isEveryFault`, otherwise only those of the first kind of check that fails. */
+/**
+ * The faults of each ballot: all of them if `isEveryFault`, otherwise only those of the first kind of check
+ * that fails.
+ */
 function faults(
   election: Election,
   ballots: readonly Ballot[],
@@ -189,7 +199,10 @@ export function pointCode(verdict: PointVerdict): BallotRefusalCode {
   return verdict === MALFORMED_POINT ? 'point-malformed' : 'point-outside-subgroup'
 }
 
-/** Whether the challenges add up to the hash of the text and the commitments. `commitments` are encoded points, one after the other. */
+/**
+ * Whether the challenges add up to the hash of the text and the commitments. `commitments` are encoded
+ * points, one after the other.
+ */
 export function isChallenge(text: string, commitments: Uint8Array, proofs: readonly Proof[]): boolean {
   let challenges = 0n
   for (const { challenge } of proofs) challenges += challenge

@@ -1,16 +1,20 @@
 /**
  * Estimates how many votes the published totals of a weighted election reveal.
  *
- * The weights, the list of those who voted, and each answer's total are public. With weights 1, 2, 4 and 8, for example, a total of 5 can only
- * consist of the votes of the first and the third voter. The measure is the number of voters whose vote an observer can name with a certainty
- * of 95 percent or more, if every voter chose one of two equally likely answers.
- * - For small electorates the count is exact: it goes through all ways of voting, by the total that each gives.
- * - For larger ones, the votes of each weight, from the smallest up, add uncertainty (bits) and widen the range of totals (bits, as in a normal
- *   distribution). Votes stay readable if the range grows faster. If a total has 2^D explanations, a vote is the same in all of them with a
- *   probability of about exp(-2^(D-1)). The vote of a voter who is much heavier than the scatter of all lighter ones is readable.
+ * The weights, the list of those who voted, and each answer's total are public. With weights 1, 2, 4 and 8,
+ * for example, a total of 5 can only consist of the votes of the first and the third voter. The measure is
+ * the number of voters whose vote an observer can name with a certainty of 95 percent or more, if every voter
+ * chose one of two equally likely answers.
+ * - For small electorates the count is exact: it goes through all ways of voting, by the total that each
+ *   gives.
+ * - For larger ones, the votes of each weight, from the smallest up, add uncertainty (bits) and widen the
+ *   range of totals (bits, as in a normal distribution). Votes stay readable if the range grows faster. If a
+ *   total has 2^D explanations, a vote is the same in all of them with a probability of about exp(-2^(D-1)).
+ *   The vote of a voter who is much heavier than the scatter of all lighter ones is readable.
  *
- * Limits: observers can learn more if the result is lopsided (a unanimous one reveals every vote), if many voters do not vote, if there are more
- * answers or questions, or if they know some votes. The estimate can be wrong by some voters, and misses some arithmetic patterns in weights.
+ * Limits: observers can learn more if the result is lopsided (a unanimous one reveals every vote), if many
+ * voters do not vote, if there are more answers or questions, or if they know some votes. The estimate can be
+ * wrong by some voters, and misses some arithmetic patterns in weights.
  */
 import { assert } from '../base/index.ts'
 
@@ -39,7 +43,10 @@ export interface CoarserWeights {
 const CERTAINTY = 0.95
 /** Largest number of ways of voting for the exact count: 18 voters of different weights, in 50 ms. */
 const MAX_COUNTED = 2 ** 18
-/** An average below this number of readable votes needs no warning. It means that at least one election in two reveals no vote. */
+/**
+ * An average below this number of readable votes needs no warning. It means that at least one election in two
+ * reveals no vote.
+ */
 const FEW_VOTES = 0.5
 
 /** Groups voters by weight, lightest first. Omits weights of 0, which do not affect the totals. */
@@ -54,7 +61,10 @@ export function weightGroups(weights: readonly bigint[]): readonly WeightGroup[]
   return groups
 }
 
-/** Number of voters whose votes the totals reveal, averaged over all ways of voting. `groups` must have the form of {@link weightGroups}. */
+/**
+ * Number of voters whose votes the totals reveal, averaged over all ways of voting. `groups` must have the
+ * form of {@link weightGroups}.
+ */
 export function readableVotes(groups: readonly WeightGroup[], maxCounted: number = MAX_COUNTED): number {
   if (groups.length === 0) return 0
   const ways = groups.reduce((product, { voters }) => product * (voters + 1), 1)
@@ -63,7 +73,10 @@ export function readableVotes(groups: readonly WeightGroup[], maxCounted: number
 
 // ---- small electorates ---------------------------------------------------------------------------------------------
 
-/** Goes through all ways of voting. A way says how many voters of each weight chose the first answer; these are the mixed-radix digits of its number. */
+/**
+ * Goes through all ways of voting. A way says how many voters of each weight chose the first answer; these
+ * are the mixed-radix digits of its number.
+ */
 function countedVotes(groups: readonly WeightGroup[], ways: number): number {
   const totals = new Float64Array(ways)
   const chances = new Float64Array(ways).fill(1)
@@ -120,7 +133,10 @@ function estimatedVotes(groups: readonly WeightGroup[]): number {
   const unit = groups.reduce((divisor, { weight }) => gcd(divisor, weight), 0)
   const weights = groups.map(({ weight }) => weight / unit)
   const bits = groups.map(({ voters }) => (voters === 1 ? 1 : rangeBits(voters / 4)))
-  /** For the groups up to each one: the variance of the totals, and the sum of the bits minus the bits of the range. */
+  /**
+   * For the groups up to each one: the variance of the totals, and the sum of the bits minus the bits of the
+   * range.
+   */
   const variances: number[] = []
   const surplus: number[] = []
   let [variance, sum] = [0, 0]
@@ -149,7 +165,10 @@ function gcd(a: number, b: number): number {
   return b === 0 ? a : gcd(b, a % b)
 }
 
-/** The probability that a vote with a weight of this many standard deviations is recognised in a normal distribution with the required certainty. */
+/**
+ * The probability that a vote with a weight of this many standard deviations is recognised in a normal
+ * distribution with the required certainty.
+ */
 function outweighing(deviations: number): number {
   const odds = Math.log(CERTAINTY / (1 - CERTAINTY))
   return normal(deviations / 2 - odds / deviations)
@@ -172,7 +191,10 @@ export function isTooReadable(readable: number): boolean {
   return readable >= FEW_VOTES
 }
 
-/** The finest rounding (1, 2 or 5 times a power of ten) that leaves few readable votes. Undefined if none is needed or helps. */
+/**
+ * The finest rounding (1, 2 or 5 times a power of ten) that leaves few readable votes. Undefined if none is
+ * needed or helps.
+ */
 export function coarserWeights(
   groups: readonly WeightGroup[],
   readable: number = readableVotes(groups),

@@ -1,16 +1,20 @@
 /**
- * The versions of the protocol, and all differences between them. A version is in force from a height that the validators decide
- * (governance.ts), so every node changes its rules with the same block. Execution asks this module for the rules of its height. No other
- * module in this folder knows version numbers.
+ * The versions of the protocol, and all differences between them. A version is in force from a height that
+ * the validators decide (governance.ts), so every node changes its rules with the same block. Execution asks
+ * this module for the rules of its height. No other module in this folder knows version numbers.
  *
- * A release supports the versions from OLDEST_VERSION to NEWEST_VERSION. To add a version, add its rules to `VERSIONS`, with a field of
- * {@link VersionRules} for each difference. From version 2 on, all headers have the same fields and end with the version (block.ts), so
- * that software can read the number of a version that it does not support.
+ * A release supports the versions from OLDEST_VERSION to NEWEST_VERSION. To add a version, add its rules to
+ * `VERSIONS`, with a field of {@link VersionRules} for each difference. From version 2 on, all headers have
+ * the same fields and end with the version (block.ts), so that software can read the number of a version that
+ * it does not support.
  */
 import { assert } from '../base/index.ts'
 import type { TransactionKind } from './transactions/transaction.ts'
 
-/** The oldest version that this release supports. A network begins with it unless its genesis file names another one. */
+/**
+ * The oldest version that this release supports. A network begins with it unless its genesis file names
+ * another one.
+ */
 export const OLDEST_VERSION = 1
 export const NEWEST_VERSION = 4
 

@@ -1,4 +1,7 @@
-/** The types of the replicated state machine. Times are block times in milliseconds since 1970; keys are 32-byte Ed25519 keys. */
+/**
+ * The types of the replicated state machine. Times are block times in milliseconds since 1970; keys are
+ * 32-byte Ed25519 keys.
+ */
 import type { Refusal } from '../base/index.ts'
 import type { AnyBallot, AnyQuestion, BoardHead, Counts, RollEntry } from '../election/index.ts'
 
@@ -13,7 +16,10 @@ export interface Genesis {
   /** Default trustees for drafts that name none. May be empty: then every draft must name its trustees. */
   readonly trustees: readonly Party[]
   readonly parameters: Parameters
-  /** The protocol version of the first block. Default: 1, the only version that files without this field can begin with. */
+  /**
+   * The protocol version of the first block. Default: 1, the only version that files without this field can
+   * begin with.
+   */
   readonly protocolVersion?: number
 }
 export interface Party {
@@ -24,7 +30,10 @@ export interface GenesisValidator extends Party {
   /** libp2p multiaddrs, each with its /p2p/ peer id. */
   readonly addresses: readonly string[]
 }
-/** Parameters on which all nodes of a network must agree, besides the protocol constants. Milliseconds, unless the name says otherwise. */
+/**
+ * Parameters on which all nodes of a network must agree, besides the protocol constants. Milliseconds, unless
+ * the name says otherwise.
+ */
 export interface Parameters {
   /** Shortest time between two blocks. */
   readonly blockIntervalMs: number
@@ -33,7 +42,9 @@ export interface Parameters {
   readonly roundTimeoutMs: number
   readonly roundTimeoutStepMs: number
   readonly roundTimeoutCapMs: number
-  /** Smallest number of blocks between a decision of the validators and its effect. Default: NOTICE_BLOCKS. */
+  /**
+   * Smallest number of blocks between a decision of the validators and its effect. Default: NOTICE_BLOCKS.
+   */
   readonly noticeBlocks?: number
 }
 
@@ -46,12 +57,20 @@ export interface ElectionDraft {
   /** Names for the Belenios election, which are optional there. */
   readonly administratorName?: string
   readonly credentialAuthorityName?: string
-  /** Keys of this election's registrars, who are all registered on the chain, and the number of them who must sign the roll. */
+  /**
+   * Keys of this election's registrars, who are all registered on the chain, and the number of them who must
+   * sign the roll.
+   */
   readonly registrars: readonly Uint8Array[]
   readonly registrarThreshold: number
-  /** Each with the key that signs its transactions. A trustee's *place* is its number, from 0, in this list followed by `trustees`. */
+  /**
+   * Each with the key that signs its transactions. A trustee's *place* is its number, from 0, in this list
+   * followed by `trustees`.
+   */
   readonly mandatoryTrustees: readonly Party[]
-  /** Trustees that make one Belenios `Pedersen` key in a ceremony. Any `trusteeThreshold` of them can decrypt. */
+  /**
+   * Trustees that make one Belenios `Pedersen` key in a ceremony. Any `trusteeThreshold` of them can decrypt.
+   */
   readonly trustees: readonly Party[]
   /** 1..number of `trustees`, or 0 if there are none. */
   readonly trusteeThreshold: number
@@ -59,7 +78,10 @@ export interface ElectionDraft {
   readonly closesAt: number
 }
 
-/** There is no phase `closed`, because the block that closes an election also computes its encrypted tally. For `sorting`, see sorting.ts. */
+/**
+ * There is no phase `closed`, because the block that closes an election also computes its encrypted tally.
+ * For `sorting`, see sorting.ts.
+ */
 export type Phase = 'draft' | 'frozen' | 'open' | 'sorting' | 'decrypting' | 'tallied' | 'abandoned'
 
 export interface BlockHeader {
@@ -96,14 +118,19 @@ export type BlockRejectionCode =
   | 'rejected-transaction'
 export type BlockRejection = Refusal<BlockRejectionCode>
 
-/** A roll that a registrar is publishing. Each registrar has at most one, with its newest hash. It is complete when `received` equals `chunks`. */
+/**
+ * A roll that a registrar is publishing. Each registrar has at most one, with its newest hash. It is complete
+ * when `received` equals `chunks`.
+ */
 export interface RollProgress {
   readonly registrar: Uint8Array
   readonly hash: Uint8Array
   readonly isWeighted: boolean
   readonly chunks: number
   readonly received: number
-  /** SSZ root of the list of the SHA-256 of each chunk's entries, by place; zeros stand for a missing chunk. */
+  /**
+   * SSZ root of the list of the SHA-256 of each chunk's entries, by place; zeros stand for a missing chunk.
+   */
   readonly chunksRoot: Uint8Array
   /** Keys of the registrars that signed the roll, in order. Only a complete roll can be signed. */
   readonly signers: readonly Uint8Array[]
@@ -112,7 +139,10 @@ export interface RollProgress {
 /** The step that the ceremony waits for; `done` if nothing is missing any more. */
 export type CeremonyStep = 'certificates' | 'commitments' | 'dealings' | 'keys' | 'done'
 
-/** A member was silent or convicted by a complaint, or a mandatory trustee was so late (`late-...`) that no time remained for the other steps. */
+/**
+ * A member was silent or convicted by a complaint, or a mandatory trustee was so late (`late-...`) that no
+ * time remained for the other steps.
+ */
 export type CeremonyFaultKind =
   | 'no-certificate'
   | 'no-commitment'
@@ -152,12 +182,18 @@ export interface MandatoryPart {
   readonly key?: Uint8Array
 }
 
-/** The ceremony that makes an election's key; immutable. The record has its root, by which the state commits to it. */
+/**
+ * The ceremony that makes an election's key; immutable. The record has its root, by which the state commits
+ * to it.
+ */
 export interface Ceremony {
   /** From 1. Each time the ceremony leaves out a trustee, a new attempt begins. */
   readonly attempt: number
   readonly step: CeremonyStep
-  /** Block time by which the step must be complete. Members whose part is missing then are left out. 0 if `step` is `done`. */
+  /**
+   * Block time by which the step must be complete. Members whose part is missing then are left out. 0 if
+   * `step` is `done`.
+   */
   readonly deadline: number
   /** In the order of the draft. The Belenios index of a member is its number in this list, from 1. */
   readonly members: readonly CeremonyMember[]
@@ -175,16 +211,25 @@ export interface PaperTotals {
 }
 
 export interface Paper {
-  /** SSZ root of the list of the registrars that have struck off each voter, by place on the roll: bit n is registrar n of the draft. */
+  /**
+   * SSZ root of the list of the registrars that have struck off each voter, by place on the roll: bit n is
+   * registrar n of the draft.
+   */
   readonly strikesRoot: Uint8Array
   /** Number of lists of voters that each registrar has submitted, in the order of the draft. */
   readonly lists: readonly number[]
-  /** `named` counts the voters that at least one registrar has struck off. `struck` counts those that enough registrars have; only these are struck off. */
+  /**
+   * `named` counts the voters that at least one registrar has struck off. `struck` counts those that enough
+   * registrars have; only these are struck off.
+   */
   readonly named: number
   readonly struck: number
   /** Number of voters struck off whose ballot had counted until then. */
   readonly withdrawn: number
-  /** Number of ballots that the closing removed from the board because their voters are struck off, including replaced ballots. */
+  /**
+   * Number of ballots that the closing removed from the board because their voters are struck off, including
+   * replaced ballots.
+   */
   readonly leftOut: number
   /** The latest totals from each registrar, in the order of the draft. */
   readonly totals: readonly {
@@ -194,12 +239,21 @@ export interface Paper {
   }[]
 }
 
-/** What a trustee did wrong while the ballots were mixed: it published nothing in its turn, or a proof that does not verify. */
+/**
+ * What a trustee did wrong while the ballots were mixed: it published nothing in its turn, or a proof that
+ * does not verify.
+ */
 export type MixingFaultKind = 'silent' | 'false-shuffle' | 'false-decryption'
 
-/** The mixnet of an election with rankings or grades, from its opening on; see mixing.ts. Trustees have their owner numbers. */
+/**
+ * The mixnet of an election with rankings or grades, from its opening on; see mixing.ts. Trustees have their
+ * owner numbers.
+ */
 export interface Mixing {
-  /** SSZ root of the list of the SHA-256 of each voter's encrypted numbers, by place on the roll; zeros for no ballot. */
+  /**
+   * SSZ root of the list of the SHA-256 of each voter's encrypted numbers, by place on the roll; zeros for no
+   * ballot.
+   */
   readonly numbersRoot: Uint8Array
   /** The trustee that has to shuffle next; 0 before the closing, and once enough trustees have shuffled. */
   readonly turn: number
@@ -214,7 +268,10 @@ export interface Mixing {
   }[]
   /** Shuffles and decryptions of which some parts are missing, by trustee. */
   readonly publications: readonly Publication[]
-  /** From the result on: a byte for each answer of each ballot, in the order of the last shuffle, question by question. */
+  /**
+   * From the result on: a byte for each answer of each ballot, in the order of the last shuffle, question by
+   * question.
+   */
   readonly votes?: Uint8Array
 }
 
@@ -238,13 +295,22 @@ export interface Publication {
 
 /** The tickets of an exchange whose voters voted on paper; see tickets.ts. */
 export interface Tickets {
-  /** SSZ root of the list of the SHA-256 of each named ticket's entry, in the order in which registrars first named them. */
+  /**
+   * SSZ root of the list of the SHA-256 of each named ticket's entry, in the order in which registrars first
+   * named them.
+   */
   readonly entriesRoot: Uint8Array
   /** Number of lists of tickets that each registrar has submitted, in the order of the draft. */
   readonly lists: readonly number[]
-  /** Tickets that at least one registrar has named. Enough registrars have named those of the three other counts. */
+  /**
+   * Tickets that at least one registrar has named. Enough registrars have named those of the three other
+   * counts.
+   */
   readonly named: number
-  /** Tickets whose credentials are not struck off yet. While there are any, the ballots of the closed election are not counted. */
+  /**
+   * Tickets whose credentials are not struck off yet. While there are any, the ballots of the closed election
+   * are not counted.
+   */
   readonly waiting: number
   /** Tickets without a ballot on the board of their exchange, so that they stand for no credential. */
   readonly absent: number
@@ -280,7 +346,10 @@ export interface TicketBatch {
 /** Paper totals on which enough registrars have agreed; see paper-totals.ts. */
 export interface PaperAgreement {
   readonly totals: PaperTotals
-  /** The number of each registrar's latest statement at that moment, or 0. Only later statements can replace the totals. */
+  /**
+   * The number of each registrar's latest statement at that moment, or 0. Only later statements can replace
+   * the totals.
+   */
   readonly numbers: readonly number[]
 }
 
@@ -293,9 +362,15 @@ export interface Safeguards {
   readonly signatureSteps: readonly number[]
   /** By the trustee's place: the step of its next shuffle or decryption. */
   readonly mixingSteps: readonly number[]
-  /** The step that each accepted shuffle named, which its signature covers. Shuffles of older versions are missing. */
+  /**
+   * The step that each accepted shuffle named, which its signature covers. Shuffles of older versions are
+   * missing.
+   */
   readonly shuffleSteps: readonly { readonly owner: number; readonly step: number }[]
-  /** The proof of each accepted decryption's factors (`core/election/factor-proof.ts`). Decryptions of older versions have none. */
+  /**
+   * The proof of each accepted decryption's factors (`core/election/factor-proof.ts`). Decryptions of older
+   * versions have none.
+   */
   readonly factorProofs: readonly { readonly owner: number; readonly proof: Uint8Array }[]
   /** The minute since 1970 that had the last ballot, and the position on the board of its first ballot. */
   readonly minute: number
@@ -303,7 +378,10 @@ export interface Safeguards {
   readonly agreement?: PaperAgreement
 }
 
-/** One election as the state commits to it. Its `hash_tree_root` is a leaf of the state. It stays small, because it has only the roots of large lists. */
+/**
+ * One election as the state commits to it. Its `hash_tree_root` is a leaf of the state. It stays small,
+ * because it has only the roots of large lists.
+ */
 export interface ElectionRecord {
   readonly draft: ElectionDraft
   readonly administrator: Uint8Array
@@ -332,14 +410,20 @@ export interface ElectionRecord {
   readonly ballots: number
   /** Root of the set of ballot ids (see id-trie.ts), which can prove that a ballot is not on the board. */
   readonly idsRoot: Uint8Array
-  /** SSZ root of the list of the ids of counting ballots, by place on the roll. Zeros: no ballot counts yet. STRUCK_OFF: none ever will. */
+  /**
+   * SSZ root of the list of the ids of counting ballots, by place on the roll. Zeros: no ballot counts yet.
+   * STRUCK_OFF: none ever will.
+   */
   readonly countingRoot: Uint8Array
   /** Number of voters with a counting ballot, and their total weight. */
   readonly voted: number
   readonly votedWeight: bigint
   /** From `encodeTally`, over the counting ballots. */
   readonly tally?: Uint8Array
-  /** In order of arrival. `owner` counts the trustees of the Belenios structure from 1. With a mixnet, `decryption` is the hash of the decryption. */
+  /**
+   * In order of arrival. `owner` counts the trustees of the Belenios structure from 1. With a mixnet,
+   * `decryption` is the hash of the decryption.
+   */
   readonly decryptions: readonly { readonly owner: number; readonly decryption: Uint8Array }[]
   /** The row of a question for numbers is empty; `mixing` has its votes. */
   readonly result?: Counts
@@ -354,15 +438,24 @@ export interface ElectionRecord {
   readonly safeguards?: Safeguards
 }
 
-/** A key of the state's durable image with its new value (undefined: removed). Storage does not interpret them. */
+/**
+ * A key of the state's durable image with its new value (undefined: removed). Storage does not interpret
+ * them.
+ */
 export interface Change {
   readonly key: Uint8Array
   readonly value: Uint8Array | undefined
 }
 
-/** The inputs of an execution besides the state. Pure code cannot read ballots, so the caller first asks `neededBallots` which ones to load. */
+/**
+ * The inputs of an execution besides the state. Pure code cannot read ballots, so the caller first asks
+ * `neededBallots` which ones to load.
+ */
 export interface ExecutionInputs {
-  /** Whether this transaction was already verified, by id in hexadecimal. Execution verifies all others itself. */
+  /**
+   * Whether this transaction was already verified, by id in hexadecimal. Execution verifies all others
+   * itself.
+   */
   readonly isVerified: (ballotId: string) => boolean
   /** The ballots that `neededBallots` named, by id in hexadecimal. */
   readonly ballots: ReadonlyMap<string, AnyBallot>
@@ -384,7 +477,10 @@ export interface BoardProof {
   readonly position: number
   readonly branch: readonly Uint8Array[]
 }
-/** Proof of a credential's weight on the roll and of the ballot that counts for it (zeros: none; or STRUCK_OFF), under the record's roots. */
+/**
+ * Proof of a credential's weight on the roll and of the ballot that counts for it (zeros: none; or
+ * STRUCK_OFF), under the record's roots.
+ */
 export interface CountingProof {
   readonly entry: RollEntry
   readonly place: number

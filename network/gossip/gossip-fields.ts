@@ -1,6 +1,6 @@
 /**
- * Counts the fields of a gossip frame before it is decoded, without allocating. The decoder's own limits multiply,
- * so within them one frame can take seconds and hundreds of megabytes.
+ * Counts the fields of a gossip frame before it is decoded, without allocating. The decoder's own limits
+ * multiply, so within them one frame can take seconds and hundreds of megabytes.
  *
  * The decoder ignores the wire type of a field that it knows, lets a field run past its parent, and reads the
  * padding of a number as further fields. All three are refused here, so that the decoder sees the same fields

@@ -1,9 +1,10 @@
 /**
- * Gossip over gossipsub 1.2 with anonymous messages. The content carries its own signatures, and a libp2p signature at every hop would
- * reduce the throughput to an eighth. The id of a message is the hash of its topic and content.
+ * Gossip over gossipsub 1.2 with anonymous messages. The content carries its own signatures, and a libp2p
+ * signature at every hop would reduce the throughput to an eighth. The id of a message is the hash of its
+ * topic and content.
  *
- * Validation is asynchronous: a message is forwarded when its subscriber accepts it. Subscribers must ignore messages that they already
- * know, because gossipsub recognises a repeated message only for SEEN_MS.
+ * Validation is asynchronous: a message is forwarded when its subscriber accepts it. Subscribers must ignore
+ * messages that they already know, because gossipsub recognises a repeated message only for SEEN_MS.
  */
 import {
   type GossipSub,
@@ -42,7 +43,10 @@ export function messageId(topic: string, payload: Uint8Array): Uint8Array {
 
 const ID_BYTES = 32
 
-/** Returns the key of an id in gossipsub's tables. A peer can name ids of megabytes, which take seconds to encode. */
+/**
+ * Returns the key of an id in gossipsub's tables. A peer can name ids of megabytes, which take seconds to
+ * encode.
+ */
 function idText(id: Uint8Array): string {
   return id.length === ID_BYTES ? toHex(id) : ''
 }
@@ -58,7 +62,10 @@ function rememberedId(topic: string, payload: Uint8Array): Uint8Array {
   return id
 }
 
-/** A received message is a view into a buffer of the connection. It is copied unless it nearly fills that buffer, because it would keep all of it in memory. */
+/**
+ * A received message is a view into a buffer of the connection. It is copied unless it nearly fills that
+ * buffer, because it would keep all of it in memory.
+ */
 function ownBytes(message: Uint8Array): Uint8Array {
   const { buffer, byteOffset, length } = message
   return buffer.byteLength > 1.25 * length
@@ -66,7 +73,9 @@ function ownBytes(message: Uint8Array): Uint8Array {
     : new Uint8Array(buffer, byteOffset, length)
 }
 
-/** Gives each received message its own bytes. Gossipsub keeps it for seconds, and would keep its whole frame. */
+/**
+ * Gives each received message its own bytes. Gossipsub keeps it for seconds, and would keep its whole frame.
+ */
 function detachMessages(pubsub: Receiving): void {
   const validate = pubsub.validateReceivedMessage.bind(pubsub)
   pubsub.validateReceivedMessage = (peer, message) => {
@@ -86,11 +95,12 @@ const RESULTS: Readonly<Record<Verdict, TopicValidatorResult>> = {
  * The scores inside gossipsub. Three things lower the score of a peer:
  * - invalid messages (P4): the penalty is squared, so three of them within a few seconds silence a peer;
  * - the points in our own score book (P5);
- * - asking too early for a place in a mesh, or not sending promised messages (P7). A validator that restarts has forgotten its back-offs and
- *   asks once for each topic, so that many requests are free.
+ * - asking too early for a place in a mesh, or not sending promised messages (P7). A validator that restarts
+ *   has forgotten its back-offs and asks once for each topic, so that many requests are free.
  *
- * Mesh delivery rates (P3) do not count, because quiet topics are normal. Shared addresses (P6) do not count, because a whole network may be
- * behind one address. P6 would not protect a mesh anyway: a dozen peers fill it, and honest neighbours behind one address need a higher limit.
+ * Mesh delivery rates (P3) do not count, because quiet topics are normal. Shared addresses (P6) do not count,
+ * because a whole network may be behind one address. P6 would not protect a mesh anyway: a dozen peers fill
+ * it, and honest neighbours behind one address need a higher limit.
  */
 function scoreParams(
   topics: readonly string[],
@@ -139,7 +149,8 @@ function gossipOptions(
     // With these tags, libp2p would close a kept peer's connection before that of a stranger in our meshes.
     tagMeshPeers: false,
     doPX: false,
-    // `doPX` only stops us from sending addresses. Without this, a peer with a good score could make us dial any.
+    // `doPX` only stops us from sending addresses. Without this, a peer with a good score could make us dial
+    // any.
     scoreThresholds: { acceptPXThreshold: Number.POSITIVE_INFINITY } as GossipsubOpts['scoreThresholds'],
     D: limits.MESH_PEERS,
     Dlo: limits.MESH_PEERS - 2,
@@ -182,15 +193,24 @@ interface Memory {
   clear(): void
 }
 
-/** Clears what gossipsub keeps by the wall clock. If that was set back by an hour, no vote could be sent a second time during this hour. */
+/**
+ * Clears what gossipsub keeps by the wall clock. If that was set back by an hour, no vote could be sent a
+ * second time during this hour.
+ */
 function forget({ seenCache, publishedMessageIds, backoff, score }: Validating): void {
   for (const memory of [seenCache, publishedMessageIds, backoff, score.deliveryRecords]) memory.clear()
 }
 
-/** The interval between checks of the wall clock, and the smallest step that counts. Time servers correct smaller differences gradually. */
+/**
+ * The interval between checks of the wall clock, and the smallest step that counts. Time servers correct
+ * smaller differences gradually.
+ */
 const LOOK_MS = 1000
 
-/** Calls `callback` each time the wall clock was set back, because gossipsub measures time with it. Returns a function that ends this. */
+/**
+ * Calls `callback` each time the wall clock was set back, because gossipsub measures time with it. Returns a
+ * function that ends this.
+ */
 function onStepBack(callback: () => void): () => void {
   const ahead = (): number => Date.now() - performance.now()
   let before = ahead()
@@ -221,7 +241,10 @@ export function gossipService(
   return gossipsub(gossipOptions(networkId, bootstrapPeers, pointsOf))
 }
 
-/** Gossip for the three topics over a gossipsub service. `onVerdict` and `onOverflow` get the peer that delivered the message. */
+/**
+ * Gossip for the three topics over a gossipsub service. `onVerdict` and `onOverflow` get the peer that
+ * delivered the message.
+ */
 export function createGossip(
   pubsub: GossipSub & Validating,
   networkId: Uint8Array,
@@ -248,7 +271,10 @@ export function createGossip(
   const report = (id: string, from: PeerName, verdict: Verdict): void => {
     if (isStarted) pubsub.reportMessageValidationResult(id, from, RESULTS[verdict])
   }
-  /** Forwards a batch after its author's other neighbours had time to say that they have it. A small message costs less than the delay. */
+  /**
+   * Forwards a batch after its author's other neighbours had time to say that they have it. A small message
+   * costs less than the delay.
+   */
   const forwardLater = (id: string, from: PeerName): void => {
     const timer = setTimeout(() => {
       forwarding.delete(timer)
@@ -257,7 +283,10 @@ export function createGossip(
     forwarding.add(timer)
   }
 
-  /** Only an accepted copy is reported, because any other report would keep the first one from being forwarded. */
+  /**
+   * Only an accepted copy is reported, because any other report would keep the first one from being
+   * forwarded.
+   */
   const copies = hearKeptCopies(pubsub, votes, isKept, async (id, from, payload) => {
     const verdict = await queues.get('consensus')?.judge(from, payload)
     if (verdict === 'accept' && copies.noteAccepted(id)) report(id, from, verdict)

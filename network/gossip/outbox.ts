@@ -1,9 +1,11 @@
 /**
- * The batches of transactions that wait for one peer. Votes share a TCP connection with them, and nothing overtakes bytes that the system has taken. So the
- * connection gets only as many bytes as it delivers within a short time. The others wait here, and all other messages go ahead of them.
+ * The batches of transactions that wait for one peer. Votes share a TCP connection with them, and nothing
+ * overtakes bytes that the system has taken. So the connection gets only as many bytes as it delivers within
+ * a short time. The others wait here, and all other messages go ahead of them.
  *
- * An answer to a ping confirms the bytes that were sent before it. The window of unconfirmed bytes grows while answers come quickly and shrinks when they
- * come late, like that of LEDBAT (RFC 6817), but in steps of whole round trips.
+ * An answer to a ping confirms the bytes that were sent before it. The window of unconfirmed bytes grows
+ * while answers come quickly and shrinks when they come late, like that of LEDBAT (RFC 6817), but in steps of
+ * whole round trips.
  */
 import type { SetTimer } from '../deadline.ts'
 import * as limits from '../limits.ts'
@@ -15,7 +17,10 @@ export interface Parcel {
 }
 
 export interface OutboxDependencies {
-  /** Resolves when the peer has received all that was sent before. If the connection has ended, it may reject or never end. */
+  /**
+   * Resolves when the peer has received all that was sent before. If the connection has ended, it may reject
+   * or never end.
+   */
   readonly ping: () => Promise<unknown>
   /** Milliseconds by a clock that never goes back. */
   readonly now: () => number
@@ -57,7 +62,10 @@ export class Outbox {
     this.#add(this.#own, parcel)
   }
 
-  /** Adds a batch of another node. The peer probably gets it from its author, so the batch waits while the peer's note about that may be under way. */
+  /**
+   * Adds a batch of another node. The peer probably gets it from its author, so the batch waits while the
+   * peer's note about that may be under way.
+   */
   forward(parcel: Parcel): void {
     this.#add(this.#forwarded, parcel)
   }
@@ -96,7 +104,8 @@ export class Outbox {
   #takeForwarded(now: number): Parcel | undefined {
     const [first] = this.#forwarded
     if (first === undefined) return undefined
-    // After a stall, the usual round trip is too long until the next ping. Only batches that are sent cause one.
+    // After a stall, the usual round trip is too long until the next ping. Only batches that are sent cause
+    // one.
     const delayMs = Math.min(
       limits.FORWARD_ROUND_TRIPS * this.#usualMs,
       limits.FORWARDED_BATCH_LIFETIME_MS / 2,

@@ -1,10 +1,11 @@
 /**
- * The bounded queue before a topic's subscriber. Messages that do not fit are ignored: a flood must cost its sender
- * more than us.
+ * The bounded queue before a topic's subscriber. Messages that do not fit are ignored: a flood must cost its
+ * sender more than us.
  *
- * Each peer has a line, and the lines take turns for the running places. Peer ids cost nothing, so equal shares are
- * not enough. Kept peers, such as validators, get every second place, a reserve of places, and the space of other
- * peers if needed. A message with a place then waits for its peer's turn on the thread (`thread.ts`).
+ * Each peer has a line, and the lines take turns for the running places. Peer ids cost nothing, so equal
+ * shares are not enough. Kept peers, such as validators, get every second place, a reserve of places, and the
+ * space of other peers if needed. A message with a place then waits for its peer's turn on the thread
+ * (`thread.ts`).
  */
 import { type CreateDeadline, createDeadline, orAborted } from '../deadline.ts'
 import { VERDICT_TIMEOUT_MS } from '../limits.ts'
@@ -13,7 +14,10 @@ import { shareThread } from '../thread.ts'
 import type { GossipHandler, IsKept, PeerName, Verdict } from '../types.ts'
 
 export interface VerdictQueue {
-  /** Resolves to the subscriber's verdict, or to `ignore` if the queue is full or the subscriber throws or takes too long. Never rejects. */
+  /**
+   * Resolves to the subscriber's verdict, or to `ignore` if the queue is full or the subscriber throws or
+   * takes too long. Never rejects.
+   */
   judge(from: PeerName, payload: Uint8Array): Promise<Verdict>
 }
 
@@ -39,8 +43,8 @@ interface Line extends Load {
 }
 
 /**
- * Creates a queue. `onOverflow` gets the sender of each message that does not fit or is pushed out. By default,
- * deadlines use the system's timers, and the queue shares the thread with no other.
+ * Creates a queue. `onOverflow` gets the sender of each message that does not fit or is pushed out. By
+ * default, deadlines use the system's timers, and the queue shares the thread with no other.
  */
 export function createVerdictQueue(
   handler: GossipHandler,
@@ -117,7 +121,10 @@ class Lines {
     return true
   }
 
-  /** Takes the next message that may run. The last quarter of the places is for kept peers that have none running. */
+  /**
+   * Takes the next message that may run. The last quarter of the places is for kept peers that have none
+   * running.
+   */
   begin(): Waiting | undefined {
     const free = this.#limits.concurrency - this.#all.running
     if (free <= 0) return undefined
@@ -153,7 +160,10 @@ class Lines {
     return { from, isKept, waiting: [], isAtThread: false, messages: 0, bytes: 0, running: 0 }
   }
 
-  /** Drops the newest messages of other lines until `needed` fits. Lines of kept peers come last, long lines first. */
+  /**
+   * Drops the newest messages of other lines until `needed` fits. Lines of kept peers come last, long lines
+   * first.
+   */
   #makeSpace(own: Line, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
     const rank = (line: Line): number => line[unit] + (line.isKept ? 0 : limit)
     while (this.#all[unit] + needed > limit) {

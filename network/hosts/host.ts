@@ -7,14 +7,19 @@ import type { Topic, Transport } from '../types.ts'
 export type HostLogLevel = 'info' | 'debug'
 
 export interface Libp2pTransport extends Transport {
-  /** Replaces the list in `bootstrap` at any time. Throws a NetworkError and changes nothing if an address is malformed. */
+  /**
+   * Replaces the list in `bootstrap` at any time. Throws a NetworkError and changes nothing if an address is
+   * malformed.
+   */
   keep(addresses: readonly string[]): void
 }
 
 export interface Libp2pOptions {
   /** The network id. The names of topics and protocols contain it, so that networks never mix. */
   readonly networkId: Uint8Array
-  /** The Ed25519 seed of this host's peer id, 32 bytes. Without it, the host gets a random one (light hosts). */
+  /**
+   * The Ed25519 seed of this host's peer id, 32 bytes. Without it, the host gets a random one (light hosts).
+   */
   readonly privateKey?: Uint8Array
   /** Multiaddrs to listen on: TCP, and `/ws` for WebSockets. If empty, the host only dials. */
   readonly listen: readonly string[]

@@ -1,4 +1,7 @@
-/** The Transport port over libp2p: gossip, requests, connections (membership.ts) and the score book. A host can be started only once. */
+/**
+ * The Transport port over libp2p: gossip, requests, connections (membership.ts) and the score book. A host
+ * can be started only once.
+ */
 import { type Connection, type Stream, setMaxListeners } from '@libp2p/interface'
 import { randomBytes } from '@noble/hashes/utils.js'
 import { assert } from '../../core/base/index.ts'
@@ -199,7 +202,8 @@ class Libp2pHost implements Libp2pTransport {
 
   async dial(address: string, signal?: AbortSignal): Promise<PeerName> {
     this.#assertStarted()
-    // A host without gossip only asks, and `request` waits until the peer has identified. Until then the peer has the question already.
+    // A host without gossip only asks, and `request` waits until the peer has identified. Until then the peer
+    // has the question already.
     const waits = this.#gossip !== undefined
     const connection = await this.#members.open([parseAddress(address)], address, signal, waits)
     return connection.remotePeer.toString()
@@ -227,7 +231,8 @@ class Libp2pHost implements Libp2pTransport {
           const displaced = new AbortController()
           const host = hostOf(connection.remoteAddr)
           const holder: Holder = { host, end: (reason) => displaced.abort(reason) }
-          // A request takes its place only when it has arrived, because its sender decides how long that takes.
+          // A request takes its place only when it has arrived, because its sender decides how long that
+          // takes.
           const admit: RequestHandler = (_, request, ended) => {
             const isAdmitted = admission.enter(from, holder)
             return inTurns(
@@ -250,7 +255,8 @@ class Libp2pHost implements Libp2pTransport {
             admission.leave(from, holder)
           }
         },
-        // Requests above `streamsPerPeer` are answered with "busy". Above twice that number, libp2p resets the stream.
+        // Requests above `streamsPerPeer` are answered with "busy". Above twice that number, libp2p resets
+        // the stream.
         { maxInboundStreams: 2 * limits.streamsPerPeer },
       )
       .catch((error: unknown) => this.#log('protocol not served', { protocol, reason: String(error) }))

@@ -1,6 +1,7 @@
 /**
- * The libp2p node inside a host: noise, yamux, identify and ping with their limits. The platform (node-host.ts, browser-transport.ts) chooses
- * the transports and whether there is gossip, so that a page loads only what it can use.
+ * The libp2p node inside a host: noise, yamux, identify and ping with their limits. The platform
+ * (node-host.ts, browser-transport.ts) chooses the transports and whether there is gossip, so that a page
+ * loads only what it can use.
  */
 import type { GossipSub } from '@chainsafe/libp2p-gossipsub'
 import { privateKeyFromRaw } from '@libp2p/crypto/keys'
@@ -66,7 +67,8 @@ export async function createNode(options: NodeOptions): Promise<Node> {
   const isDenied = (peer: PeerId): boolean => options.isDenied(peer.toString())
   const { gossip } = options
   const services: ServiceFactoryMap = {
-    // The host runs identify itself, and closes connections to peers that do not identify as members of this network.
+    // The host runs identify itself, and closes connections to peers that do not identify as members of this
+    // network.
     identify: identify({ protocolPrefix, timeout: limits.IDENTIFY_TIMEOUT_MS, runOnConnectionOpen: false }),
     direct: (components: { transportManager: Direct }): Direct => ({
       dial: (target, dialOptions) => components.transportManager.dial(target, dialOptions),

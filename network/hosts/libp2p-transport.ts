@@ -1,4 +1,7 @@
-/** Creates libp2p hosts. libp2p is loaded only when a host is created, because it is large and most commands and tests need only the encodings. */
+/**
+ * Creates libp2p hosts. libp2p is loaded only when a host is created, because it is large and most commands
+ * and tests need only the encodings.
+ */
 import type { Libp2pOptions, Libp2pTransport } from './host.ts'
 
 /** Creates a host that is not started yet. Rejects with a NetworkError if an address is malformed. */

@@ -1,4 +1,7 @@
-/** The multiplexer of connections: yamux, with requests that leave at once, fewer window updates and fewer packets. */
+/**
+ * The multiplexer of connections: yamux, with requests that leave at once, fewer window updates and fewer
+ * packets.
+ */
 import { yamux } from '@chainsafe/libp2p-yamux'
 import type { StreamMuxerFactory } from '@libp2p/interface'
 import { withEarlyStreams } from '../patches/early-streams.ts'

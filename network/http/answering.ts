@@ -41,7 +41,10 @@ export function withAnswerer<T extends Transport>(
   return { transport, answer }
 }
 
-/** The body of the response. The limits of the protocol apply; `onFailure` gets our own faults, of which the client learns nothing. */
+/**
+ * The body of the response. The limits of the protocol apply; `onFailure` gets our own faults, of which the
+ * client learns nothing.
+ */
 export async function* answerBody(
   protocol: Protocol,
   chunks: (signal: AbortSignal) => AsyncIterable<Uint8Array>,

@@ -1,11 +1,15 @@
 /**
- * The transport of a client that reaches some peers over HTTP and others over libp2p. libp2p is loaded when the client dials the first address that needs it.
+ * The transport of a client that reaches some peers over HTTP and others over libp2p. libp2p is loaded when
+ * the client dials the first address that needs it.
  */
 import { NetworkError, type Transport } from '../types.ts'
 import { type Fetch, isWebAddress } from './question.ts'
 import { createHttpTransport } from './transport.ts'
 
-/** Creates a transport for web addresses, and for all others the one that `load` creates, which is not started yet. */
+/**
+ * Creates a transport for web addresses, and for all others the one that `load` creates, which is not started
+ * yet.
+ */
 export function createEitherTransport(
   networkId: Uint8Array,
   load: () => Promise<Transport>,

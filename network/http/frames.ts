@@ -1,5 +1,6 @@
 /**
- * The body of a response over HTTP. It has the frames of `answers.ts`, each after its length (4 bytes, big-endian), so a client sees whether an answer is complete.
+ * The body of a response over HTTP. It has the frames of `answers.ts`, each after its length (4 bytes,
+ * big-endian), so a client sees whether an answer is complete.
  */
 import { concat, concatAll } from '../../core/base/index.ts'
 import { NetworkError } from '../types.ts'
@@ -16,7 +17,10 @@ export async function* withLengths(frames: AsyncIterable<Uint8Array>): AsyncGene
   }
 }
 
-/** Splits bytes into frames again. Throws a NetworkError if a frame is longer than allowed, or if the bytes end within one. */
+/**
+ * Splits bytes into frames again. Throws a NetworkError if a frame is longer than allowed, or if the bytes
+ * end within one.
+ */
 export async function* framesIn(
   pieces: AsyncIterable<Uint8Array>,
   maxBytes: number,

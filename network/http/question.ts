@@ -1,6 +1,7 @@
 /**
- * Requests over HTTP, for browsers. A request is a POST whose body is the request. The URL is the base address of the node, then the protocol's id. The body has no
- * content type, so a browser asks other origins without a preflight request.
+ * Requests over HTTP, for browsers. A request is a POST whose body is the request. The URL is the base
+ * address of the node, then the protocol's id. The body has no content type, so a browser asks other origins
+ * without a preflight request.
  *
  * Imports nothing, because the first script of a page uses it before the client is there.
  */
@@ -21,12 +22,18 @@ export function post(question: Uint8Array): RequestInit {
   }
 }
 
-/** Whether an address is the base address of a node that answers over HTTP, such as `https://vote.example.org/`. */
+/**
+ * Whether an address is the base address of a node that answers over HTTP, such as
+ * `https://vote.example.org/`.
+ */
 export function isWebAddress(address: string): boolean {
   return webAddress(address) !== undefined
 }
 
-/** The same address in one spelling: ending in /, without query and fragment. Undefined for other kinds of addresses. */
+/**
+ * The same address in one spelling: ending in /, without query and fragment. Undefined for other kinds of
+ * addresses.
+ */
 export function webAddress(address: string): string | undefined {
   if (!/^https?:\/\//i.test(address)) return undefined
   try {
@@ -38,7 +45,10 @@ export function webAddress(address: string): string | undefined {
   }
 }
 
-/** Versions of protocols whose encoding has changed: `status` got a clock, transactions got accelerators, and proofs can show absence. */
+/**
+ * Versions of protocols whose encoding has changed: `status` got a clock, transactions got accelerators, and
+ * proofs can show absence.
+ */
 const PROTOCOL_VERSIONS: Readonly<Partial<Record<Protocol, number>>> = {
   status: 2,
   submit: 2,
@@ -48,7 +58,10 @@ const PROTOCOL_VERSIONS: Readonly<Partial<Record<Protocol, number>>> = {
   archive: 2,
 }
 
-/** The path of a protocol below the base address of a node. `tag` is the beginning of the network id: 16 hexadecimal digits. */
+/**
+ * The path of a protocol below the base address of a node. `tag` is the beginning of the network id: 16
+ * hexadecimal digits.
+ */
 export function questionPath(tag: string, protocol: Protocol): string {
   return `psephos/${tag}/${protocol}/${PROTOCOL_VERSIONS[protocol] ?? 1}`
 }

@@ -1,6 +1,7 @@
 /**
- * The transport of a client that asks nodes over HTTP: for web pages, where it needs neither libp2p nor a connection of its own. A peer's name is its base
- * address. TLS protects the questions; the answers have their own proofs. The client serves nothing and takes no part in gossip.
+ * The transport of a client that asks nodes over HTTP: for web pages, where it needs neither libp2p nor a
+ * connection of its own. A peer's name is its base address. TLS protects the questions; the answers have
+ * their own proofs. The client serves nothing and takes no part in gossip.
  */
 
 import { abortedBy, createDeadline, type Deadline } from '../deadline.ts'
@@ -19,7 +20,10 @@ const NOT_FOUND = 404
 /** Creates a transport that reaches the peers at web addresses. */
 export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch): Transport {
   const known = new Set<string>()
-  /** Ends the questions that are under way. A set, because an AbortSignal with many listeners looks like a leak to Node.js. */
+  /**
+   * Ends the questions that are under way. A set, because an AbortSignal with many listeners looks like a
+   * leak to Node.js.
+   */
   const underWay = new Set<(error: NetworkError) => void>()
   let isStopped = false
   const unused = async (): Promise<never> => {

@@ -1,10 +1,14 @@
 /**
- * Reads a batch of transactions without the SSZ library, which would encode it again to see that it is canonical. Every ballot reaches a node in a batch, so this
- * time counts. The bytes are a list of offsets, followed by the records; a record has two offsets, the transaction and its accelerator.
+ * Reads a batch of transactions without the SSZ library, which would encode it again to see that it is
+ * canonical. Every ballot reaches a node in a batch, so this time counts. The bytes are a list of offsets,
+ * followed by the records; a record has two offsets, the transaction and its accelerator.
  */
 import * as limits from '../limits.ts'
 
-/** A transaction, with data beside it that speeds up its verification. These data are not part of the transaction. */
+/**
+ * A transaction, with data beside it that speeds up its verification. These data are not part of the
+ * transaction.
+ */
 export interface OfferedTransaction {
   readonly bytes: Uint8Array
   /** The accelerator, if the transaction is a ballot. */
@@ -14,7 +18,10 @@ export interface OfferedTransaction {
 const OFFSET_BYTES = 4
 const RECORD_HEAD_BYTES: number = 2 * OFFSET_BYTES
 
-/** The transactions as views of the message. Undefined if it is empty or malformed; the library then says which. */
+/**
+ * The transactions as views of the message. Undefined if it is empty or malformed; the library then says
+ * which.
+ */
 export function batchParts(message: Uint8Array): readonly OfferedTransaction[] | undefined {
   const { buffer, byteOffset, length } = message
   if (length < OFFSET_BYTES || length > limits.MAX_BATCH_BYTES) return undefined

@@ -3,11 +3,17 @@ import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { type Message, message } from './message.ts'
 
-/** Gossip `consensus`: an encoded consensus message. For a proposal or a prepared round change, the encoded block is attached, by reference. */
+/**
+ * Gossip `consensus`: an encoded consensus message. For a proposal or a prepared round change, the encoded
+ * block is attached, by reference.
+ */
 export interface ConsensusEnvelope {
   readonly message: Uint8Array
   readonly block?: Uint8Array
-  /** A new number for each repetition. Otherwise gossip would drop the message as seen, but a validator that was offline needs it. Absent at first. */
+  /**
+   * A new number for each repetition. Otherwise gossip would drop the message as seen, but a validator that
+   * was offline needs it. Absent at first.
+   */
   readonly repeat?: number
 }
 
@@ -27,7 +33,10 @@ export const ENVELOPE: Message<ConsensusEnvelope> = message(
 export const encodeEnvelope: ssz.Encode<ConsensusEnvelope> = ENVELOPE.encode
 export const decodeEnvelope: ssz.Decode<ConsensusEnvelope> = ENVELOPE.decode
 
-/** Gossip `blocks` (by reference) and chunks of the `blocks` response: an encoded block with its encoded certificate. */
+/**
+ * Gossip `blocks` (by reference) and chunks of the `blocks` response: an encoded block with its encoded
+ * certificate.
+ */
 export interface CertifiedBlock {
   readonly block: Uint8Array
   readonly certificate: Uint8Array
@@ -48,7 +57,10 @@ export interface Status {
   readonly networkId: Uint8Array
   readonly height: number
   readonly blockId: Uint8Array
-  /** The peer's clock in milliseconds since 1970. Other nodes compare their clocks with it and use it for nothing else. */
+  /**
+   * The peer's clock in milliseconds since 1970. Other nodes compare their clocks with it and use it for
+   * nothing else.
+   */
   readonly time: number
 }
 
@@ -64,7 +76,10 @@ export const STATUS: Message<Status> = message(
 export const encodeStatus: ssz.Encode<Status> = STATUS.encode
 export const decodeStatus: ssz.Decode<Status> = STATUS.decode
 
-/** Request of `statement`: the latest statement that the peer received from this validator. The response is an encoded signed statement, or nothing. */
+/**
+ * Request of `statement`: the latest statement that the peer received from this validator. The response is an
+ * encoded signed statement, or nothing.
+ */
 export interface StatementRequest {
   readonly validator: Uint8Array
 }
@@ -76,7 +91,10 @@ export const STATEMENT_REQUEST: Message<StatementRequest> = message(
 export const encodeStatementRequest: ssz.Encode<StatementRequest> = STATEMENT_REQUEST.encode
 export const decodeStatementRequest: ssz.Decode<StatementRequest> = STATEMENT_REQUEST.decode
 
-/** Request of `reached`: the height that the asked validator has reached, signed together with this random number. */
+/**
+ * Request of `reached`: the height that the asked validator has reached, signed together with this random
+ * number.
+ */
 export interface ReachedRequest {
   readonly nonce: Uint8Array
 }
@@ -128,7 +146,10 @@ export const BLOCKS_REQUEST: Message<BlocksRequest> = message(
 export const encodeBlocksRequest: ssz.Encode<BlocksRequest> = BLOCKS_REQUEST.encode
 export const decodeBlocksRequest: ssz.Decode<BlocksRequest> = BLOCKS_REQUEST.decode
 
-/** Request of `light`. Response: the blocks between `from` and the target after which the validator set changes, ascending, then the target. */
+/**
+ * Request of `light`. Response: the blocks between `from` and the target after which the validator set
+ * changes, ascending, then the target.
+ */
 export interface LightRequest {
   /** The height of the head that the client trusts; 0 for the genesis. */
   readonly from: number

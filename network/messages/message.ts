@@ -1,4 +1,6 @@
-/** Declares messages between peers. Encoding asserts all limits, because our own software must respect them. */
+/**
+ * Declares messages between peers. Encoding asserts all limits, because our own software must respect them.
+ */
 import { type Codec, checkedCodecOf, type Schema } from '../../core/base/ssz/index.ts'
 
 export interface Message<T> extends Codec<T> {

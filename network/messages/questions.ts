@@ -59,7 +59,10 @@ export const ELECTIONS_REQUEST: Message<ElectionsRequest> = message(
 export const encodeElectionsRequest: ssz.Encode<ElectionsRequest> = ELECTIONS_REQUEST.encode
 export const decodeElectionsRequest: ssz.Decode<ElectionsRequest> = ELECTIONS_REQUEST.decode
 
-/** Request of `ballot`: whether a ballot is on the board, and which ballot counts for a credential. Either part may be absent. */
+/**
+ * Request of `ballot`: whether a ballot is on the board, and which ballot counts for a credential. Either
+ * part may be absent.
+ */
 export interface BallotRequest {
   readonly uuid: string
   readonly ballotId?: Uint8Array
@@ -95,7 +98,10 @@ export interface ActsRequest {
   readonly uuid: string
   readonly from: number
 }
-/** Request of `left-out`: the ballots, from this position in the urn on, of voters who were struck off the roll. */
+/**
+ * Request of `left-out`: the ballots, from this position in the urn on, of voters who were struck off the
+ * roll.
+ */
 export type LeftOutRequest = ActsRequest
 
 export const PAGE_REQUEST: Message<ActsRequest> = message(

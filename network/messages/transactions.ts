@@ -1,4 +1,7 @@
-/** Messages for transactions on their way into a block: batches (gossip `transactions`, request `submit`), outcomes, and requests by id. */
+/**
+ * Messages for transactions on their way into a block: batches (gossip `transactions`, request `submit`),
+ * outcomes, and requests by id.
+ */
 import { ok, remembered, utf8 } from '../../core/base/index.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
@@ -12,7 +15,10 @@ const ACCELERATOR: ssz.Schema<Uint8Array | undefined> = ssz.converted(
   (accelerator) => accelerator ?? new Uint8Array(),
   (bytes) => (bytes.length === 0 ? undefined : bytes),
 )
-/** Gossip `transactions`, request of `submit`, and a chunk of the response of `offered`. The caller must respect the limits MAX_BATCH_*. Decoded parts are views of the message. */
+/**
+ * Gossip `transactions`, request of `submit`, and a chunk of the response of `offered`. The caller must
+ * respect the limits MAX_BATCH_*. Decoded parts are views of the message.
+ */
 export const BATCH: Message<readonly OfferedTransaction[]> = message(
   'batch of transactions',
   {
@@ -34,8 +40,9 @@ export const decodeTransactionBatch: ssz.Decode<readonly OfferedTransaction[]> =
 }
 
 /**
- * Request of `transactions` and `offered`: ids of 32 bytes each. The response of `transactions` has one chunk, an encoded transaction, for each id that the
- * peer knows. That of `offered` has batches of them, with their accelerators.
+ * Request of `transactions` and `offered`: ids of 32 bytes each. The response of `transactions` has one
+ * chunk, an encoded transaction, for each id that the peer knows. That of `offered` has batches of them, with
+ * their accelerators.
  */
 export const IDS: Message<readonly Uint8Array[]> = message(
   'list of ids',
@@ -45,7 +52,10 @@ export const encodeIds: ssz.Encode<readonly Uint8Array[]> = IDS.encode
 export const decodeIds: ssz.Decode<readonly Uint8Array[]> = IDS.decode
 
 export interface SubmitOutcome {
-  /** `accepted`, `known` (already in the pool or final), `busy` (try again later), or the ledger's rejection code. */
+  /**
+   * `accepted`, `known` (already in the pool or final), `busy` (try again later), or the ledger's rejection
+   * code.
+   */
   readonly code: string
   /** One sentence for people, cut at MAX_DETAIL_BYTES. */
   readonly detail: string

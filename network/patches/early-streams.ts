@@ -1,9 +1,12 @@
 /**
- * Streams on which a request leaves at once, together with the name of its protocol. Otherwise a host first waits until the peer agrees to the protocol,
- * which costs one more round trip for each request. libp2p has the option `negotiateFully: false` for this, but version 3.5.2 ignores it.
+ * Streams on which a request leaves at once, together with the name of its protocol. Otherwise a host first
+ * waits until the peer agrees to the protocol, which costs one more round trip for each request. libp2p has
+ * the option `negotiateFully: false` for this, but version 3.5.2 ignores it.
  *
- * Such a stream begins with the lines of multistream-select (https://github.com/multiformats/multistream-select), each after its length like a frame of
- * a request: the version, then the protocol. The peer answers with the same lines, or with `na` if it does not speak the protocol. Then its answer follows.
+ * Such a stream begins with the lines of multistream-select
+ * (https://github.com/multiformats/multistream-select), each after its length like a frame of a request: the
+ * version, then the protocol. The peer answers with the same lines, or with `na` if it does not speak the
+ * protocol. Then its answer follows.
  */
 import type { NewStreamOptions, StreamMuxer } from '@libp2p/interface'
 import { fromUtf8, utf8 } from '../../core/base/index.ts'
@@ -14,7 +17,10 @@ const VERSION = '/multistream/1.0.0'
 /** Asks libp2p for a stream that begins with {@link choiceOf}. */
 export const EARLY: Pick<NewStreamOptions, 'negotiateFully'> = { negotiateFully: false }
 
-/** Makes a muxer obey `negotiateFully: false`. It names the protocol of the stream itself, and libp2p then negotiates none. */
+/**
+ * Makes a muxer obey `negotiateFully: false`. It names the protocol of the stream itself, and libp2p then
+ * negotiates none.
+ */
 export function withEarlyStreams(muxer: StreamMuxer): StreamMuxer {
   const open = muxer.createStream.bind(muxer)
   muxer.createStream = async (options: Parameters<typeof open>[0] & NewStreamOptions = {}) => {
@@ -30,7 +36,10 @@ export function choiceOf(protocol: string): readonly Uint8Array[] {
   return [VERSION, protocol].map((line) => utf8(`${line}\n`))
 }
 
-/** Yields the frames after the peer's agreement, and calls `onAgreed` before them. Throws a NetworkError if the peer does not agree. */
+/**
+ * Yields the frames after the peer's agreement, and calls `onAgreed` before them. Throws a NetworkError if
+ * the peer does not agree.
+ */
 export async function* afterAgreement(
   frames: AsyncIterable<Uint8Array>,
   protocol: string,

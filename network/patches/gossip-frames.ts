@@ -1,8 +1,9 @@
 /**
  * Checks each gossip frame, and has it handled in its peer's turn on the thread (`thread.ts`).
  *
- * Gossipsub handles all frames that have arrived without returning to the event loop, and a single zero byte is a
- * valid frame. So one stranger could stall a node. This file relies on private members of gossipsub, and asserts them.
+ * Gossipsub handles all frames that have arrived without returning to the event loop, and a single zero byte
+ * is a valid frame. So one stranger could stall a node. This file relies on private members of gossipsub, and
+ * asserts them.
  */
 import type { Stream } from '@libp2p/interface'
 import { assert } from '../../core/base/index.ts'
@@ -27,8 +28,8 @@ export interface Reading {
 const MAX_WAITING_STREAMS = 4
 
 /**
- * `onBroken` gets a peer whose stream was cut for a bad frame. The rate of frames is no fault, because others can
- * make an honest node send many, such as IDONTWANT.
+ * `onBroken` gets a peer whose stream was cut for a bad frame. The rate of frames is no fault, because others
+ * can make an honest node send many, such as IDONTWANT.
  */
 export function meterFrames(
   pubsub: Reading,
@@ -47,7 +48,9 @@ export function meterFrames(
     }
     let unread = 0
     let isWaiting = false
-    /** The pieces that arrived during waits, since the reader last caught up. Each is an object in a queue. */
+    /**
+     * The pieces that arrived during waits, since the reader last caught up. Each is an object in a queue.
+     */
     let pieces = 0
     const isFull = (): boolean => unread > limits.MAX_GOSSIP_UNREAD_BYTES || pieces > MAX_GOSSIP_UNREAD_PIECES
     // The library queues all that arrives, however slowly it is read.

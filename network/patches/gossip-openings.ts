@@ -1,9 +1,9 @@
 /**
  * Opens the gossip stream to each peer independently of those to other peers.
  *
- * Gossipsub opens all of them in one queue, and adds an entry for each stream that it receives. So a stranger that
- * never answers could keep a validator waiting for ever. This file relies on private members of gossipsub, and
- * asserts them.
+ * Gossipsub opens all of them in one queue, and adds an entry for each stream that it receives. So a stranger
+ * that never answers could keep a validator waiting for ever. This file relies on private members of
+ * gossipsub, and asserts them.
  */
 import type { Connection } from '@libp2p/interface'
 import { assert } from '../../core/base/index.ts'

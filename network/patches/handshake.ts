@@ -1,6 +1,6 @@
 /**
- * The Noise handshake, for Ed25519 keys only. libp2p decodes a peer's key before it checks the signature, and a
- * malformed RSA key of 25 bytes makes its decoder fill gigabytes. So the key's form is checked first.
+ * The Noise handshake, for Ed25519 keys only. libp2p decodes a peer's key before it checks the signature, and
+ * a malformed RSA key of 25 bytes makes its decoder fill gigabytes. So the key's form is checked first.
  */
 import { noise } from '@chainsafe/libp2p-noise'
 import { assert } from '../../core/base/index.ts'

@@ -1,7 +1,7 @@
 /**
- * Defines functions that libp2p calls but older engines lack: `Promise.withResolvers` (available from Chrome 119, Safari 17.4 and Node.js 22
- * on) and `AbortSignal.any` (Chrome 116, Safari 17.4). They are defined only if they are missing, and behave as the standards describe. Import
- * this file before libp2p.
+ * Defines functions that libp2p calls but older engines lack: `Promise.withResolvers` (available from Chrome
+ * 119, Safari 17.4 and Node.js 22 on) and `AbortSignal.any` (Chrome 116, Safari 17.4). They are defined only
+ * if they are missing, and behave as the standards describe. Import this file before libp2p.
  */
 
 /** Defines a function as an engine does: writable and not enumerable. */

@@ -1,4 +1,7 @@
-/** Leads the batches of transactions that gossipsub publishes or forwards through an outbox for each peer (`outbox.ts`), so that votes go ahead of them. */
+/**
+ * Leads the batches of transactions that gossipsub publishes or forwards through an outbox for each peer
+ * (`outbox.ts`), so that votes go ahead of them.
+ */
 import { remembered } from '../../core/base/index.ts'
 import { Outbox, type Parcel } from '../gossip/outbox.ts'
 import { ANNOUNCED_BYTES } from '../limits.ts'

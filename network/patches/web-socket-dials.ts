@@ -1,6 +1,7 @@
 /**
- * Dials WebSockets in Node.js with the package ws, and with the limits of the listener. libp2p would use Node's
- * own client, which inflates and keeps messages of any size, cannot be cut, and throws on a wrong header.
+ * Dials WebSockets in Node.js with the package ws, and with the limits of the listener. libp2p would use
+ * Node's own client, which inflates and keeps messages of any size, cannot be cut, and throws on a wrong
+ * header.
  */
 import { once } from 'node:events'
 import type { ClientRequest } from 'node:http'
@@ -20,7 +21,9 @@ const OPTIONS = {
   finishRequest: sendWithLimit,
 }
 
-/** Sends the request, and ends it if the answer never does. Node.js would parse interim answers without end. */
+/**
+ * Sends the request, and ends it if the answer never does. Node.js would parse interim answers without end.
+ */
 function sendWithLimit(request: ClientRequest): void {
   request.once('socket', (socket) => {
     const count = (): void => {

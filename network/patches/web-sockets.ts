@@ -1,7 +1,8 @@
 /**
- * WebSockets in Node.js, with limits for received data. The package sets none. It accepts frames of up to 100 MiB from anyone, the default of the
- * library that it uses. An invalid frame ends the whole process, because the package does not listen for the error. And it keeps sockets that
- * never become a WebSocket, in any number.
+ * WebSockets in Node.js, with limits for received data. The package sets none. It accepts frames of up to 100
+ * MiB from anyone, the default of the library that it uses. An invalid frame ends the whole process, because
+ * the package does not listen for the error. And it keeps sockets that never become a WebSocket, in any
+ * number.
  */
 import type { Server as HttpServer, ServerResponse } from 'node:http'
 import type { Server, Socket } from 'node:net'

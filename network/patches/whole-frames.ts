@@ -1,10 +1,11 @@
 /**
- * Makes small messages on an encrypted connection cheaper. Both changes use members of the libraries' classes that are missing from their published
- * interfaces, and leave the bytes on the wire as they are.
+ * Makes small messages on an encrypted connection cheaper. Both changes use members of the libraries' classes
+ * that are missing from their published interfaces, and leave the bytes on the wire as they are.
  *
- * - The TCP transport writes each piece of a frame by itself. So the two bytes of a frame's length cost a system call and a packet, and wake the peer for
- *   nothing. Here all pieces leave in one write.
- * - The decoder of frames finds the end of its input by an exception, whose stack trace costs more than decrypting a vote. Here it stops without one.
+ * - The TCP transport writes each piece of a frame by itself. So the two bytes of a frame's length cost a
+ *   system call and a packet, and wake the peer for nothing. Here all pieces leave in one write.
+ * - The decoder of frames finds the end of its input by an exception, whose stack trace costs more than
+ *   decrypting a vote. Here it stops without one.
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'

@@ -1,6 +1,7 @@
 /**
- * Fewer window updates on yamux streams. The library answers each frame of data with an update, so every gossip message costs two frames. But the peer needs
- * an update only before its window is used up. Here it gets one when half of it is used, as other implementations of yamux do.
+ * Fewer window updates on yamux streams. The library answers each frame of data with an update, so every
+ * gossip message costs two frames. But the peer needs an update only before its window is used up. Here it
+ * gets one when half of it is used, as other implementations of yamux do.
  */
 import type { Stream, StreamMuxer } from '@libp2p/interface'
 
@@ -14,12 +15,18 @@ interface Windowed {
   sendWindowUpdate(): void
 }
 
-/** Is called with each stream that the peer opens, before anything is read from it. A listener would come too late. */
+/**
+ * Is called with each stream that the peer opens, before anything is read from it. A listener would come too
+ * late.
+ */
 interface Opened {
   onRemoteStream(stream: Stream): void
 }
 
-/** The library's number for the state of a stream whose opening both sides have acknowledged. Before that, an update carries the acknowledgement. */
+/**
+ * The library's number for the state of a stream whose opening both sides have acknowledged. Before that, an
+ * update carries the acknowledgement.
+ */
 const ESTABLISHED = 3
 
 export function withFewUpdates(muxer: StreamMuxer): StreamMuxer {

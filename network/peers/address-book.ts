@@ -1,7 +1,7 @@
 /**
- * The known addresses of peers: those of kept peers, and those that answered a dial. Only the latter are limited, and
- * a full book forgets the oldest peer. A kept address is never pushed out, because a cheat can list many addresses
- * under an honest peer's id. Addresses that peers report are not in the book.
+ * The known addresses of peers: those of kept peers, and those that answered a dial. Only the latter are
+ * limited, and a full book forgets the oldest peer. A kept address is never pushed out, because a cheat can
+ * list many addresses under an honest peer's id. Addresses that peers report are not in the book.
  */
 
 import { MAX_ADDRESSES_PER_PEER, MAX_KNOWN_PEERS } from '../limits.ts'

@@ -18,7 +18,9 @@ export function peerOf(address: Multiaddr): PeerName | undefined {
   return address.getComponents().findLast(({ name }) => name === 'p2p')?.value
 }
 
-/** The peer id at the end of an address. Throws a NetworkError if the address is invalid or has no peer id. */
+/**
+ * The peer id at the end of an address. Throws a NetworkError if the address is invalid or has no peer id.
+ */
 export function peerAt(address: string): PeerName {
   const peer = peerOf(parseAddress(address))
   if (peer === undefined || toPeerId(peer) === undefined)
@@ -26,7 +28,10 @@ export function peerAt(address: string): PeerName {
   return peer
 }
 
-/** The names of the parts of an address that hosts dial: TCP or WebSockets on a host, or a name that lists those. */
+/**
+ * The names of the parts of an address that hosts dial: TCP or WebSockets on a host, or a name that lists
+ * those.
+ */
 const DIALLED = /^(?:(?:ip6zone\/)?(?:ip[46]|dns[46]?)\/tcp(?:\/(?:tls|sni|wss?|http-path))*|dnsaddr)\/p2p$/
 
 /** The peer id of an address that hosts can dial, if it is written in the usual way. Otherwise undefined. */
@@ -41,7 +46,9 @@ export function usablePeerAt(address: string): PeerName | undefined {
   }
 }
 
-/** The addresses of one validator that hosts can dial. Only the first peer id counts, so that it is one peer. */
+/**
+ * The addresses of one validator that hosts can dial. Only the first peer id counts, so that it is one peer.
+ */
 export function usableAddresses(addresses: readonly string[]): readonly string[] {
   const peers = addresses.map(usablePeerAt)
   const first = peers.find((peer) => peer !== undefined)
@@ -58,7 +65,10 @@ export interface Socket {
   readonly port: number
 }
 
-/** The host and port of a listen address: TCP or WebSockets on an IP address. Undefined if a host could not listen there. */
+/**
+ * The host and port of a listen address: TCP or WebSockets on an IP address. Undefined if a host could not
+ * listen there.
+ */
 export function listenSocket(address: string): Socket | undefined {
   try {
     const components = multiaddr(address).getComponents()
@@ -82,7 +92,9 @@ export function isWebSocket(address: string): boolean {
   }
 }
 
-/** Removes WebSocket addresses, which suit Node.js less or not at all. If there are no others, returns all. */
+/**
+ * Removes WebSocket addresses, which suit Node.js less or not at all. If there are no others, returns all.
+ */
 export function withoutWebSockets(addresses: readonly string[]): readonly string[] {
   const others = addresses.filter((address) => !isWebSocket(address))
   return others.length > 0 ? others : addresses

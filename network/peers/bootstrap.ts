@@ -1,4 +1,7 @@
-/** Keeps a connection to a peer in the settings or the genesis file. Redials a lost one for ever, with growing waits. */
+/**
+ * Keeps a connection to a peer in the settings or the genesis file. Redials a lost one for ever, with growing
+ * waits.
+ */
 import { CONNECTION_CHECK_MS, REDIAL_CAP_MS, REDIAL_FIRST_MS } from '../limits.ts'
 
 export interface Kept {

@@ -1,7 +1,8 @@
 /**
- * Dials one address, whatever other dials do. libp2p's own queue joins all dials with the same peer id and tries their
- * addresses in turn, so a silent address that a cheat lists under an honest peer's id would use up that peer's time.
- * The key exchange checks the peer id, so no connection arises if another peer answers there.
+ * Dials one address, whatever other dials do. libp2p's own queue joins all dials with the same peer id and
+ * tries their addresses in turn, so a silent address that a cheat lists under an honest peer's id would use
+ * up that peer's time. The key exchange checks the peer id, so no connection arises if another peer answers
+ * there.
  */
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -18,7 +19,9 @@ interface Attempt {
   callers: number
 }
 
-/** Callers that dial the same address at once share one attempt, which ends when the last of them gives up. */
+/**
+ * Callers that dial the same address at once share one attempt, which ends when the last of them gives up.
+ */
 export function createDial({ libp2p, direct }: Node): Dial {
   const attempts = new Map<string, Attempt>()
   const begin = (target: Multiaddr): Attempt => {

@@ -1,10 +1,13 @@
 /**
- * Tries several addresses of one peer, some of which may be dead. Each attempt starts a moment after the previous one, or as soon as that has
- * failed, and the first success wins, as RFC 8305 does for the addresses of a name. A silent address costs only that moment, and a slow one
- * keeps its full time.
+ * Tries several addresses of one peer, some of which may be dead. Each attempt starts a moment after the
+ * previous one, or as soon as that has failed, and the first success wins, as RFC 8305 does for the addresses
+ * of a name. A silent address costs only that moment, and a slow one keeps its full time.
  */
 
-/** Resolves to the first result and aborts the other attempts. If all fail, rejects with an AggregateError, or with the only error. */
+/**
+ * Resolves to the first result and aborts the other attempts. If all fail, rejects with an AggregateError, or
+ * with the only error.
+ */
 export function firstAnswer<A, T>(
   targets: readonly A[],
   headStartMs: number,

@@ -1,7 +1,8 @@
 /**
- * The connected peers. Every new connection must identify as a member of the same network, otherwise it is closed; the name of the identify
- * protocol contains the network id. Peers that scores.ts denies are refused. A connection whose gossip stream broke is closed and opened
- * again, because gossipsub does not reopen a stream by itself. Silent peers are disconnected (pings.ts), and idle ones too if there are too many
+ * The connected peers. Every new connection must identify as a member of the same network, otherwise it is
+ * closed; the name of the identify protocol contains the network id. Peers that scores.ts denies are refused.
+ * A connection whose gossip stream broke is closed and opened again, because gossipsub does not reopen a
+ * stream by itself. Silent peers are disconnected (pings.ts), and idle ones too if there are too many
  * connections (room.ts).
  */
 import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interface'
@@ -109,8 +110,8 @@ export class Membership {
   }
 
   /**
-   * Connects to the first of these addresses that answers. `waits`: until the peer has identified, too. Rejects with a NetworkError whose message begins
-   * with `what`.
+   * Connects to the first of these addresses that answers. `waits`: until the peer has identified, too.
+   * Rejects with a NetworkError whose message begins with `what`.
    */
   async open(
     targets: Multiaddr[],
@@ -189,7 +190,9 @@ export class Membership {
     return id === undefined ? [] : this.#options.node.libp2p.getConnections(id)
   }
 
-  /** Waits until a peer has identified as a member of this network. Rejects with a NetworkError if it is none. */
+  /**
+   * Waits until a peer has identified as a member of this network. Rejects with a NetworkError if it is none.
+   */
   async identified(connection: Connection, what: string, signal: AbortSignal): Promise<void> {
     try {
       await orAborted(this.#identify(connection), signal)
@@ -244,7 +247,10 @@ export class Membership {
   }
 }
 
-/** A peer chooses the addresses that it reports, and operators read them. So only usable ones with its own id count. */
+/**
+ * A peer chooses the addresses that it reports, and operators read them. So only usable ones with its own id
+ * count.
+ */
 function peerFrom({ listenAddrs, connection }: IdentifyResult): Peer {
   const id = connection.remotePeer.toString()
   const reported = listenAddrs

@@ -1,6 +1,7 @@
 /**
- * Computes the peer id of an Ed25519 key without libp2p, for programs that need only the name. By libp2p's specification of peer ids, it is the
- * base58 form of the identity multihash (0x00, length) of the key's protobuf (type 1: Ed25519; 32 bytes).
+ * Computes the peer id of an Ed25519 key without libp2p, for programs that need only the name. By libp2p's
+ * specification of peer ids, it is the base58 form of the identity multihash (0x00, length) of the key's
+ * protobuf (type 1: Ed25519; 32 bytes).
  */
 
 import { assert, bigEndian, concat } from '../../core/base/index.ts'

@@ -1,8 +1,10 @@
 /**
- * Finds connections whose peer is silent. libp2p's own monitor closes good ones, too: all of them when the wall clock is set back by an hour,
- * and that of a peer that pauses for ten seconds, because it sends a second ping but allows only one.
+ * Finds connections whose peer is silent. libp2p's own monitor closes good ones, too: all of them when the
+ * wall clock is set back by an hour, and that of a peer that pauses for ten seconds, because it sends a
+ * second ping but allows only one.
  *
- * Silence is measured in checks, not in time, so that a node that was suspended itself does not blame its peers.
+ * Silence is measured in checks, not in time, so that a node that was suspended itself does not blame its
+ * peers.
  */
 import type { Connection, Libp2p } from '@libp2p/interface'
 import { randomBytes } from '@noble/hashes/utils.js'

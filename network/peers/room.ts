@@ -1,8 +1,10 @@
 /**
- * Chooses which connection to close when there are too many, so that idle connections never shut out new ones.
+ * Chooses which connection to close when there are too many, so that idle connections never shut out new
+ * ones.
  *
- * Connections to peers with kept addresses, such as validators, stay. Among the rest, a host with more than its share loses a connection
- * first. Otherwise the peer goes that was useful the longest time ago: a peer is useful when it asks, answers or sends new gossip.
+ * Connections to peers with kept addresses, such as validators, stay. Among the rest, a host with more than
+ * its share loses a connection first. Otherwise the peer goes that was useful the longest time ago: a peer is
+ * useful when it asks, answers or sends new gossip.
  */
 import type { Connection, MultiaddrConnection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -14,7 +16,10 @@ export interface Guest {
   readonly usedAt: number
 }
 
-/** The connection to close first; undefined if all are kept. `share` is the number above which a host loses its connections first. */
+/**
+ * The connection to close first; undefined if all are kept. `share` is the number above which a host loses
+ * its connections first.
+ */
 export function firstToLeave<T extends Guest>(guests: readonly T[], share: number): T | undefined {
   const others = guests.filter(({ isKept }) => !isKept)
   const ofHosts = new Map<string, T[]>()
@@ -24,7 +29,10 @@ export function firstToLeave<T extends Guest>(guests: readonly T[], share: numbe
   return candidates.toSorted((a, b) => a.usedAt - b.usedAt)[0]
 }
 
-/** The host of an address. An IPv6 network of 64 bits counts as one host, because its owner can use any address in it. */
+/**
+ * The host of an address. An IPv6 network of 64 bits counts as one host, because its owner can use any
+ * address in it.
+ */
 export function hostOf(address: Multiaddr): string {
   return hostOfIp(address.getComponents()[0]?.value ?? '')
 }
@@ -38,11 +46,17 @@ export function hostOfIp(value: string): string {
   return groups.slice(0, 4).join(':')
 }
 
-/** Counts the connections of each host that have not proved their peer id yet, because all hosts share the places for them. */
+/**
+ * Counts the connections of each host that have not proved their peer id yet, because all hosts share the
+ * places for them.
+ */
 export interface Door {
   /** Admits a new connection; false if its host has too many. */
   enter(connection: MultiaddrConnection): boolean
-  /** Records that the connection has proved its peer id. Connections that close before that are removed automatically. */
+  /**
+   * Records that the connection has proved its peer id. Connections that close before that are removed
+   * automatically.
+   */
   pass(connection: MultiaddrConnection): void
 }
 

@@ -1,4 +1,7 @@
-/** The score book: points for peers that break rules. At the threshold, a peer is refused for a while, and then starts again from zero. */
+/**
+ * The score book: points for peers that break rules. At the threshold, a peer is refused for a while, and
+ * then starts again from zero.
+ */
 import { DENY_MS, MAX_SCORED_PEERS, SCORE_HALF_LIFE_MS, SCORE_THRESHOLD } from '../limits.ts'
 import type { PeerName } from '../types.ts'
 
@@ -45,7 +48,8 @@ export function createScores(now: () => number, options: ScoreOptions = {}): Sco
   }
   const deny = (peer: PeerName): void => {
     entries.delete(peer)
-    // Deleted first, because a map keeps the order of insertion. So the first entry is always the refusal that ends first.
+    // Deleted first, because a map keeps the order of insertion. So the first entry is always the refusal
+    // that ends first.
     deniedUntil.delete(peer)
     deniedUntil.set(peer, now() + denyMs)
     if (deniedUntil.size > maxPeers) deniedUntil.delete(deniedUntil.keys().next().value!)

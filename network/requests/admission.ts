@@ -1,7 +1,7 @@
 /**
- * Limits how many requests of one protocol are answered at once, in total and for each peer (T32). Kept peers do not
- * count towards the total, so that strangers who read slowly cannot keep validators from asking each other.
- * Hosts share the total (`places.ts`).
+ * Limits how many requests of one protocol are answered at once, in total and for each peer (T32). Kept peers
+ * do not count towards the total, so that strangers who read slowly cannot keep validators from asking each
+ * other. Hosts share the total (`places.ts`).
  */
 
 import type { ProtocolLimits } from '../protocols.ts'

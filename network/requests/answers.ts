@@ -1,6 +1,7 @@
 /**
- * The frames of an answer. The first byte of a frame tells its kind, so that the asking peer can distinguish a complete answer, a refusal
- * and an answer that broke off. 0: a chunk follows. 1: the answer is complete. 2: refused; a text for people follows.
+ * The frames of an answer. The first byte of a frame tells its kind, so that the asking peer can distinguish
+ * a complete answer, a refusal and an answer that broke off. 0: a chunk follows. 1: the answer is complete.
+ * 2: refused; a text for people follows.
  */
 import { concat, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { type Deadline, untilAborted } from '../deadline.ts'
@@ -22,7 +23,10 @@ function refusal(text: string): Uint8Array {
   return concat(REFUSED, utf8(cutText(text)))
 }
 
-/** The frames of an answer. A NetworkError becomes a refusal with its message. Any other error is our own fault, and the peer learns nothing of it. */
+/**
+ * The frames of an answer. A NetworkError becomes a refusal with its message. Any other error is our own
+ * fault, and the peer learns nothing of it.
+ */
 export async function* answerFrames(
   chunks: AsyncIterable<Uint8Array>,
   limits: ProtocolLimits,
@@ -48,7 +52,10 @@ export async function* answerFrames(
   }
 }
 
-/** Decodes the chunks of an answer. Throws if the answer is incomplete or exceeds the limits. The deadline covers the peer's silence. */
+/**
+ * Decodes the chunks of an answer. Throws if the answer is incomplete or exceeds the limits. The deadline
+ * covers the peer's silence.
+ */
 export async function* readAnswer(
   frames: AsyncIterable<Uint8Array>,
   limits: ProtocolLimits,
@@ -93,7 +100,9 @@ function printable(bytes: Uint8Array): string {
   return text.replaceAll(/\p{C}/gu, ' ').trim() || 'the peer refused without a reason'
 }
 
-/** Makes each chunk in a turn and passes it on in another, because the disk or the reader may come between. */
+/**
+ * Makes each chunk in a turn and passes it on in another, because the disk or the reader may come between.
+ */
 export async function* inTurns(
   answer: () => AsyncIterable<Uint8Array>,
   turn: () => Promise<void>,

@@ -1,10 +1,16 @@
-/** Combines small pieces of an answer that are available at the same time. Sending a piece alone costs both sides as much as some kilobytes do. */
+/**
+ * Combines small pieces of an answer that are available at the same time. Sending a piece alone costs both
+ * sides as much as some kilobytes do.
+ */
 import { Uint8ArrayList } from 'uint8arraylist'
 import { GATHERED_BYTES } from '../limits.ts'
 
 const LATER = Symbol('later')
 
-/** Yields the same bytes in pieces of up to GATHERED_BYTES, plus at most one piece. It waits for more only one turn of the event loop. */
+/**
+ * Yields the same bytes in pieces of up to GATHERED_BYTES, plus at most one piece. It waits for more only one
+ * turn of the event loop.
+ */
 export async function* gathered(
   source: AsyncIterable<Uint8Array | Uint8ArrayList>,
 ): AsyncGenerator<Uint8ArrayList> {

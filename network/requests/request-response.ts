@@ -1,7 +1,8 @@
 /**
- * Requests and responses over libp2p streams, one stream for each request. The request is a frame with a length prefix, the answer is a series
- * of such frames (answers.ts), and then both sides close. Prefixes are unsigned varints. If a peer breaks a limit, the stream ends and the
- * fault is reported, which lowers the peer's score. A request takes one round trip (early-streams.ts).
+ * Requests and responses over libp2p streams, one stream for each request. The request is a frame with a
+ * length prefix, the answer is a series of such frames (answers.ts), and then both sides close. Prefixes are
+ * unsigned varints. If a peer breaks a limit, the stream ends and the fault is reported, which lowers the
+ * peer's score. A request takes one round trip (early-streams.ts).
  */
 import type { Stream } from '@libp2p/interface'
 import { decode, encode } from 'it-length-prefixed'
@@ -31,7 +32,10 @@ async function* copies(frames: AsyncIterable<Uint8ArrayList>): AsyncGenerator<Ui
   for await (const frame of frames) yield frame.slice()
 }
 
-/** Sends a request over a new early stream and yields the chunks of the answer. Any of the signals ends it. Throws only NetworkErrors. */
+/**
+ * Sends a request over a new early stream and yields the chunks of the answer. Any of the signals ends it.
+ * Throws only NetworkErrors.
+ */
 export async function* ask(
   what: string,
   protocol: string,
@@ -60,7 +64,8 @@ export async function* ask(
     throw framingError(error, what) ?? asNetworkError(error, what, deadline.signal)
   } finally {
     deadline.stop()
-    // The answer is complete, broken or no longer wanted. Abort the stream, so that nothing remains whatever the peer still sends.
+    // The answer is complete, broken or no longer wanted. Abort the stream, so that nothing remains whatever
+    // the peer still sends.
     if (stream !== undefined && stream.status !== 'closed')
       stream.abort(new Error('the answer is not read further'))
   }

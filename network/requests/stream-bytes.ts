@@ -1,8 +1,9 @@
 /**
  * Reads and writes the bytes of a libp2p stream with back-pressure.
  *
- * The stream's own iterator is not used because it stores all received data in an unbounded list, however slow the reader is. Its `onDrain` is not
- * used because it stays resolved after the first time, so that a second wait would not wait (libp2p 3.5.2).
+ * The stream's own iterator is not used because it stores all received data in an unbounded list, however
+ * slow the reader is. Its `onDrain` is not used because it stays resolved after the first time, so that a
+ * second wait would not wait (libp2p 3.5.2).
  */
 import type { Stream, StreamCloseEvent, StreamMessageEvent } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
@@ -11,7 +12,10 @@ import { READ_AHEAD_BYTES } from '../limits.ts'
 
 type Bytes = Uint8Array | Uint8ArrayList
 
-/** Yields bytes, from the call on, until the other side ends the stream. Throws if the connection closes before, even in an orderly way. */
+/**
+ * Yields bytes, from the call on, until the other side ends the stream. Throws if the connection closes
+ * before, even in an orderly way.
+ */
 export function bytesOf(stream: Stream, signal: AbortSignal): AsyncGenerator<Bytes> {
   // A list merges small pieces (pieces.ts).
   const queue = new Uint8ArrayList()
@@ -64,8 +68,9 @@ function pauseIfFull(stream: Stream, queue: Uint8ArrayList): void {
 }
 
 /**
- * Resumes a paused stream. The pause that its bytes may call for comes afterwards: `resume` ends by telling the sender to go on, so a pause within it would
- * not stop the sender, and the stream would be cut for its full buffer.
+ * Resumes a paused stream. The pause that its bytes may call for comes afterwards: `resume` ends by telling
+ * the sender to go on, so a pause within it would not stop the sender, and the stream would be cut for its
+ * full buffer.
  */
 function resume(stream: Stream, queue: Uint8ArrayList, state: Arrivals): void {
   state.isResuming = true

@@ -1,6 +1,7 @@
 /**
- * Accepts the seat that the other validators have decided to give this validator (core/ledger/governance/acceptance.ts), without an operator. As soon as the node has caught
- * up, it submits an acceptance transaction. It submits it again after each block until the transaction is final.
+ * Accepts the seat that the other validators have decided to give this validator
+ * (core/ledger/governance/acceptance.ts), without an operator. As soon as the node has caught up, it submits
+ * an acceptance transaction. It submits it again after each block until the transaction is final.
  */
 import { toHex } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'

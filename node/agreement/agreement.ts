@@ -1,8 +1,9 @@
 /**
  * Agreement on the next block: the only part of this folder that the rest of the node talks to.
  *
- * `runner.ts` goes from height to height, and `height-run.ts` runs one height: it feeds the core (`consensus/`), writes the journal, and has votes signed
- * (`vote-signer.ts`). This file judges the messages of peers before they reach the core, and watches over the use of this validator's key.
+ * `runner.ts` goes from height to height, and `height-run.ts` runs one height: it feeds the core
+ * (`consensus/`), writes the journal, and has votes signed (`vote-signer.ts`). This file judges the messages
+ * of peers before they reach the core, and watches over the use of this validator's key.
  */
 
 import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
@@ -120,7 +121,8 @@ export class Agreement {
     const { height, kind } = signed.statement
     const next = chain.height() + 1
     if (height < next) meter.lateVote(kind)
-    // A late vote is only worth checking if another process may be using our key, or if it may be the only sign that a slow validator is alive.
+    // A late vote is only worth checking if another process may be using our key, or if it may be the only
+    // sign that a slow validator is alive.
     const isUseful = (): boolean =>
       this.#ownKey.isForeign(signed) || this.#latestVotes.isNews(signed, chain.height())
     if (height < next && !isUseful()) return 'ignore'
@@ -134,7 +136,8 @@ export class Agreement {
       return 'ignore'
     }
     if (height > next) sync.noteHeight(from, height - 1)
-    // If the set of this height can still change, the message's key may have no seat then. Ask before any wait.
+    // If the set of this height can still change, the message's key may have no seat then. Ask before any
+    // wait.
     if (height > next + MAX_HEIGHTS_AHEAD || !validatorSets.isCertain(height)) return 'ignore'
     // The core does not check a statement that it knows, but other nodes would reject what this one forwards.
     if (isFlawed(message.value, validatorSets.at(height).keys.length)) return 'reject'
@@ -147,7 +150,8 @@ export class Agreement {
     const block = bytes === undefined ? ok(undefined) : decodeReferring(bytes)
     if (!block.ok) return 'reject'
     if (block.value !== undefined && isPadded(decoded.value, block.value)) return 'ignore'
-    // Remember the message only after its block is complete, because another peer may have sent it with wrong references.
+    // Remember the message only after its block is complete, because another peer may have sent it with wrong
+    // references.
     const whole = block.value && (await this.#assembly.complete(block.value, from))
     if (whole === false) return 'reject'
     if (block.value !== undefined && whole === undefined) return 'ignore'
@@ -172,7 +176,10 @@ export class Agreement {
     return this.#dependencies.pool.find(id) ?? this.#runner.transaction(id)
   }
 
-  /** Asks a node once for the last vote of this validator that it has heard. Returns whether the node has answered. */
+  /**
+   * Asks a node once for the last vote of this validator that it has heard. Returns whether the node has
+   * answered.
+   */
   askForOwnVote(peer: PeerName, signal: AbortSignal): Promise<boolean> {
     return this.#ownKey.ask(peer, signal)
   }
@@ -187,7 +194,8 @@ export class Agreement {
     const own = signer && this.#latestVotes.of(signer.publicKey)
     // Votes heard earlier can be checked only now that the last-signed record is open.
     if (own !== undefined) this.#ownKey.hear(own)
-    // The chain may have passed the silent height meanwhile, and there may be no further block without this validator's vote.
+    // The chain may have passed the silent height meanwhile, and there may be no further block without this
+    // validator's vote.
     void this.#runner.start()
   }
 

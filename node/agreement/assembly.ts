@@ -1,14 +1,16 @@
 /**
- * Completes blocks that arrived by reference, with only the ids of their transactions. The transactions come from the pool, from the blocks of the current
- * height, and from peers that are asked by id.
+ * Completes blocks that arrived by reference, with only the ids of their transactions. The transactions come
+ * from the pool, from the blocks of the current height, and from peers that are asked by id.
  *
- * A peer forwards a block only after it has completed the block itself. So the sender has all transactions and is asked
- * first. If it is slow, other peers are asked, and each later sender of the block. If no peer has the transactions, the
- * node drops the block, and its round passes. Limits hold for bytes, peers and time.
+ * A peer forwards a block only after it has completed the block itself. So the sender has all transactions
+ * and is asked first. If it is slow, other peers are asked, and each later sender of the block. If no peer
+ * has the transactions, the node drops the block, and its round passes. Limits hold for bytes, peers and
+ * time.
  *
- * A message that waits here holds a place of its topic's queue, and its sender decides for how long. So each peer may
- * have only a few waiting, and so may all strangers together. Kept peers, such as validators, depend on no stranger:
- * they have their own places, do not join a stranger's fetch, and are not asked on a stranger's behalf.
+ * A message that waits here holds a place of its topic's queue, and its sender decides for how long. So each
+ * peer may have only a few waiting, and so may all strangers together. Kept peers, such as validators, depend
+ * on no stranger: they have their own places, do not join a stranger's fetch, and are not asked on a
+ * stranger's behalf.
  */
 import { setMaxListeners } from 'node:events'
 import { fromHex, RecentMap } from '../../core/base/index.ts'
@@ -43,7 +45,9 @@ export class Assembly {
   readonly #dependencies: AssemblyDependencies
   readonly #transactions: TransactionsById
   readonly #stopping = new AbortController()
-  /** The last complete blocks, by id. Several peers send the same block, repeatedly while its height lasts. */
+  /**
+   * The last complete blocks, by id. Several peers send the same block, repeatedly while its height lasts.
+   */
   readonly #whole = new RecentMap<WholeBlock>(MAX_WHOLE_BLOCKS)
   readonly #fetches = new Set<Fetch>()
   readonly #partly = new PartialBlocks()
@@ -61,8 +65,8 @@ export class Assembly {
   }
 
   /**
-   * Returns undefined if transactions are late or too many messages wait, and `false` if the sender should not have
-   * forwarded the block.
+   * Returns undefined if transactions are late or too many messages wait, and `false` if the sender should
+   * not have forwarded the block.
    */
   async complete(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
     const { find } = this.#dependencies
@@ -112,7 +116,9 @@ export class Assembly {
     return isWhole ? this.#resolve(block, all) : undefined
   }
 
-  /** Makes a block whole and remembers it. Returns undefined if the transactions are not those of its header. */
+  /**
+   * Makes a block whole and remembers it. Returns undefined if the transactions are not those of its header.
+   */
   #resolve(block: ReferringBlock, find: AssemblyDependencies['find']): WholeBlock | undefined {
     const whole = resolve(block, find)
     if (!whole.ok) return undefined
@@ -236,7 +242,10 @@ interface Fetch {
   readonly whole: Promise<WholeBlock | undefined>
 }
 
-/** Whether two blocks with one id name the same transactions. Otherwise one peer's false references could decide the result for another peer's block. */
+/**
+ * Whether two blocks with one id name the same transactions. Otherwise one peer's false references could
+ * decide the result for another peer's block.
+ */
 function haveSameItems(a: ReferringBlock['items'], b: ReferringBlock['items']): boolean {
   const idOf = (item: Decoded | string | undefined): string | undefined =>
     typeof item === 'string' ? item : item?.id

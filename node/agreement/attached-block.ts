@@ -1,4 +1,7 @@
-/** Cheap checks of the block that travels with a consensus message. None of them decodes or hashes a transaction. */
+/**
+ * Cheap checks of the block that travels with a consensus message. None of them decodes or hashes a
+ * transaction.
+ */
 
 import type { Message } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
@@ -21,8 +24,9 @@ export function hasOnlyIds(bytes: Uint8Array): boolean {
 }
 
 /**
- * Whether a newly proposed block names a transaction twice, which no honest proposer does. Older releases forward
- * such a block, so its sender is not at fault. If a quorum of them has prepared it, this node must follow.
+ * Whether a newly proposed block names a transaction twice, which no honest proposer does. Older releases
+ * forward such a block, so its sender is not at fault. If a quorum of them has prepared it, this node must
+ * follow.
  */
 export function isPadded(message: Message, { items }: ReferringBlock): boolean {
   if (message.kind !== 'proposal' || message.prepares.length > 0) return false

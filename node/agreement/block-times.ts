@@ -1,6 +1,7 @@
 /**
- * Judges the time of a proposed block by this validator's clock, before the block is prepared: rules [T1] to [T4] of consensus/README.md.
- * They follow CometBFT's proposer-based timestamps (spec/consensus/proposer-based-timestamp).
+ * Judges the time of a proposed block by this validator's clock, before the block is prepared: rules [T1] to
+ * [T4] of consensus/README.md. They follow CometBFT's proposer-based timestamps
+ * (spec/consensus/proposer-based-timestamp).
  */
 
 import { type BlockId, maxFaulty } from '../../consensus/index.ts'
@@ -23,7 +24,10 @@ export class BlockTimes {
   readonly #chain: Pick<Chain, 'state'>
   /** Age of each new block when it arrived, in milliseconds. */
   readonly #ages = new RecentMap<number>(MAX_BLOCKS_PER_HEIGHT)
-  /** Ages of the last f + 1 final blocks at arrival, the newest first. At least one of them has an honest proposer. */
+  /**
+   * Ages of the last f + 1 final blocks at arrival, the newest first. At least one of them has an honest
+   * proposer.
+   */
   #finalAges: readonly number[] = []
   /** The age at which new blocks usually arrive here although a quorum accepts them [T4]. */
   #usualAgeMs = 0
@@ -33,7 +37,10 @@ export class BlockTimes {
     this.#chain = dependencies.chain
   }
 
-  /** Waits until our clock is near enough to the time of a block on top of the head [T1], the block becomes exempt, or the signal is aborted. */
+  /**
+   * Waits until our clock is near enough to the time of a block on top of the head [T1], the block becomes
+   * exempt, or the signal is aborted.
+   */
   async untilNear({ header }: Dated, isExempt: () => boolean, signal: AbortSignal): Promise<void> {
     if (header.time <= this.#chain.state().head.time + 1) return
     while (!signal.aborted && !isExempt()) {
@@ -43,7 +50,10 @@ export class BlockTimes {
     }
   }
 
-  /** Whether a new block on top of the head arrives so late that an election was due to change since the block's time [T2] [T3]. */
+  /**
+   * Whether a new block on top of the head arrives so late that an election was due to change since the
+   * block's time [T2] [T3].
+   */
   isLate(block: Dated, round: number): boolean {
     const ageMs = this.#clock.now() - block.header.time
     if (this.#ages.get(block.id) === undefined) this.#ages.set(block.id, ageMs)
@@ -66,7 +76,10 @@ export function maxDelayMs(round: number): number {
   return MAX_BLOCK_DELAY_MS * BLOCK_DELAY_GROWTH ** round
 }
 
-/** Whether block time alone changes an election after `from` and up to `to`: its opening, its closing, or a deadline of its key ceremony. */
+/**
+ * Whether block time alone changes an election after `from` and up to `to`: its opening, its closing, or a
+ * deadline of its key ceremony.
+ */
 export function isDueWithin(state: State, from: number, to: number): boolean {
   const isWithin = (time: number): boolean => from < time && time <= to
   return liveElections(state).some(({ phase, draft }) => {

@@ -1,7 +1,9 @@
 /**
- * Brings evidence of equivocation to the chain. When agreement finds two contradicting statements of a validator, this node puts them into an evidence
- * transaction, one for each validator. The transaction waits in the pool and is gossiped like any other. Every node that saw the equivocation does this,
- * observers too. If the pool refuses or loses the transaction, the node offers it again after each block until the validator is convicted.
+ * Brings evidence of equivocation to the chain. When agreement finds two contradicting statements of a
+ * validator, this node puts them into an evidence transaction, one for each validator. The transaction waits
+ * in the pool and is gossiped like any other. Every node that saw the equivocation does this, observers too.
+ * If the pool refuses or loses the transaction, the node offers it again after each block until the validator
+ * is convicted.
  */
 
 import { type Evidence, type Signed, statementBytes, type ValidatorSet } from '../../consensus/index.ts'
@@ -24,7 +26,10 @@ export interface SubmitterDependencies extends Omit<CommonParts, 'clock' | 'tran
 export class EvidenceSubmitter {
   readonly #options: AgreementOptions
   readonly #dependencies: SubmitterDependencies
-  /** The first evidence against each validator that the chain has not convicted yet, by the validator's key in hexadecimal. */
+  /**
+   * The first evidence against each validator that the chain has not convicted yet, by the validator's key in
+   * hexadecimal.
+   */
   readonly #waiting = new Map<string, { readonly height: number; readonly bytes: Uint8Array }>()
 
   constructor(options: AgreementOptions, dependencies: SubmitterDependencies) {

@@ -1,12 +1,15 @@
 /**
- * Runs one height: feeds inputs to the core and carries out the effects that it asks for. Safety depends on this order:
+ * Runs one height: feeds inputs to the core and carries out the effects that it asks for. Safety depends on
+ * this order:
  *
  * 1. An input that changes the state is appended to the journal before its effects are carried out.
  * 2. The journal is synced before the node signs or finalises anything (persist, then speak).
  * 3. The last-signed record must allow a signature before it leaves. If it refuses, the message is dropped.
- * 4. After a restart the node steps through the journal's inputs again without sending anything. Then it carries out the requests that have no answer yet.
+ * 4. After a restart the node steps through the journal's inputs again without sending anything. Then it
+ *    carries out the requests that have no answer yet.
  *
- * An input that leaves the state unchanged and has no effects is not journalled, because stepping through it again would do nothing either.
+ * An input that leaves the state unchanged and has no effects is not journalled, because stepping through it
+ * again would do nothing either.
  */
 
 import {
@@ -78,7 +81,10 @@ export class HeightRun {
   readonly #ending = new AbortController()
   #state: State
   #roundTimer: Timer | undefined
-  /** Whether this node takes part: it carries out all requests of the core. Otherwise it only finalises blocks. */
+  /**
+   * Whether this node takes part: it carries out all requests of the core. Otherwise it only finalises
+   * blocks.
+   */
   #isActive = false
   #isOver = false
 
@@ -169,7 +175,10 @@ export class HeightRun {
     return undefined
   }
 
-  /** Feeds the core an input, and each message that this validator signs as a result. Resolves with the reason if the core refuses the message. */
+  /**
+   * Feeds the core an input, and each message that this validator signs as a result. Resolves with the reason
+   * if the core refuses the message.
+   */
   async feed(input: Input, block?: WholeBlock): Promise<Refusal<MessageRefusalCode> | undefined> {
     if (this.#isOver) return undefined
     const effects = await this.#stepAndJournal(

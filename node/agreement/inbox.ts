@@ -1,4 +1,7 @@
-/** Keeps consensus messages for heights that this node has not reached yet. Each validator has its own limit, so that none can take the space of another. */
+/**
+ * Keeps consensus messages for heights that this node has not reached yet. Each validator has its own limit,
+ * so that none can take the space of another.
+ */
 import type { AuthenticMessage } from '../../consensus/index.ts'
 import type { WholeBlock } from '../../core/ledger/index.ts'
 import { MAX_HEIGHTS_AHEAD, MAX_INBOX_BYTES_PER_VALIDATOR, MAX_INBOX_PER_VALIDATOR } from '../limits.ts'
@@ -17,7 +20,10 @@ export class Inbox {
     return Math.max(0, ...[...this.#kept.values()].map(({ length }) => length))
   }
 
-  /** Keeps a message for `height` or one of the next heights. Drops it at the limit, because its author will repeat it. */
+  /**
+   * Keeps a message for `height` or one of the next heights. Drops it at the limit, because its author will
+   * repeat it.
+   */
   put(message: AuthenticMessage, block: WholeBlock | undefined, height: number): void {
     const { statement, validator } = message.signed
     if (statement.height < height || statement.height > height + MAX_HEIGHTS_AHEAD) return

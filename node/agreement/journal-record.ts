@@ -1,6 +1,6 @@
 /**
- * The records that the runner writes into the journal. Each is an input of the core. The first record about a block also has the bytes of the block, so that
- * a prepared block survives a crash.
+ * The records that the runner writes into the journal. Each is an input of the core. The first record about a
+ * block also has the bytes of the block, so that a prepared block survives a crash.
  */
 import type { ValueOf } from '@chainsafe/ssz'
 import { BooleanType, ByteListType, ContainerType, OptionalType, UintNumberType } from '@chainsafe/ssz'
@@ -24,7 +24,10 @@ export interface JournalRecord {
   readonly block?: Uint8Array
 }
 
-/** First record of a height at which this validator does not vote, because what it had signed was lost (`repair/`). No encoded input has these bytes. */
+/**
+ * First record of a height at which this validator does not vote, because what it had signed was lost
+ * (`repair/`). No encoded input has these bytes.
+ */
 export const SILENCE: Uint8Array = utf8('psephos/silent-height/1')
 
 export function isSilent(records: readonly Uint8Array[]): boolean {
@@ -32,7 +35,10 @@ export function isSilent(records: readonly Uint8Array[]): boolean {
   return first !== undefined && equalBytes(first, SILENCE)
 }
 
-/** `lateMessage` is a message with `isLate` [R23]. Releases before that rule treat it as damage, but can read all other records. */
+/**
+ * `lateMessage` is a message with `isLate` [R23]. Releases before that rule treat it as damage, but can read
+ * all other records.
+ */
 const INPUTS = ['work', 'message', 'blockBuilt', 'blockChecked', 'timeout', 'lateMessage'] as const
 const RECORD = new ContainerType({
   input: new UintNumberType(1),
@@ -56,7 +62,10 @@ export function encodeRecord({ input, block }: JournalRecord): Uint8Array {
   })
 }
 
-/** Decodes a record. Does not verify a message's signatures again: the message was authenticated before it was written, and the journal has checksums. */
+/**
+ * Decodes a record. Does not verify a message's signatures again: the message was authenticated before it was
+ * written, and the journal has checksums.
+ */
 export function decodeRecord(bytes: Uint8Array): Result<JournalRecord, Refusal<'malformed'>> {
   const decoded = RECORDS.decode(bytes)
   if (!decoded.ok) return decoded

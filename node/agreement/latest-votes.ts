@@ -1,9 +1,11 @@
 /**
- * Remembers the last votes of each validator: the signed statement of its highest slot, and the message that arrived last.
+ * Remembers the last votes of each validator: the signed statement of its highest slot, and the message that
+ * arrived last.
  *
- * A validator that starts asks its peers for its own highest statement (`own-key.ts`). An authentic answer shows whether its key was used since. These
- * statements come from consensus messages, also from those that other messages carry, and from certificates. They are not stored. After a restart, the
- * journal and the certificates of the last blocks provide the relevant ones.
+ * A validator that starts asks its peers for its own highest statement (`own-key.ts`). An authentic answer
+ * shows whether its key was used since. These statements come from consensus messages, also from those that
+ * other messages carry, and from certificates. They are not stored. After a restart, the journal and the
+ * certificates of the last blocks provide the relevant ones.
  */
 
 import type { AuthenticMessage, Signed, StatementKind } from '../../consensus/index.ts'
@@ -70,7 +72,10 @@ export class LatestVotes {
     for (const one of signatures) this.note({ statement: { kind: 'commit', height, round, blockId }, ...one })
   }
 
-  /** Takes the statements in storage, of the last blocks and the current height. A validator could equivocate only at these heights and later ones. */
+  /**
+   * Takes the statements in storage, of the last blocks and the current height. A validator could equivocate
+   * only at these heights and later ones.
+   */
   async recall(store: ChainStore, journal: Journal): Promise<void> {
     for (const record of journal.records()) {
       const decoded = decodeRecord(record)
@@ -89,7 +94,10 @@ export class LatestVotes {
     if (name !== undefined) this.#heard.set(name, { height, round, kind, at: this.#clock.monotonic() })
   }
 
-  /** Whether a late statement would show, if authentic, that a validator is alive which was not heard lately. `head` is the height of our last block. */
+  /**
+   * Whether a late statement would show, if authentic, that a validator is alive which was not heard lately.
+   * `head` is the height of our last block.
+   */
   isNews(signed: Signed, head: number): boolean {
     const { height, round } = signed.statement
     if (height + MAX_HEIGHTS_AHEAD <= head) return false

@@ -1,12 +1,16 @@
 /**
- * Detects that another process signs with this validator's key (T31). The last-signed record is durable before a statement leaves, so no statement of this
- * home is above it. If an authentic statement of ours is above the record, or differs from it in the recorded slot, then another process made it with our
- * key, or this home made it after the backup from which it was restored. In both cases the validator would equivocate if it went on, so the node stops.
+ * Detects that another process signs with this validator's key (T31). The last-signed record is durable
+ * before a statement leaves, so no statement of this home is above it. If an authentic statement of ours is
+ * above the record, or differs from it in the recorded slot, then another process made it with our key, or
+ * this home made it after the backup from which it was restored. In both cases the validator would equivocate
+ * if it went on, so the node stops.
  *
- * The node checks all of its own statements in gossip and in certificates, at all times. Before its first statement, it also asks its peers for the last
- * statement that they know. A peer cannot invent one, because it would need our signature. A peer can hide one, so the node asks all peers.
+ * The node checks all of its own statements in gossip and in certificates, at all times. Before its first
+ * statement, it also asks its peers for the last statement that they know. A peer cannot invent one, because
+ * it would need our signature. A peer can hide one, so the node asks all peers.
  *
- * If two copies start at the same moment, they may equivocate before they hear of each other. Only an operator can prevent that.
+ * If two copies start at the same moment, they may equivocate before they hear of each other. Only an
+ * operator can prevent that.
  */
 
 import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
@@ -71,7 +75,10 @@ export class OwnKeyWatch {
     if (this.#isOurs(signed)) this.#judge(signed.statement)
   }
 
-  /** Takes evidence that agreement found, against any validator. Evidence at or below a barrier that `psephos repair` set does not stop the node again. */
+  /**
+   * Takes evidence that agreement found, against any validator. Evidence at or below a barrier that
+   * `psephos repair` set does not stop the node again.
+   */
   hearEvidence({ first }: Evidence): void {
     if (!this.#isOurs(first)) return
     const last = this.#dependencies.lastSigned.last()
@@ -80,7 +87,10 @@ export class OwnKeyWatch {
     if (!isDealtWith) this.#fail(slot)
   }
 
-  /** Asks a node once for our last statement. Returns whether the node has answered, now or earlier. Gives up when the signal is aborted. */
+  /**
+   * Asks a node once for our last statement. Returns whether the node has answered, now or earlier. Gives up
+   * when the signal is aborted.
+   */
   async ask(peer: PeerName, signal: AbortSignal): Promise<boolean> {
     const { transport, logger } = this.#dependencies
     const { signer } = this.#options.validatorSets
@@ -102,7 +112,10 @@ export class OwnKeyWatch {
     }
   }
 
-  /** The statement, if our key signed it. Its validator index is not checked, because the validator set of its height may not be known here yet. */
+  /**
+   * The statement, if our key signed it. Its validator index is not checked, because the validator set of its
+   * height may not be known here yet.
+   */
   #authentic(bytes: Uint8Array, publicKey: Uint8Array): Statement | undefined {
     const signed = decodeSigned(bytes)
     if (!signed.ok) return undefined

@@ -1,10 +1,11 @@
 /**
- * Decides when a height begins. It begins when a transaction waits (at most one block an interval), when an election is due to open or close, and at the
- * heartbeat, so that block time advances.
+ * Decides when a height begins. It begins when a transaction waits (at most one block an interval), when an
+ * election is due to open or close, and at the heartbeat, so that block time advances.
  *
- * The interval grows with the size of the last block. Every height costs each validator tens of messages, signatures and durable writes. This is negligible
- * for a large block, but most of the cost of a small one. So blocks are few and large under load, and a single ballot does not wait. All validators have the
- * same last block, so they begin at about the same time.
+ * The interval grows with the size of the last block. Every height costs each validator tens of messages,
+ * signatures and durable writes. This is negligible for a large block, but most of the cost of a small one.
+ * So blocks are few and large under load, and a single ballot does not wait. All validators have the same
+ * last block, so they begin at about the same time.
  */
 import {
   type ElectionRecord,
@@ -49,7 +50,10 @@ export class Pace {
     this.#intervalMs = parameters().blockIntervalMs
   }
 
-  /** `begunAt`: when the height of this block began here. The interval counts from then, so that the time for agreement does not lengthen it. */
+  /**
+   * `begunAt`: when the height of this block began here. The interval counts from then, so that the time for
+   * agreement does not lengthen it.
+   */
   afterCommit({ block }: Pick<Committed, 'block'>, begunAt?: number): void {
     this.#lastBegunAt = begunAt
     // After a full block, waiting could not make the next one larger.
@@ -70,10 +74,12 @@ export class Pace {
     this.#timer = undefined
     if (this.#height !== chain.height() + 1) return
     const passedMs = clock.monotonic() - chain.committedAt()
-    // The time of the next block. An election is due by this time, even if the chain's time is ahead of the clocks.
+    // The time of the next block. An election is due by this time, even if the chain's time is ahead of the
+    // clocks.
     const blockTime = Math.max(clock.now(), chain.state().head.time + 1)
     const idleMs = Math.min(this.#parameters().heartbeatMs - passedMs, this.#dueAt - blockTime)
-    // A short pause always follows a commit. During it, a validator that is late gets the blocks that the others have already made.
+    // A short pause always follows a commit. During it, a validator that is late gets the blocks that the
+    // others have already made.
     const leastMs = Math.min(COMMIT_PAUSE_MS, this.#intervalMs) - passedMs
     const earliest = (this.#lastBegunAt ?? chain.committedAt()) + this.#intervalMs
     const waitMs = Math.max(leastMs, earliest - clock.monotonic(), hasWork() ? 0 : idleMs)
@@ -92,7 +98,10 @@ export class Pace {
   }
 }
 
-/** Milliseconds from the start of a height to that of the next one, after a block with this many transactions. Never longer than the heartbeat. */
+/**
+ * Milliseconds from the start of a height to that of the next one, after a block with this many transactions.
+ * Never longer than the heartbeat.
+ */
 export function intervalAfter(
   transactions: number,
   { blockIntervalMs, heartbeatMs }: Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>,

@@ -1,6 +1,6 @@
 /**
- * Limits the consensus messages of each peer. A validator's own votes have a second budget at its own peer id,
- * so that nothing that others make it forward can crowd them out.
+ * Limits the consensus messages of each peer. A validator's own votes have a second budget at its own peer
+ * id, so that nothing that others make it forward can crowd them out.
  */
 
 import { decodeMessage } from '../../consensus/index.ts'

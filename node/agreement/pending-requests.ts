@@ -1,4 +1,7 @@
-/** The core's requests that have no answer yet. Replaying the journal's inputs leaves exactly those that a crash interrupted, so recovery carries them out. */
+/**
+ * The core's requests that have no answer yet. Replaying the journal's inputs leaves exactly those that a
+ * crash interrupted, so recovery carries them out.
+ */
 import { type BlockId, type Effect, type Input, isSameStatement } from '../../consensus/index.ts'
 
 /** Effects that need an answer or an action. All other effects are handled once, when they occur. */
@@ -30,7 +33,10 @@ export class PendingRequests {
     this.#drop((request) => request === dropped)
   }
 
-  /** Returns the requests that have not begun, in the order in which the core made them, and marks them as begun. */
+  /**
+   * Returns the requests that have not begun, in the order in which the core made them, and marks them as
+   * begun.
+   */
   begin(mayBegin: (request: Request) => boolean): readonly Request[] {
     const begun = this.#requests.filter(({ request, isStarted }) => !isStarted && mayBegin(request))
     for (const item of begun) item.isStarted = true

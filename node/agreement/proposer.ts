@@ -1,7 +1,8 @@
 /**
- * Builds the next block from the pool, with the time of our clock. It limits the block's size, because every validator must execute the block while the
- * round's timer runs. Without a limit, blocks would grow under overload until rounds fail and the work for them is lost. The limit follows from the time in which
- * this node built the last blocks, and from the time that all validators took to agree on the last one.
+ * Builds the next block from the pool, with the time of our clock. It limits the block's size, because every
+ * validator must execute the block while the round's timer runs. Without a limit, blocks would grow under
+ * overload until rounds fail and the work for them is lost. The limit follows from the time in which this
+ * node built the last blocks, and from the time that all validators took to agree on the last one.
  */
 import { timeoutMs } from '../../consensus/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, type Parameters } from '../../core/ledger/index.ts'
@@ -46,7 +47,10 @@ export class Proposer {
     return block
   }
 
-  /** Learns from a block how many transactions validators can agree on in time. `begunAt`: when its height began here, if this node took part. */
+  /**
+   * Learns from a block how many transactions validators can agree on in time. `begunAt`: when its height
+   * began here, if this node took part.
+   */
   afterCommit({ block, round }: Pick<Committed, 'block' | 'round'>, begunAt: number | undefined): void {
     const { length } = block.transactions
     const isSmall = length < MIN_PROPOSED_TRANSACTIONS

@@ -1,6 +1,7 @@
 /**
- * Runs agreement, one height after the other and one input after the other. It begins a height only at the head of the
- * chain, sends messages only while sync allows it, and recovers an interrupted height from the journal.
+ * Runs agreement, one height after the other and one input after the other. It begins a height only at the
+ * head of the chain, sends messages only while sync allows it, and recovers an interrupted height from the
+ * journal.
  */
 
 import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
@@ -117,8 +118,8 @@ export class Runner {
   }
 
   /**
-   * Takes a message that is authentic under a certain validator set and not flawed, with its block. `ignore` if the
-   * core drops it or this node cannot judge it now.
+   * Takes a message that is authentic under a certain validator set and not flawed, with its block. `ignore`
+   * if the core drops it or this node cannot judge it now.
    */
   async receive(message: AuthenticMessage, block: WholeBlock | undefined): Promise<Outcome> {
     const { height } = message.signed.statement
@@ -136,7 +137,8 @@ export class Runner {
       if (run?.height !== height || run.isOver) return
       const before = run.state
       const refusal = await run.feed({ type: 'message', message }, block)
-      // Peers ask the sender of a block for its transactions. Without them, this node would make its peers wait.
+      // Peers ask the sender of a block for its transactions. Without them, this node would make its peers
+      // wait.
       const canServe = block === undefined || run.hasBlock(block.id)
       if (refusal !== undefined || !canServe) return
       if (isHeld(message.signed, before)) outcome = 'known'
@@ -161,7 +163,8 @@ export class Runner {
   }
 
   /**
-   * Queues work behind all earlier work. A failure stops the node, because agreement without its journal is not safe.
+   * Queues work behind all earlier work. A failure stops the node, because agreement without its journal is
+   * not safe.
    */
   #post(work: () => Promise<void>): Promise<void> {
     return this.#turns.take(async () => {
@@ -170,8 +173,8 @@ export class Runner {
   }
 
   /**
-   * Moves to the height after the head. If this release does not know the height's protocol version, the node stops
-   * instead.
+   * Moves to the height after the head. If this release does not know the height's protocol version, the node
+   * stops instead.
    */
   async #follow(): Promise<void> {
     const { chain, journal, logger } = this.#dependencies
@@ -181,7 +184,8 @@ export class Runner {
     this.#run = undefined
     demandKnownVersion(chain.state())
     if (journal.height() > height) {
-      // The database was fetched again but the journal was kept, so the signatures in it still bind this validator.
+      // The database was fetched again but the journal was kept, so the signatures in it still bind this
+      // validator.
       if (!this.#isBehindJournal && journal.height() < MAX_HEIGHT) {
         logger.warn('the journal is ahead of the chain', { height, journal: journal.height() })
       }

@@ -1,8 +1,9 @@
 /**
- * Limits what one validator's signatures can make this node process, journal and forward, through any number of peers.
+ * Limits what one validator's signatures can make this node process, journal and forward, through any number
+ * of peers.
  *
- * A stranger can send copies of an honest validator's messages, and vary their unsigned parts. So the limits count
- * statements, and a statement is charged for its processing only once.
+ * A stranger can send copies of an honest validator's messages, and vary their unsigned parts. So the limits
+ * count statements, and a statement is charged for its processing only once.
  */
 
 import { MAX_ROUNDS_AHEAD, type Signed } from '../../consensus/index.ts'

@@ -1,6 +1,7 @@
 /**
- * Asks peers for transactions by their ids. Peers send ballots together with their accelerators, which make them several times as fast to verify. Nodes of
- * release 0.4.0 do not know that protocol and are asked for the transactions alone.
+ * Asks peers for transactions by their ids. Peers send ballots together with their accelerators, which make
+ * them several times as fast to verify. Nodes of release 0.4.0 do not know that protocol and are asked for
+ * the transactions alone.
  */
 import { RecentMap } from '../../core/base/index.ts'
 import {

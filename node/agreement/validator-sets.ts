@@ -1,6 +1,7 @@
 /**
- * The validator set of each height, and this node's place in it. Sets change at heights that the validators decide on (core/ledger/governance/amendments.ts). So every
- * question here names a height, and a validator is identified by its key, never by its index.
+ * The validator set of each height, and this node's place in it. Sets change at heights that the validators
+ * decide on (core/ledger/governance/amendments.ts). So every question here names a height, and a validator is
+ * identified by its key, never by its index.
  */
 
 import type { Signed, ValidatorSet } from '../../consensus/index.ts'

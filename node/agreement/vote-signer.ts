@@ -1,6 +1,7 @@
 /**
- * Signs and sends this validator's messages at one height. Each signature goes through the last-signed record. Messages are repeated while the height lasts,
- * because gossip loses messages and other validators may have been offline.
+ * Signs and sends this validator's messages at one height. Each signature goes through the last-signed
+ * record. Messages are repeated while the height lasts, because gossip loses messages and other validators
+ * may have been offline.
  */
 
 import type {
@@ -54,7 +55,10 @@ export class VoteSigner {
     this.#block = block
   }
 
-  /** Signs and sends a draft whose inputs are durable. Returns undefined if the last-signed record has a later statement, which can happen after a crash. */
+  /**
+   * Signs and sends a draft whose inputs are durable. Returns undefined if the last-signed record has a later
+   * statement, which can happen after a crash.
+   */
   async sign(draft: Draft): Promise<AuthenticMessage | undefined> {
     const { self, networkId, validators, height } = this.#options
     const { statement, ...rest } = draft

@@ -1,9 +1,11 @@
 /**
- * `psephos backup`: copies a home from its files, whether its daemon runs or not. The copy has the settings, genesis file, card, peer id, keys (as encrypted
- * as they are), the record of the trustee's decryptions, and the database. It does not have the journal and the last-signed record. They would be outdated
- * when the backup is restored, and an outdated guard is worse than none (T31). `../repair/recovery.ts` replaces them.
+ * `psephos backup`: copies a home from its files, whether its daemon runs or not. The copy has the settings,
+ * genesis file, card, peer id, keys (as encrypted as they are), the record of the trustee's decryptions, and
+ * the database. It does not have the journal and the last-signed record. They would be outdated when the
+ * backup is restored, and an outdated guard is worse than none (T31). `../repair/recovery.ts` replaces them.
  *
- * A home that was never started has no database. A backup is still useful, because its keys exist nowhere else.
+ * A home that was never started has no database. A backup is still useful, because its keys exist nowhere
+ * else.
  */
 import { readdir, rm } from 'node:fs/promises'
 import { isAbsolute, join, relative, resolve } from 'node:path'
@@ -44,7 +46,10 @@ interface BackupOptions {
   readonly onProgress?: (done: number, total: number) => void
 }
 
-/** Copies a home. When it resolves, the copy is complete and durable. If it fails, nothing remains. Rejects with a `NodeError`. */
+/**
+ * Copies a home. When it resolves, the copy is complete and durable. If it fails, nothing remains. Rejects
+ * with a `NodeError`.
+ */
 export async function backupHome(options: BackupOptions): Promise<BackupManifest> {
   const home = await readAnyHome(options.home)
   return createDirectory(options.out, 'file-exists', (draft) => fill(home, draft, options)).catch(
@@ -100,12 +105,18 @@ async function copyChain(
   return head
 }
 
-/** Paths, relative to the home, of all existing files besides its data. A token file outside the home is not copied. */
+/**
+ * Paths, relative to the home, of all existing files besides its data. A token file outside the home is not
+ * copied.
+ */
 async function smallFiles({ directory, settings }: HomeOfNoNetwork): Promise<readonly string[]> {
   const folder = join(directory, DECRYPTED_FOLDER)
   const decrypted = (await exists(folder)) ? await readdir(folder) : []
   const paths = [
-    ...[genesisPath(directory), settingsPath(directory), peerIdPath(directory), cardPath(directory)],
+    genesisPath(directory),
+    settingsPath(directory),
+    peerIdPath(directory),
+    cardPath(directory),
     ...[DECRYPTED_PATH, ...CEREMONY_PATHS].map((path) => join(directory, path)),
     ...decrypted.filter((name) => name.endsWith('.json')).map((name) => join(folder, name)),
     ...Object.values(homeKeyFiles(directory)).map(({ path }) => path),
@@ -122,7 +133,9 @@ async function smallFiles({ directory, settings }: HomeOfNoNetwork): Promise<rea
 
 const STAGING = 'backup-'
 
-/** Removes the files that killed backups left. They keep tables on the disk that the database no longer needs. */
+/**
+ * Removes the files that killed backups left. They keep tables on the disk that the database no longer needs.
+ */
 async function removeStale(data: string): Promise<void> {
   for (const name of await readdir(data).catch(() => [])) {
     const pid = name.startsWith(STAGING) ? Number(name.slice(STAGING.length)) : Number.NaN

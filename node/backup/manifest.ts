@@ -1,6 +1,7 @@
 /**
- * The files of a backup and its manifest, `backup.json`. The manifest names the home and the last block, and has the length and SHA-256 of each file. It
- * detects damage by a storage medium, but not manipulation, because an attacker can change it too. The chain's certificates protect against that.
+ * The files of a backup and its manifest, `backup.json`. The manifest names the home and the last block, and
+ * has the length and SHA-256 of each file. It detects damage by a storage medium, but not manipulation,
+ * because an attacker can change it too. The chain's certificates protect against that.
  */
 import { createHash } from 'node:crypto'
 import { chmod, copyFile, mkdir, open, readdir, statfs } from 'node:fs/promises'
@@ -26,7 +27,9 @@ import {
   MAX_NAME_LENGTH,
 } from '../limits.ts'
 
-/** A file of a backup. Its path is relative to the backup's directory, with `/`. The hash is in hexadecimal. */
+/**
+ * A file of a backup. Its path is relative to the backup's directory, with `/`. The hash is in hexadecimal.
+ */
 interface BackupFile {
   readonly path: string
   readonly bytes: number
@@ -77,7 +80,10 @@ export function encodeManifest({ files, ...about }: BackupManifest): Uint8Array 
   return utf8(`${head},\n  "files": [\n${lines}\n  ]\n}\n`)
 }
 
-/** Decodes a manifest. Checks that every path stays inside the backup and that none is a guard against double signing. */
+/**
+ * Decodes a manifest. Checks that every path stays inside the backup and that none is a guard against double
+ * signing.
+ */
 export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, Refusal<'backup-invalid'>> {
   if (bytes.length > MAX_BACKUP_MANIFEST_BYTES)
     return refuse('backup-invalid', `${BACKUP_MANIFEST} has more than ${MAX_BACKUP_MANIFEST_BYTES} bytes`)
@@ -90,7 +96,10 @@ export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, Refusa
       )
 }
 
-/** Accepts only normalised relative paths. Of `data/` it accepts only the database, because the journal and the last-signed record must not be copied. */
+/**
+ * Accepts only normalised relative paths. Of `data/` it accepts only the database, because the journal and
+ * the last-signed record must not be copied.
+ */
 function isInside(path: string): boolean {
   const parts = path.split('/')
   if (parts.some((part) => part === '' || part === '.' || part === '..' || /[\\\p{C}]/u.test(part)))
@@ -144,7 +153,9 @@ async function settled(
   }
 }
 
-/** Fails with `disk-full` if the disk of a directory has no room for this many bytes and a backup's own files. */
+/**
+ * Fails with `disk-full` if the disk of a directory has no room for this many bytes and a backup's own files.
+ */
 export async function requireRoom(directory: string, bytes: number): Promise<void> {
   const { bavail, bsize } = await statfs(directory)
   const [free, needed] = [bavail * bsize, bytes + BACKUP_SLACK_BYTES]

@@ -1,6 +1,7 @@
 /**
- * `psephos restore`: makes a home from a backup after checking all of it, including a quorum's signatures of the last block. A restored validator does not vote
- * until the others have told their heights (`../repair/recovery.ts`). A restored trustee asks before it decrypts elections that have closed by now
+ * `psephos restore`: makes a home from a backup after checking all of it, including a quorum's signatures of
+ * the last block. A restored validator does not vote until the others have told their heights
+ * (`../repair/recovery.ts`). A restored trustee asks before it decrypts elections that have closed by now
  * (`../home/trustee-decryptions.ts`).
  */
 import { open } from 'node:fs/promises'
@@ -26,11 +27,17 @@ interface RestoreOptions {
 
 export interface Restored {
   readonly manifest: BackupManifest
-  /** `waits`: it asks the others first. `alone`: there are too few to ask. `joins`: it has no network yet. `observes`: no validator. */
+  /**
+   * `waits`: it asks the others first. `alone`: there are too few to ask. `joins`: it has no network yet.
+   * `observes`: no validator.
+   */
   readonly vote: 'waits' | 'alone' | 'joins' | 'observes'
 }
 
-/** Makes a home from a backup. If it fails, nothing remains. Rejects with a `NodeError`, whose message says what is wrong. */
+/**
+ * Makes a home from a backup. If it fails, nothing remains. Rejects with a `NodeError`, whose message says
+ * what is wrong.
+ */
 export async function restoreHome(options: RestoreOptions): Promise<Restored> {
   const manifest = await readManifest(options.backup)
   return createDirectory(options.home, 'file-exists', (draft) => fill(manifest, draft, options)).catch(

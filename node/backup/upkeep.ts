@@ -1,4 +1,7 @@
-/** `psephos db`: maintains the database of a home while no other process uses it. LevelDB's lock ensures this (`home-in-use`). */
+/**
+ * `psephos db`: maintains the database of a home while no other process uses it. LevelDB's lock ensures this
+ * (`home-in-use`).
+ */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { decodeHeaderOf, elections, loadStateFrom } from '../../core/ledger/index.ts'
@@ -17,7 +20,10 @@ import { dataPaths, exists, type PublicHome } from '../home/home.ts'
 import { nodeError } from '../lifetime.ts'
 import { type ChainFaults, faultsOfChain, type Thorough } from '../repair/check-chain.ts'
 
-/** Checks everything in a home's database and returns all errors. Rejects with `storage-damaged` if it cannot be read at all. */
+/**
+ * Checks everything in a home's database and returns all errors. Rejects with `storage-damaged` if it cannot
+ * be read at all.
+ */
 export function checkDatabase(home: PublicHome, thorough: Thorough): Promise<ChainFaults> {
   return withDatabase(home, (database) => faultsOfChain(database, home, thorough))
 }

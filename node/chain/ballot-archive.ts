@@ -1,4 +1,7 @@
-/** Reads finalised transactions from the chain store by id. Caches a few decoded blocks, because callers often read neighbouring transactions. */
+/**
+ * Reads finalised transactions from the chain store by id. Caches a few decoded blocks, because callers often
+ * read neighbouring transactions.
+ */
 import { assert, equalBytes, RecentMap, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { type AnyBallot, anyBallotJson } from '../../core/election/index.ts'
@@ -16,7 +19,10 @@ export interface BallotArchive {
 
 /** The same, for serving whole boards. */
 export interface BoardArchive extends BallotArchive {
-  /** Returns a function that reads the JSON of ballots. It is fast for callers that read a board in order, because it looks behind the last one first. */
+  /**
+   * Returns a function that reads the JSON of ballots. It is fast for callers that read a board in order,
+   * because it looks behind the last one first.
+   */
   texts(): (id: Uint8Array) => Promise<string>
 }
 

@@ -19,7 +19,10 @@ import type { Logger } from '../log.ts'
 import { type Chain, isWhole, type ProofsBy } from './chain.ts'
 import { divergence, fork } from './divergence.ts'
 
-/** Why a block is not proven. Only `unknown-set` is not the sender's fault: earlier blocks, which name the validators, are missing here. */
+/**
+ * Why a block is not proven. Only `unknown-set` is not the sender's fault: earlier blocks, which name the
+ * validators, are missing here.
+ */
 export type ProofRefusal = Refusal<'malformed' | 'bad-certificate' | 'unknown-set'>
 /** `not-next`: the block is here already, or earlier blocks are missing. */
 export type ImportRefusal = ProofRefusal | Refusal<'not-next'>
@@ -38,7 +41,10 @@ export interface ProvenBlock {
   readonly certificate: Certificate
 }
 
-/** Checks a block without using the chain's state: its form, that its transactions match the header, and that a quorum signed this block of this network. */
+/**
+ * Checks a block without using the chain's state: its form, that its transactions match the header, and that
+ * a quorum signed this block of this network.
+ */
 export function proveBlock(
   certified: CertifiedBlock,
   options: ImportOptions,
@@ -77,7 +83,10 @@ function proveHeader(
   return certificate
 }
 
-/** Commits a proven block if it is the next one. Rejects with a `NodeError` if the block contradicts the chain or does not execute. */
+/**
+ * Commits a proven block if it is the next one. Rejects with a `NodeError` if the block contradicts the chain
+ * or does not execute.
+ */
 export async function commitProven(
   { height, id, bytes, certificate }: ProvenBlock,
   proofsBy: ProofsBy,
@@ -109,8 +118,8 @@ async function commitNext(
 }
 
 /**
- * Imports the next block from a peer's announcement, after verifying its certificate and its ballots. Reads the body
- * only after the certificate has proved the header. Rejects like `commitProven`.
+ * Imports the next block from a peer's announcement, after verifying its certificate and its ballots. Reads
+ * the body only after the certificate has proved the header. Rejects like `commitProven`.
  */
 export async function importAnnounced(
   header: BlockHeader,

@@ -1,6 +1,7 @@
 /**
- * The finalised chain: holds the state at its head, executes blocks on top of it (each block once), and commits each height in one durable batch. A commit is
- * never undone, because every committed block has a quorum's certificate.
+ * The finalised chain: holds the state at its head, executes blocks on top of it (each block once), and
+ * commits each height in one durable batch. A commit is never undone, because every committed block has a
+ * quorum's certificate.
  */
 
 import type { Certificate } from '../../consensus/index.ts'
@@ -48,7 +49,10 @@ export interface ExecutedBlock extends WholeBlock {
   readonly areProofsDeferred: boolean
 }
 
-/** By `certificate`, this node relies on a quorum for now, because more than f honest validators have verified the proofs. */
+/**
+ * By `certificate`, this node relies on a quorum for now, because more than f honest validators have verified
+ * the proofs.
+ */
 export type ProofsBy = 'verification' | 'certificate'
 
 /** The last finalised block. Certified answers are proved against it. */
@@ -103,7 +107,10 @@ export class Chain {
     this.#committedAt = dependencies.clock.monotonic()
   }
 
-  /** Loads the stored state. Rejects with `storage-damaged`, or with `upgrade-needed` if this release cannot continue from there. */
+  /**
+   * Loads the stored state. Rejects with `storage-damaged`, or with `upgrade-needed` if this release cannot
+   * continue from there.
+   */
   static async open(
     options: { readonly genesis: Genesis; readonly networkId: Uint8Array; readonly release?: Release },
     dependencies: ChainDependencies,
@@ -151,12 +158,18 @@ export class Chain {
     this.#listeners.push(listener)
   }
 
-  /** Remembers that a transaction's signature and proofs are valid, so that executing a block does not verify them again. */
+  /**
+   * Remembers that a transaction's signature and proofs are valid, so that executing a block does not verify
+   * them again.
+   */
   rememberVerified(id: string): void {
     this.#verified.set(id, true)
   }
 
-  /** Also counts the transactions as verified for which this function is true. The pool has most of them anyway, and a second table would cost time. */
+  /**
+   * Also counts the transactions as verified for which this function is true. The pool has most of them
+   * anyway, and a second table would cost time.
+   */
   relyOn(isVerified: (id: string) => boolean): void {
     this.#isVerifiedElsewhere = isVerified
   }
@@ -165,12 +178,18 @@ export class Chain {
     return this.#isVerifiedElsewhere(id) || this.#verified.has(id)
   }
 
-  /** Whether a final block has this transaction. Only for the pool, because the index knows 8 bytes of each id. */
+  /**
+   * Whether a final block has this transaction. Only for the pool, because the index knows 8 bytes of each
+   * id.
+   */
   async isFinal(id: Uint8Array): Promise<boolean> {
     return (await this.#dependencies.store.places(id)).length > 0
   }
 
-  /** Builds a block on top of the head. Also returns the candidates that the ledger rejected, with the reasons. */
+  /**
+   * Builds a block on top of the head. Also returns the candidates that the ledger rejected, with the
+   * reasons.
+   */
   async build(
     candidates: readonly Decoded[],
     time: number,
@@ -192,9 +211,10 @@ export class Chain {
   }
 
   /**
-   * Executes a block on top of the head. Checks everything except the block's time against our clock: first the cheap rules, then the ballots' proofs
-   * (letting other work run in between), then the ledger's execution. With `certificate`, the proofs may be left for later. Such a block may only be
-   * committed, and is not remembered as one that this node found valid.
+   * Executes a block on top of the head. Checks everything except the block's time against our clock: first
+   * the cheap rules, then the ballots' proofs (letting other work run in between), then the ledger's
+   * execution. With `certificate`, the proofs may be left for later. Such a block may only be committed, and
+   * is not remembered as one that this node found valid.
    */
   async execute(
     block: WholeBlock,
@@ -204,7 +224,8 @@ export class Chain {
     if (known !== undefined) return ok(known)
     const state = this.#state
     demandKnownVersion(state)
-    // The ledger checks both again. Here they save verifying and loading the ballots of a block that cannot follow.
+    // The ledger checks both again. Here they save verifying and loading the ballots of a block that cannot
+    // follow.
     const header = checkHeader(state, block.header)
     if (!header.ok) return header
     const arranged = checkArrangement(block.transactions)
@@ -223,12 +244,18 @@ export class Chain {
     return ok(areProofsDeferred ? executed : this.#remember(executed))
   }
 
-  /** This node has verified the proofs of all ballots up to this height. Above it, some are accepted on certificates. */
+  /**
+   * This node has verified the proofs of all ballots up to this height. Above it, some are accepted on
+   * certificates.
+   */
   proofsVerifiedTo(): number {
     return this.#dependencies.store.proofsVerifiedTo()
   }
 
-  /** Commits a block whose certificate the caller has verified. Returns false if its height is committed already; fails with `fork` if by another block. */
+  /**
+   * Commits a block whose certificate the caller has verified. Returns false if its height is committed
+   * already; fails with `fork` if by another block.
+   */
   commit(block: ExecutedBlock, certificate: Certificate): Promise<boolean> {
     return this.#commits.take(() => this.#commit(block, certificate))
   }
@@ -281,7 +308,10 @@ export class Chain {
     return executed
   }
 
-  /** Verifies the proofs of ballots. Skips ballots of unknown elections, because the ledger will refuse them anyway. */
+  /**
+   * Verifies the proofs of ballots. Skips ballots of unknown elections, because the ledger will refuse them
+   * anyway.
+   */
   async #verifyBallots(state: State, ballots: readonly Decoded[]): Promise<Result<void, BlockRejection>> {
     const jobs = ballots.flatMap((decoded) => {
       const { transaction } = decoded
@@ -315,7 +345,10 @@ export class Chain {
   }
 }
 
-/** Whether a block contains exactly the transactions that its header names. If so, the block's id determines its bytes. */
+/**
+ * Whether a block contains exactly the transactions that its header names. If so, the block's id determines
+ * its bytes.
+ */
 export function isWhole(block: Block): boolean {
   return equalBytes(block.header.transactionsRoot, transactionsRoot(block.transactions))
 }

@@ -1,6 +1,6 @@
 /**
- * Errors that stop a node because a quorum has certified something that contradicts it. Either more than a third of the validators is faulty, or this release
- * is.
+ * Errors that stop a node because a quorum has certified something that contradicts it. Either more than a
+ * third of the validators is faulty, or this release is.
  */
 import { NodeError } from '../error.ts'
 

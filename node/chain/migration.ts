@@ -1,4 +1,7 @@
-/** Opens a chain that an older release may have stored. Converts it to the current layout first and logs the progress. */
+/**
+ * Opens a chain that an older release may have stored. Converts it to the current layout first and logs the
+ * progress.
+ */
 import { subjectsOfBlock } from '../../core/ledger/index.ts'
 import { type ChainStore, type Database, openChainStore } from '../../storage/index.ts'
 import type { Clock } from '../clock.ts'

@@ -1,7 +1,9 @@
 /**
- * Protocol upgrades in a node. The chain says which version holds at which height (core/ledger/governance/governance.ts), and each release knows some versions. If the next
- * block has a version that this release does not know, the node stops before it executes, proposes or signs anything at that height. So two releases can never
- * disagree about a block. The log and `psephos status` announce this long before.
+ * Protocol upgrades in a node. The chain says which version holds at which height
+ * (core/ledger/governance/governance.ts), and each release knows some versions. If the next block has a
+ * version that this release does not know, the node stops before it executes, proposes or signs anything at
+ * that height. So two releases can never disagree about a block. The log and `psephos status` announce this
+ * long before.
  */
 import type { Release, State } from '../../core/ledger/index.ts'
 import { governance, newestOf, protocolVersionAt, rulesOf } from '../../core/ledger/index.ts'
@@ -63,7 +65,10 @@ export class UpgradeWatch {
     return { ...common, upgrade: { version, from, blocksLeft, aboutMs, isKnown } }
   }
 
-  /** Logs a decided upgrade once. If this release does not know the version, warns again each time half of the remaining blocks have passed. */
+  /**
+   * Logs a decided upgrade once. If this release does not know the version, warns again each time half of the
+   * remaining blocks have passed.
+   */
   #logUpgrade(): void {
     const { upgrade, knownTo } = this.standing()
     if (upgrade === undefined) return

@@ -1,7 +1,9 @@
 /**
- * Verifies the proofs that were accepted on certificates. While a node catches up, it does not verify the ballots of certified blocks, because more than f
- * honest validators have done so. This class verifies them afterwards in the background, from the lowest height on. Its progress is durable, so that it
- * continues after a restart. An invalid proof means that more than a third of the validators is faulty, and stops the node.
+ * Verifies the proofs that were accepted on certificates. While a node catches up, it does not verify the
+ * ballots of certified blocks, because more than f honest validators have done so. This class verifies them
+ * afterwards in the background, from the lowest height on. Its progress is durable, so that it continues
+ * after a restart. An invalid proof means that more than a third of the validators is faulty, and stops the
+ * node.
  *
  * It has the lowest priority: it works only while the node has all proven blocks, and other ballots go first.
  */
@@ -41,7 +43,9 @@ export class Recheck {
     })
   }
 
-  /** Any block can leave work: one that is stored while progress is being saved does not count as verified. */
+  /**
+   * Any block can leave work: one that is stored while progress is being saved does not count as verified.
+   */
   afterCommit(): void {
     this.#startIfBehind()
   }
@@ -51,7 +55,10 @@ export class Recheck {
     this.#startIfBehind()
   }
 
-  /** Stops and waits for running work. Ballots that were verified since progress was last saved are verified again after a restart. */
+  /**
+   * Stops and waits for running work. Ballots that were verified since progress was last saved are verified
+   * again after a restart.
+   */
   async stop(): Promise<void> {
     this.#isStopped = true
     this.#stop()
@@ -103,7 +110,10 @@ export class Recheck {
     onDone()
   }
 
-  /** Verifies a block and returns how many of its ballots needed it. Returns undefined if the node is stopping. */
+  /**
+   * Verifies a block and returns how many of its ballots needed it. Returns undefined if the node is
+   * stopping.
+   */
   async #verifyBlock(height: number): Promise<number | undefined> {
     const { store, verifier } = this.#dependencies
     const stored = await store.block(height)
@@ -129,7 +139,8 @@ export class Recheck {
     const block = decodeBlock(bytes)
     if (!block.ok) return undefined
     const jobs: BallotJob[] = []
-    // An election's keys and rules are fixed when it opens, so the current state gives the same result as the state at that height.
+    // An election's keys and rules are fixed when it opens, so the current state gives the same result as the
+    // state at that height.
     const electionBy: FindBelenios = (uuid) => beleniosElection(chain.state(), uuid)
     for (const encoded of block.value.transactions) {
       const decoded = decodeSparingWithId(encoded, electionBy)

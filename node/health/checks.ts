@@ -1,4 +1,7 @@
-/** Decides whether a node is ready. `warn`: the operator should act soon. `fail`: clients should use another node. */
+/**
+ * Decides whether a node is ready. `warn`: the operator should act soon. `fail`: clients should use another
+ * node.
+ */
 import { durationText } from '../../core/base/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import {
@@ -48,7 +51,10 @@ interface Rule extends Pick<Check, 'name' | 'unit'> {
   readonly isLeast?: true
   readonly fails?: (vitals: Vitals) => boolean
   readonly advice: string
-  /** Describes the problem of this machine. Absent if the check concerns the network, which `situations.ts` explains. */
+  /**
+   * Describes the problem of this machine. Absent if the check concerns the network, which `situations.ts`
+   * explains.
+   */
   readonly problem?: (value: number) => string
 }
 
@@ -59,7 +65,8 @@ const RULES: readonly Rule[] = [
     value: ({ height, othersHeight }) =>
       othersHeight === undefined ? undefined : Math.max(0, othersHeight - height),
     limits: () => ({ fail: MAX_BLOCKS_BEHIND }),
-    // Sometimes gossip loses a block and the node fetches it. Being one block behind is therefore not a failure.
+    // Sometimes gossip loses a block and the node fetches it. Being one block behind is therefore not a
+    // failure.
     fails: ({ isCatchingUp, height, othersHeight = Number.POSITIVE_INFINITY }) =>
       isCatchingUp && othersHeight > height + 1,
     advice: 'it is catching up with the others: wait; if the number does not fall, see its log',
@@ -91,7 +98,8 @@ const RULES: readonly Rule[] = [
     name: 'verification',
     unit: 'ballots',
     value: ({ verifying }) => verifying,
-    // Above the first limit, clients will soon be told to come again. At the second, other nodes' ballots also have to wait.
+    // Above the first limit, clients will soon be told to come again. At the second, other nodes' ballots
+    // also have to wait.
     limits: () => ({ warn: MAX_SUBMITTED_JOBS / 2, fail: MAX_VERIFIER_JOBS }),
     advice: 'give the node more cores, and see verifierThreads in node.yaml',
     problem: (ballots) => `${ballots} ballots wait to be verified`,
@@ -173,7 +181,10 @@ export function timeText(ms: number): string {
   return ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`
 }
 
-/** Logs whether the node is ready, once after the start and whenever it changes, until the returned function is called. */
+/**
+ * Logs whether the node is ready, once after the start and whenever it changes, until the returned function
+ * is called.
+ */
 export function watchReadiness(
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
   checks: () => readonly Check[],

@@ -1,4 +1,7 @@
-/** Records how the last heights went: how long each took, how many rounds it needed, and which validators delayed it. Logs the slow ones. */
+/**
+ * Records how the last heights went: how long each took, how many rounds it needed, and which validators
+ * delayed it. Logs the slow ones.
+ */
 
 import { type HeightReport, maxFaulty, proposerOf, quorum } from '../../consensus/index.ts'
 import { durationText, listText } from '../../core/base/index.ts'
@@ -77,7 +80,10 @@ export interface PastHeight {
   readonly late: readonly string[]
 }
 
-/** How slow a height was. `info`: it lost a round. `warn`: no block became final for longer than a network should need. */
+/**
+ * How slow a height was. `info`: it lost a round. `warn`: no block became final for longer than a network
+ * should need.
+ */
 export type Slowness = 'none' | 'info' | 'warn'
 
 interface Series {
@@ -92,8 +98,9 @@ interface Series {
 }
 
 /**
- * Logs slow heights. While one of n validators is offline, every n-th height loses a round. So the log has only the first slow height, those with news (another
- * late validator, or a much longer time), their number once an hour, and the end.
+ * Logs slow heights. While one of n validators is offline, every n-th height loses a round. So the log has
+ * only the first slow height, those with news (another late validator, or a much longer time), their number
+ * once an hour, and the end.
  */
 export class SlowHeights {
   readonly #logger: Logger

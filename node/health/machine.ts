@@ -1,4 +1,7 @@
-/** Measures the free space on the disk of a home and the delays of the event loop every few seconds, so that reading the values takes no time. */
+/**
+ * Measures the free space on the disk of a home and the delays of the event loop every few seconds, so that
+ * reading the values takes no time.
+ */
 import { statfs } from 'node:fs/promises'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import type { Clock, Timer } from '../clock.ts'

@@ -1,6 +1,7 @@
 /**
- * Explains in words why a node waits, for `psephos status`, `psephos top`, `/consensus` and the log. The most important situation comes first. A node cannot
- * know whether a silent validator is down or only unreachable from here, so the texts allow for both.
+ * Explains in words why a node waits, for `psephos status`, `psephos top`, `/consensus` and the log. The most
+ * important situation comes first. A node cannot know whether a silent validator is down or only unreachable
+ * from here, so the texts allow for both.
  */
 
 import type { HeightReport } from '../../consensus/index.ts'
@@ -63,7 +64,10 @@ const ROWS: readonly Row[] = [
   { code: 'late-validators', isWaiting: false, say: lateValidators },
 ]
 
-/** All current problems: at most one that stops this node, then those that do not stop it, then those of its machine. */
+/**
+ * All current problems: at most one that stops this node, then those that do not stop it, then those of its
+ * machine.
+ */
 export function situationsOf(scene: Scene): readonly Situation[] {
   const found: Situation[] = []
   for (const { code, isWaiting, say } of ROWS) {
@@ -128,7 +132,8 @@ function stalled({ timing, report, vitals }: Scene): string | undefined {
 }
 
 function silentValidators({ timing, restored, vitals: { validators, quorum } }: Scene): string | undefined {
-  // A restored node without a vote cannot know whether the others go on. The situation `restored` already names the validators that it waits for.
+  // A restored node without a vote cannot know whether the others go on. The situation `restored` already
+  // names the validators that it waits for.
   if (restored !== undefined) return undefined
   const silent = validators.filter(({ isSilent }) => isSilent)
   const spare = validators.length - silent.length - quorum

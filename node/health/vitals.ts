@@ -1,6 +1,7 @@
 /**
- * The measurements for a node's health checks. No part of the node reports its own health, because a part that has stopped could not report that. A validator's
- * signed votes show that it takes part, whichever peer forwards them. If its node answers status requests but does not vote, it has another problem.
+ * The measurements for a node's health checks. No part of the node reports its own health, because a part
+ * that has stopped could not report that. A validator's signed votes show that it takes part, whichever peer
+ * forwards them. If its node answers status requests but does not vote, it has another problem.
  */
 
 import { maxFaulty, quorum, type StatementKind, timeoutMs } from '../../consensus/index.ts'
@@ -30,7 +31,10 @@ export interface Vitals extends MachineReadings {
   readonly quorum: number
   /** Transactions whose proofs are being verified or wait for it. */
   readonly verifying: number
-  /** How far this node's clock is ahead of the others'. Negative if it is behind. Absent if no node has told its time. */
+  /**
+   * How far this node's clock is ahead of the others'. Negative if it is behind. Absent if no node has told
+   * its time.
+   */
   readonly clockOffsetMs?: number
   /** How far the time of the last block is ahead of this node's clock. 0 if it is not. */
   readonly chainLeadMs: number
@@ -52,7 +56,10 @@ export interface Presence {
   readonly isSilent: boolean
   /** The last known height of its node. Absent if the node is not connected. */
   readonly standsAt?: number
-  /** How long its node has answered every question about its height. Absent if the node did not answer the last one. */
+  /**
+   * How long its node has answered every question about its height. Absent if the node did not answer the
+   * last one.
+   */
   readonly answersForMs?: number
 }
 
@@ -139,7 +146,10 @@ interface Claim {
   readonly clockLeadMs: number
 }
 
-/** What validators' nodes report. Other nodes count only if there are none, because anyone can run any number of them. */
+/**
+ * What validators' nodes report. Other nodes count only if there are none, because anyone can run any number
+ * of them.
+ */
 function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]): readonly Claim[] {
   const validators = nodes.filter((id) => genesis.validators.some((validator) => isPeerOf(validator, id)))
   return (validators.length > 0 ? validators : nodes).flatMap((id) => {
@@ -148,13 +158,19 @@ function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]):
   })
 }
 
-/** The highest height that more than `faulty` nodes claim, or the lowest claim if there are fewer. So `faulty` liars cannot make this node look late. */
+/**
+ * The highest height that more than `faulty` nodes claim, or the lowest claim if there are fewer. So `faulty`
+ * liars cannot make this node look late.
+ */
 export function honestHeight(claims: readonly Pick<Claim, 'height'>[], faulty: number): number | undefined {
   const descending = claims.map(({ height }) => height).sort((a, b) => b - a)
   return descending[Math.min(faulty, descending.length - 1)]
 }
 
-/** The median or, of two middle values, the one nearer to 0. So if half of the answers are lies, they can hide a wrong clock but not make a right one look wrong. */
+/**
+ * The median or, of two middle values, the one nearer to 0. So if half of the answers are lies, they can hide
+ * a wrong clock but not make a right one look wrong.
+ */
 export function medianTowardsZero(values: readonly number[]): number | undefined {
   const sorted = [...values].sort((a, b) => a - b)
   const low = sorted[Math.floor((sorted.length - 1) / 2)]
@@ -163,7 +179,10 @@ export function medianTowardsZero(values: readonly number[]): number | undefined
   return low > 0 ? low : Math.min(high, 0)
 }
 
-/** A node counts as stuck after this time without a block: a heartbeat, the rounds that faulty proposers may cost in a row, and one more round. */
+/**
+ * A node counts as stuck after this time without a block: a heartbeat, the rounds that faulty proposers may
+ * cost in a row, and one more round.
+ */
 export function progressLimitMs(parameters: Parameters, validators: number): number {
   const lost = Math.min(maxFaulty(validators), MAX_LOST_ROUNDS)
   let limit = parameters.heartbeatMs

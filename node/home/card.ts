@@ -1,15 +1,18 @@
 /**
- * The card of a party that founds a network: an institution with its validator and trustee, an administrator, or a registrar. It is public and holds what the
- * other founders need to know. The genesis file is made from all cards (`founding.ts`).
+ * The card of a party that founds a network: an institution with its validator and trustee, an administrator,
+ * or a registrar. It is public and holds what the other founders need to know. The genesis file is made from
+ * all cards (`founding.ts`).
  *
  *     {"office":"validator","name":TEXT,"publicKey":HEX,"trustee":HEX,"addresses":[MULTIADDR],"made":TIME,"signatures":[HEX,HEX]}
  *     {"office":"administrator" or "registrar","name":TEXT,"publicKey":HEX,"made":TIME,"signatures":[HEX]}
  *
- * Each key in a card signs it, so a card that was changed on its way, or that contains another party's key, is refused. A signature cannot prove who owns a
- * key. For that, the founders compare the network id by telephone, because it depends on all cards. The signed bytes contain no network id, because the
- * network has none yet. So a card is valid for any network that its owner joins.
+ * Each key in a card signs it, so a card that was changed on its way, or that contains another party's key,
+ * is refused. A signature cannot prove who owns a key. For that, the founders compare the network id by
+ * telephone, because it depends on all cards. The signed bytes contain no network id, because the network has
+ * none yet. So a card is valid for any network that its owner joins.
  *
- * A trustee that joins later has a short card, `{"name":TEXT,"publicKey":HEX}`, without a signature. Drafts accept both kinds of card.
+ * A trustee that joins later has a short card, `{"name":TEXT,"publicKey":HEX}`, without a signature. Drafts
+ * accept both kinds of card.
  */
 import * as z from 'zod'
 import {
@@ -35,7 +38,9 @@ import { NodeError } from '../error.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'
 import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES, MAX_NAME_LENGTH } from '../limits.ts'
 
-/** The name, the public key of the office in hexadecimal, and the time in ISO 8601 in UTC, to the millisecond. */
+/**
+ * The name, the public key of the office in hexadecimal, and the time in ISO 8601 in UTC, to the millisecond.
+ */
 interface CardFields {
   readonly name: string
   readonly publicKey: string
@@ -161,7 +166,10 @@ export function trusteeCard(name: string, seed: Uint8Array): TrusteeCard {
   return { name, publicKey: toHex(trusteePublicKey(seed)) }
 }
 
-/** Returns the trustee in the JSON value of an institution's card. Undefined if the value is not such a card or its signatures are invalid. */
+/**
+ * Returns the trustee in the JSON value of an institution's card. Undefined if the value is not such a card
+ * or its signatures are invalid.
+ */
 export function trusteeOf(value: unknown): TrusteeCard | undefined {
   const card = verifyCard(value)
   return card.ok && card.value.office === 'validator'
@@ -175,7 +183,10 @@ export function decodeTrusteeCard(file: Uint8Array): TrusteeCard | undefined {
   return short.success ? short.data : trusteeOf(value)
 }
 
-/** The signed bytes: a domain tag and a JSON array of the fields in a fixed order. They do not depend on the form of the file. */
+/**
+ * The signed bytes: a domain tag and a JSON array of the fields in a fixed order. They do not depend on the
+ * form of the file.
+ */
 function signedBytes(card: ValidatorFields | OfficeFields): Uint8Array {
   const { office, name, made } = card
   const addresses = card.office === 'validator' ? card.addresses : []

@@ -10,7 +10,8 @@
  *     keys/trustee.seed     all secrets of the trustee follow from it and the finalised chain (missing: not a trustee)
  *     data/                 database, journal and last-signed record; created by the daemon, and locked by the process that uses the home
  *
- * The three keys are either plain or encrypted with one passphrase. Each key file opens only for its own purpose (`../keys/keystore.ts`).
+ * The three keys are either plain or encrypted with one passphrase. Each key file opens only for its own
+ * purpose (`../keys/keystore.ts`).
  */
 
 import { mkdir, readFile, stat } from 'node:fs/promises'
@@ -61,7 +62,10 @@ export function homeKeyFiles(directory: string): Readonly<Record<keyof NodeKeys,
 
 export const BACKUP_MANIFEST = 'backup.json'
 
-/** Paths of a node's stored data. `restored` and `goesFirst` exist only in a restored home (`repair/restored-home.ts`). */
+/**
+ * Paths of a node's stored data. `restored` and `goesFirst` exist only in a restored home
+ * (`repair/restored-home.ts`).
+ */
 export type DataPaths = Readonly<
   Record<'data' | 'database' | 'journal' | 'lastSigned' | 'restored' | 'goesFirst', string>
 >
@@ -85,7 +89,10 @@ export interface HomeContent {
   readonly card?: Uint8Array
 }
 
-/** Creates a home directory durably. Never overwrites an existing file (`home-exists`). With a protection, all keys are encrypted. */
+/**
+ * Creates a home directory durably. Never overwrites an existing file (`home-exists`). With a protection, all
+ * keys are encrypted.
+ */
 export async function createHome(
   directory: string,
   content: HomeContent & { readonly genesisFile: Uint8Array },
@@ -135,7 +142,10 @@ export async function createHomeOfNoNetwork(
   return { settings, peerId }
 }
 
-/** Creates the home of a node that does not vote: it has only a network key. Fails with `home-exists` if the directory is not empty. */
+/**
+ * Creates the home of a node that does not vote: it has only a network key. Fails with `home-exists` if the
+ * directory is not empty.
+ */
 export async function createObserverHome(
   path: string,
   content: { readonly genesisFile: Uint8Array; readonly settings: NodeSettings },
@@ -183,7 +193,10 @@ export async function readAnyHome(directory: string): Promise<PublicHome | HomeO
   return { ...requireGenesis(await read(path), path), ...(await readOwn(directory)) }
 }
 
-/** Fails if the directory is a backup. `psephos restore` would refuse a backup that was changed or whose database was opened. */
+/**
+ * Fails if the directory is a backup. `psephos restore` would refuse a backup that was changed or whose
+ * database was opened.
+ */
 export async function refuseBackup(directory: string): Promise<void> {
   if (await exists(join(directory, BACKUP_MANIFEST)))
     throw new NodeError('home-missing', `${directory} is a backup: psephos restore makes a home of it`)
@@ -196,7 +209,10 @@ async function readOwn(directory: string): Promise<HomeOfNoNetwork> {
   return present({ directory, settings, peerId })
 }
 
-/** Reads a home with all its keys, or only the network key. Calls `ask` at most once, and only if a key is encrypted. */
+/**
+ * Reads a home with all its keys, or only the network key. Calls `ask` at most once, and only if a key is
+ * encrypted.
+ */
 export async function openHome(
   directory: string,
   ask?: AskPassphrase,

@@ -1,6 +1,7 @@
 /**
- * Applies a changed `node.yaml` while the process runs (SIGHUP): the log level and, in a daemon, the peers. Other changes need a restart, and the log names
- * them. A file with errors changes nothing. Values that were set for this run only (`--log-level`, `--peer`) stay until the file's own value changes.
+ * Applies a changed `node.yaml` while the process runs (SIGHUP): the log level and, in a daemon, the peers.
+ * Other changes need a restart, and the log names them. A file with errors changes nothing. Values that were
+ * set for this run only (`--log-level`, `--peer`) stay until the file's own value changes.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { reasonOf } from '../../core/base/index.ts'
@@ -14,7 +15,10 @@ export interface Reloadable {
   readonly keepPeers?: (peers: readonly string[]) => void
 }
 
-/** Returns a function to call when the settings of a home may have changed. Calls run one after the other and never reject. The log reports the result. */
+/**
+ * Returns a function to call when the settings of a home may have changed. Calls run one after the other and
+ * never reject. The log reports the result.
+ */
 export function createReload(
   { directory, settings }: Pick<Home, 'directory' | 'settings'>,
   { logger, keepPeers }: Reloadable,

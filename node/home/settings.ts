@@ -1,7 +1,8 @@
 /**
- * A node's settings: the file `node.yaml` in its home. The operator decides on them, and other nodes need not agree. The file is YAML 1.2 without anchors and
- * tags, so JSON is also accepted. Unknown keys, wrong types and contradictions are refused with the name of the setting. Each setting is described only here.
- * The generated file, `psephos config` and the manual use this text.
+ * A node's settings: the file `node.yaml` in its home. The operator decides on them, and other nodes need not
+ * agree. The file is YAML 1.2 without anchors and tags, so JSON is also accepted. Unknown keys, wrong types
+ * and contradictions are refused with the name of the setting. Each setting is described only here. The
+ * generated file, `psephos config` and the manual use this text.
  */
 import { isIP } from 'node:net'
 import { availableParallelism } from 'node:os'
@@ -106,7 +107,10 @@ const SETTINGS = z.strictObject({
   ),
 })
 
-/** The settings with the defaults of this machine for missing values. Settings whose absence switches something off stay absent. */
+/**
+ * The settings with the defaults of this machine for missing values. Settings whose absence switches
+ * something off stay absent.
+ */
 export function inForce(
   settings: NodeSettings,
 ): NodeSettings & Required<Pick<NodeSettings, 'logFormat' | 'verifierThreads'>> {
@@ -161,7 +165,10 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
   return { ...(faults.length === 0 && { settings }), faults, lineOf }
 }
 
-/** Parses the text or the bytes of `node.yaml`. Fails with `settings-invalid`, which names `place` and the first faulty setting. */
+/**
+ * Parses the text or the bytes of `node.yaml`. Fails with `settings-invalid`, which names `place` and the
+ * first faulty setting.
+ */
 export function parseSettings(file: string | Uint8Array, place: string): NodeSettings {
   const { settings, faults } = checkSettings(file)
   if (settings !== undefined) return settings
@@ -232,7 +239,10 @@ interface YamlFile {
   lineOf(path: readonly PropertyKey[]): number | undefined
 }
 
-/** Reads YAML 1.2 and remembers the line of each value. Anchors and tags are not allowed. JSON is also valid YAML. */
+/**
+ * Reads YAML 1.2 and remembers the line of each value. Anchors and tags are not allowed. JSON is also valid
+ * YAML.
+ */
 function readYaml(text: string): YamlFile {
   const { document, fault, lineAt } = parseYaml(text)
   const lineOf = (path: readonly PropertyKey[]): number | undefined => {

@@ -1,6 +1,6 @@
 /**
- * Records what the trustee of a home has decrypted and what its operator allows, in small files in the home's folder
- * `trustee/`. The daemon and `psephos trustee run` share them.
+ * Records what the trustee of a home has decrypted and what its operator allows, in small files in the home's
+ * folder `trustee/`. The daemon and `psephos trustee run` share them.
  *
  *     decrypted.json   which tally was decrypted for which election. Written and synced before a partial decryption is sent, and included in backups.
  *                      A trustee that loses it could be made to decrypt a second tally, and the difference of two tallies can reveal a single ballot. It
@@ -14,8 +14,8 @@
  *     waiting.json     decryptions that wait for the operator. `psephos trustee allow` reads them here, because another process holds the database's lock.
  *     allowed.json     decryptions that the operator has allowed
  *
- * A home that was restored from a backup does not know what was decrypted after the backup. So the record has the time of the restoration, and elections that
- * had closed by then wait for the operator.
+ * A home that was restored from a backup does not know what was decrypted after the backup. So the record has
+ * the time of the restoration, and elections that had closed by then wait for the operator.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -33,15 +33,15 @@ export interface DecryptionOf {
   /** The trustee's public key in hexadecimal. */
   readonly trustee: string
   /**
-   * `tickets`: batches of tickets of voters who voted on paper. `ceremony`: a step that waits for the operator. Later
-   * protocol versions may add kinds.
+   * `tickets`: batches of tickets of voters who voted on paper. `ceremony`: a step that waits for the
+   * operator. Later protocol versions may add kinds.
    */
   readonly kind: 'tally' | 'tickets' | 'ceremony'
 }
 
 /**
- * A decryption. `hash` identifies the tally in hexadecimal: its hash in the election's archive. If ballots are mixed, it is the SHA-256 of the sums and of the
- * shuffled ciphertexts.
+ * A decryption. `hash` identifies the tally in hexadecimal: its hash in the election's archive. If ballots
+ * are mixed, it is the SHA-256 of the sums and of the shuffled ciphertexts.
  */
 export interface Decryption extends DecryptionOf {
   readonly hash: string
@@ -144,7 +144,10 @@ export class Decryptions {
     await this.#add(decryption)
   }
 
-  /** Resolves when the record of a batch is durable. Rejects if one of its tickets is on record in another batch. */
+  /**
+   * Resolves when the record of a batch is durable. Rejects if one of its tickets is on record in another
+   * batch.
+   */
   async recordTickets(batch: TicketDecryption): Promise<void> {
     const before = (await this.#allOf(batch)) as readonly TicketDecryption[]
     if (before.some(({ hash }) => hash === batch.hash)) return

@@ -1,4 +1,7 @@
-/** Parses YAML 1.2 (JSON included) that people type, and explains mistakes in it. Used for `node.yaml` and for the files of clerks. */
+/**
+ * Parses YAML 1.2 (JSON included) that people type, and explains mistakes in it. Used for `node.yaml` and for
+ * the files of clerks.
+ */
 import { type Document, LineCounter, parseDocument } from 'yaml'
 
 export interface Fault {
@@ -12,7 +15,10 @@ export interface YamlDocument {
   lineAt(offset: number): number
 }
 
-/** Parses a text whose lines end in \n. Blanks and tabs that people type or paste count as plain blanks before a value and at the beginning of a line. */
+/**
+ * Parses a text whose lines end in \n. Blanks and tabs that people type or paste count as plain blanks before
+ * a value and at the beginning of a line.
+ */
 export function parseYaml(typed: string): YamlDocument {
   const text = withPlainBlanks(typed)
   const lines = new LineCounter()

@@ -36,7 +36,10 @@ function readiness(vitals: Vitals, isVerbose: boolean): HttpAnswer {
   return { ...jsonAnswer({}, status), body: `{${head},"checks":[\n${lines}\n]}\n` }
 }
 
-/** The current height with the names of validators, for people and dashboards: who voted in which round, and what the height waits for. */
+/**
+ * The current height with the names of validators, for people and dashboards: who voted in which round, and
+ * what the height waits for.
+ */
 function consensusView({
   height,
   consensus,

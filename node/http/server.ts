@@ -1,9 +1,10 @@
 /**
- * The HTTP server of a daemon, for probes, monitors and people. It is read-only: no endpoint changes anything or knows a secret. Only the node's operator
- * relies on the answers. `endpoints.ts` has the endpoints.
+ * The HTTP server of a daemon, for probes, monitors and people. It is read-only: no endpoint changes anything
+ * or knows a secret. Only the node's operator relies on the answers. `endpoints.ts` has the endpoints.
  *
- * Without a token, only this machine can connect. That includes the browsers on it. A foreign web page whose host name resolves to 127.0.0.1 (DNS rebinding)
- * could then read the endpoints. The requests of such a page name the foreign host, so the server refuses them.
+ * Without a token, only this machine can connect. That includes the browsers on it. A foreign web page whose
+ * host name resolves to 127.0.0.1 (DNS rebinding) could then read the endpoints. The requests of such a page
+ * name the foreign host, so the server refuses them.
  */
 import { timingSafeEqual } from 'node:crypto'
 import { lookup } from 'node:dns/promises'
@@ -36,7 +37,10 @@ export function jsonAnswer(value: object, status = 200): HttpAnswer {
   return { status, contentType: 'application/json; charset=utf-8', body: `${JSON.stringify(value)}\n` }
 }
 
-/** Serves the endpoints to requests with `Authorization: Bearer TOKEN` or, without a token, to requests for this machine's own names. */
+/**
+ * Serves the endpoints to requests with `Authorization: Bearer TOKEN` or, without a token, to requests for
+ * this machine's own names.
+ */
 export async function startHttpServer(
   { address, token }: { readonly address: HttpAddress; readonly token?: string | undefined },
   endpoints: readonly Endpoint[],

@@ -1,6 +1,7 @@
 /**
- * The keys of a node and their files. A key file is either plain (64 hexadecimal digits and a newline, unencrypted) or a keystore (`keystore.ts`). Both have
- * mode 0600, and a file that the group or others may access is refused. Files are written completely or not at all, and new keys never overwrite old ones.
+ * The keys of a node and their files. A key file is either plain (64 hexadecimal digits and a newline,
+ * unencrypted) or a keystore (`keystore.ts`). Both have mode 0600, and a file that the group or others may
+ * access is refused. Files are written completely or not at all, and new keys never overwrite old ones.
  */
 import { randomUUID } from 'node:crypto'
 import { type FileHandle, open, unlink } from 'node:fs/promises'
@@ -113,7 +114,10 @@ export async function readKeyFile(path: string): Promise<Uint8Array> {
   }
 }
 
-/** Reads the token for HTTP, if the settings name a file. Fails with `key-missing`, `key-exposed` or `key-invalid`. */
+/**
+ * Reads the token for HTTP, if the settings name a file. Fails with `key-missing`, `key-exposed` or
+ * `key-invalid`.
+ */
 export async function readHttpToken({
   directory,
   settings,
@@ -157,12 +161,18 @@ export async function createFile(path: string, content: Uint8Array, mode: number
   }
 }
 
-/** Like {@link createFile}, but replaces an existing file. At any time either the old or the new file exists completely. */
+/**
+ * Like {@link createFile}, but replaces an existing file. At any time either the old or the new file exists
+ * completely.
+ */
 export async function replaceFile(path: string, content: Uint8Array, mode: number): Promise<void> {
   await writeBeside(path, content, mode, (draft) => placeOver(draft, path))
 }
 
-/** Names of the temporary files of {@link createFile} and {@link replaceFile}. One remains if the process is killed while it writes. */
+/**
+ * Names of the temporary files of {@link createFile} and {@link replaceFile}. One remains if the process is
+ * killed while it writes.
+ */
 export const DRAFT_NAME: RegExp = /^\.[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
 
 async function writeBeside(

@@ -1,14 +1,17 @@
 /**
- * Encrypts keys and other secrets of 32 bytes with a passphrase. scrypt (RFC 7914) derives a key from the passphrase and a salt, and AES-256-GCM (NIST SP
- * 800-38D) encrypts the secret with it. An encrypted key file is one line:
+ * Encrypts keys and other secrets of 32 bytes with a passphrase. scrypt (RFC 7914) derives a key from the
+ * passphrase and a salt, and AES-256-GCM (NIST SP 800-38D) encrypts the secret with it. An encrypted key file
+ * is one line:
  *
  *     {"version":1,"kdf":{"name":"scrypt","n":131072,"r":8,"p":1,"salt":HEX},
  *      "cipher":{"name":"aes-256-gcm","iv":HEX,"tag":HEX},"secret":HEX}
  *
- * All fields are authenticated, together with the purpose of the key, which is not in the file. So a validator's key does not open in place of the network
- * key. Each file has a new salt and nonce, so no AES key is used twice. n has limits, so a malicious file can demand only limited memory and time.
+ * All fields are authenticated, together with the purpose of the key, which is not in the file. So a
+ * validator's key does not open in place of the network key. Each file has a new salt and nonce, so no AES
+ * key is used twice. n has limits, so a malicious file can demand only limited memory and time.
  *
- * Each content has exactly one valid JSON form: a reader encodes what it has decoded and compares the bytes. So a change of any byte is refused.
+ * Each content has exactly one valid JSON form: a reader encodes what it has decoded and compares the bytes.
+ * So a change of any byte is refused.
  */
 import { createCipheriv, createDecipheriv, type ScryptOptions, scrypt } from 'node:crypto'
 import { promisify } from 'node:util'
@@ -45,7 +48,9 @@ const SCRYPT_R = 8
 const SCRYPT_P = 1
 const derive = promisify<Uint8Array, Uint8Array, number, ScryptOptions, Uint8Array>(scrypt)
 
-/** A passphrase, and scrypt's parameter n, a power of two that sets the cost of guessing. Only tests change n. */
+/**
+ * A passphrase, and scrypt's parameter n, a power of two that sets the cost of guessing. Only tests change n.
+ */
 export interface Protection {
   readonly passphrase: string
   readonly scryptN?: number
@@ -122,7 +127,10 @@ export function encodeFile(content: object): Uint8Array {
   return utf8(`${JSON.stringify(content)}\n`)
 }
 
-/** Decodes a file that {@link encodeFile} wrote, also after an editor has saved it in another encoding or without the last newline. Undefined for anything else. */
+/**
+ * Decodes a file that {@link encodeFile} wrote, also after an editor has saved it in another encoding or
+ * without the last newline. Undefined for anything else.
+ */
 export function decodeFile<T extends object>(file: Uint8Array, schema: z.ZodType<T>): T | undefined {
   if (file.length > MAX_KEY_FILE_BYTES) return undefined
   const parsed = schema.safeParse(unicodeJson(file))
@@ -198,7 +206,10 @@ function keyOf(passphrase: string, { n, r, p, salt }: Sealed['kdf']): Promise<Ui
   return derive(utf8(passphrase), bytes(salt), KEY_BYTES, { N: n, r, p, maxmem })
 }
 
-/** Joins all fields into one text. This is unambiguous, because only `about`, the last one, can contain a separator. */
+/**
+ * Joins all fields into one text. This is unambiguous, because only `about`, the last one, can contain a
+ * separator.
+ */
 function authenticated({ name, n, r, p, salt }: Sealed['kdf'], iv: string, about: string): Uint8Array {
   return utf8([name, n, r, p, salt, 'aes-256-gcm', iv, about].join('|'))
 }

@@ -1,6 +1,7 @@
 /**
- * Encrypts keys with a passphrase, changes the passphrase, or removes the encryption. All keys are opened before the first file is written. If the process is
- * killed, running it again finishes the work. It cannot erase copies of the earlier files on the disk or in backups.
+ * Encrypts keys with a passphrase, changes the passphrase, or removes the encryption. All keys are opened
+ * before the first file is written. If the process is killed, running it again finishes the work. It cannot
+ * erase copies of the earlier files on the disk or in backups.
  */
 import { readdir, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -13,7 +14,10 @@ export interface ProtectedKeys {
   readonly unchanged: readonly string[]
 }
 
-/** Encrypts all keys of a home, or stores them plain if `protection` is undefined. `ask` returns the current passphrase. */
+/**
+ * Encrypts all keys of a home, or stores them plain if `protection` is undefined. `ask` returns the current
+ * passphrase.
+ */
 export async function protectHome(
   directory: string,
   protection: Protection | undefined,
@@ -25,7 +29,8 @@ export async function protectHome(
     if (file.purpose === 'network' || (await exists(file.path))) files.push(file)
   const opened = await openAll(files, protection, ask)
   const network = opened.find(({ purpose }) => purpose === 'network')
-  // Homes of release 0.1 have no peer-id file. Without it, a client on this machine would need the passphrase only to get the address.
+  // Homes of release 0.1 have no peer-id file. Without it, a client on this machine would need the passphrase
+  // only to get the address.
   if (peerId === undefined && network !== undefined) await savePeerId(directory, network.key)
   // Temporary files that a killed process has left may contain a plain key.
   const folder = join(directory, 'keys')

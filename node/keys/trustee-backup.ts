@@ -1,5 +1,6 @@
 /**
- * A trustee's backup, one for all past and future elections (`trustee-secrets.ts`). Only the seed is encrypted, so that several backups can be told apart:
+ * A trustee's backup, one for all past and future elections (`trustee-secrets.ts`). Only the seed is
+ * encrypted, so that several backups can be told apart:
  *
  *     {"version":1,"backup":"trustee","name":TEXT,"network":HEX,"publicKey":HEX,"kdf":...,"cipher":...,"secret":HEX}
  *

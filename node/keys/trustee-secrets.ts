@@ -1,12 +1,12 @@
 /**
- * Derives all secrets of a trustee from one seed of 32 bytes. A secret of a key ceremony covers everything that the
- * trustee is shown before it uses the secret: the network, the whole draft, its administrator, the attempt and its
- * members, and for the polynomial also the members' keys. So a made-up ceremony gets secrets that no real election has.
- * A trustee that has only its seed left can continue, because everything else follows from the seed and the finalised
- * chain (T23).
+ * Derives all secrets of a trustee from one seed of 32 bytes. A secret of a key ceremony covers everything
+ * that the trustee is shown before it uses the secret: the network, the whole draft, its administrator, the
+ * attempt and its members, and for the polynomial also the members' keys. So a made-up ceremony gets secrets
+ * that no real election has. A trustee that has only its seed left can continue, because everything else
+ * follows from the seed and the finalised chain (T23).
  *
- * Earlier releases covered only the network, the uuid and the attempt. Their derivation (version 1) stays for the
- * elections whose keys were made with it.
+ * Earlier releases covered only the network, the uuid and the attempt. Their derivation (version 1) stays for
+ * the elections whose keys were made with it.
  */
 import { concat, toHex } from '../../core/base/index.ts'
 import { deriveBytes, deriveScalar, PRIVATE_KEY_BYTES, publicKeyOf, sha256 } from '../../core/crypto/index.ts'
@@ -78,7 +78,8 @@ export function ceremonyPolynomial(
 }
 
 /**
- * The number of the file, 0 to 255, that records an election's ceremony. It is secret, so drafts cannot fill one file.
+ * The number of the file, 0 to 255, that records an election's ceremony. It is secret, so drafts cannot fill
+ * one file.
  */
 export function recordNumber(seed: Uint8Array, uuid: string): number {
   return deriveBytes(seed, `psephos/trustee/record/1|${uuid}`, 1)[0]!

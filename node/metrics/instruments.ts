@@ -1,12 +1,22 @@
-/** Creates the metrics of one node in a registry of its own, so that several nodes in a process stay separate. */
+/**
+ * Creates the metrics of one node in a registry of its own, so that several nodes in a process stay separate.
+ */
 import { Counter, Gauge, Histogram, Registry } from 'prom-client'
 
-/** Prefix of all psephos metrics. Those of Node.js and libp2p keep their usual names, so that existing dashboards work. */
+/**
+ * Prefix of all psephos metrics. Those of Node.js and libp2p keep their usual names, so that existing
+ * dashboards work.
+ */
 const PREFIX = 'psephos_'
 
-/** Upper bounds in seconds for short operations: from half a millisecond (a write to a fast disk) to seconds. */
+/**
+ * Upper bounds in seconds for short operations: from half a millisecond (a write to a fast disk) to seconds.
+ */
 export const SHORT_TIMES = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5] as const
-/** Upper bounds in seconds for steps and intervals of agreement: normally tens of milliseconds, half a minute at most. */
+/**
+ * Upper bounds in seconds for steps and intervals of agreement: normally tens of milliseconds, half a minute
+ * at most.
+ */
 export const LONG_TIMES = [0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 1.5, 2.5, 5, 10, 30] as const
 
 export class Instruments {

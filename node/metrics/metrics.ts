@@ -1,6 +1,7 @@
 /**
- * The metrics of a daemon in the text format of Prometheus. They only observe, so the node behaves the same without them. They are off without an HTTP address.
- * docs/metrics.md lists every metric and explains bad values. A test compares that list with this registry.
+ * The metrics of a daemon in the text format of Prometheus. They only observe, so the node behaves the same
+ * without them. They are off without an HTTP address. docs/metrics.md lists every metric and explains bad
+ * values. A test compares that list with this registry.
  */
 import { prometheusMetrics } from '@libp2p/prometheus-metrics'
 import { collectDefaultMetrics, Registry } from 'prom-client'
@@ -72,7 +73,10 @@ export function createMetrics(): Metrics {
   }
 }
 
-/** Metrics of libp2p without peers in their labels (T38). If several daemons run in one process, only the last one's are complete. */
+/**
+ * Metrics of libp2p without peers in their labels (T38). If several daemons run in one process, only the last
+ * one's are complete.
+ */
 const SHOWN = [
   'libp2p_data_transfer_bytes_total',
   'libp2p_protocol_streams_total',

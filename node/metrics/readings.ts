@@ -1,6 +1,7 @@
 /**
- * Metrics that are read from the node on request, one row each. A label has one value for each validator, phase, queue or health check, so there are few
- * values. No label names an election, a voter, a peer or a client (T38), and no metric concerns the options of an election (T36).
+ * Metrics that are read from the node on request, one row each. A label has one value for each validator,
+ * phase, queue or health check, so there are few values. No label names an election, a voter, a peer or a
+ * client (T38), and no metric concerns the options of an election (T36).
  */
 import type { ElectionRecord } from '../../core/ledger/index.ts'
 import type { Diagnostics } from '../diagnostics.ts'
@@ -29,7 +30,10 @@ const one = (help: string, read: (moment: Moment) => number | undefined): Readin
   read: (moment) => [['', read(moment)]],
 })
 
-/** One value for each validator. Omitted while the node catches up, because it does not listen to agreement then. */
+/**
+ * One value for each validator. Omitted while the node catches up, because it does not listen to agreement
+ * then.
+ */
 const each = (help: string, read: (validator: Presence, moment: Moment) => number | undefined): Reading => ({
   help,
   label: 'validator',
@@ -176,7 +180,10 @@ export function createReadings(instruments: Instruments): (moment: Moment) => vo
   }
 }
 
-/** Certificates have only a quorum's commits. So a validator missed a block if nothing was heard of it at that height or the next one. */
+/**
+ * Certificates have only a quorum's commits. So a validator missed a block if nothing was heard of it at that
+ * height or the next one.
+ */
 export function createMissedBlocks(instruments: Instruments): (moment: Moment) => void {
   const missed = instruments.counter(
     'consensus_validator_missed_blocks_total',

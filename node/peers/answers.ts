@@ -1,6 +1,6 @@
 /**
- * Answers requests about elections. Each answer has a certified head, and proofs under it, so clients need not trust this node. The cost of an answer does
- * not depend on the rest of the state.
+ * Answers requests about elections. Each answer has a certified head, and proofs under it, so clients need
+ * not trust this node. The cost of an answer does not depend on the rest of the state.
  */
 import type { Refusal, Result } from '../../core/base/index.ts'
 import {
@@ -58,7 +58,10 @@ export function serveAnswers(transport: Pick<Transport, 'handle'>, source: Answe
   transport.handle('elections', (_from, request) => electionsAnswer(source, request))
 }
 
-/** Lists the elections from an index on. The first chunk also has the certified head, under which all of them are proved. */
+/**
+ * Lists the elections from an index on. The first chunk also has the certified head, under which all of them
+ * are proved.
+ */
 async function* electionsAnswer(
   { chain, clock }: AnswerSource,
   request: Uint8Array,

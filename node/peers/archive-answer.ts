@@ -1,7 +1,7 @@
 /**
- * Serves archives of elections and creates them while they are read. Ballots are read from the database one by one, and the next piece is made when the
- * previous one has been sent. So an archive needs the same memory for an election of any size, and costs nothing more when its reader disconnects or stops
- * reading.
+ * Serves archives of elections and creates them while they are read. Ballots are read from the database one
+ * by one, and the next piece is made when the previous one has been sent. So an archive needs the same memory
+ * for an election of any size, and costs nothing more when its reader disconnects or stops reading.
  */
 import { archivePieces } from '../../core/election/index.ts'
 import {

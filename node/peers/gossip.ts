@@ -1,6 +1,7 @@
 /**
- * Receives gossip and announces final blocks. Verdicts: `accept` for new and valid messages; `reject` for messages that no honest peer forwards in any state;
- * `ignore` for all others (known, outdated, too early, no space).
+ * Receives gossip and announces final blocks. Verdicts: `accept` for new and valid messages; `reject` for
+ * messages that no honest peer forwards in any state; `ignore` for all others (known, outdated, too early, no
+ * space).
  */
 import { proposerOf } from '../../consensus/index.ts'
 import { decodeHeaderOf, encodeReferring, type ReferringBlock } from '../../core/ledger/index.ts'
@@ -51,16 +52,17 @@ async function receiveTransactions(
 ): Promise<Verdict> {
   const batch = decodeTransactionBatch(payload)
   if (!batch.ok) return 'reject'
-  // Until the verifier has space, messages stay in the topic's queue, which has a limit for each peer. So a node reads no faster than it can verify.
+  // Until the verifier has space, messages stay in the topic's queue, which has a limit for each peer. So a
+  // node reads no faster than it can verify.
   await pool.room()
   await transport.takeTurn?.(from, 'transactions')
   const outcomes = await pool.addMany(batch.value, from, false)
   const bad = outcomes.filter(
     ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,
   )
-  // An honest node forwards a batch for one good transaction, and may not have verified the others. So only a batch
-  // without any good one is held against its sender. Otherwise a stranger could make honest nodes refuse each other.
-  // The good one may be known here already, so a known transaction counts as good.
+  // An honest node forwards a batch for one good transaction, and may not have verified the others. So only a
+  // batch without any good one is held against its sender. Otherwise a stranger could make honest nodes
+  // refuse each other. The good one may be known here already, so a known transaction counts as good.
   if (bad.length > 0) return bad.length === outcomes.length ? 'reject' : 'ignore'
   // Gossip forwards a batch as it came. Older releases forward padded ones, so the sender is not at fault.
   const isPadded = batch.value.some(
@@ -97,7 +99,10 @@ async function receiveBlock(
   }
 }
 
-/** Announces a final block to nodes that take no part in agreement. Only the proposer of the round in which it became final does this. */
+/**
+ * Announces a final block to nodes that take no part in agreement. Only the proposer of the round in which it
+ * became final does this.
+ */
 export function announceBlock(
   { height, round, block, certificate }: Committed,
   { validatorSets }: AgreementOptions,

@@ -1,4 +1,7 @@
-/** Answers clients that ask for the ballots which a closed board has lost because their voters were struck off. */
+/**
+ * Answers clients that ask for the ballots which a closed board has lost because their voters were struck
+ * off.
+ */
 import { electionRecord, leftOutBallots } from '../../core/ledger/index.ts'
 import { decodeLeftOutRequest, encodePlacedBallot, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
@@ -15,7 +18,10 @@ export interface LeftOutSource {
 /** Ballots that are looked at between two pauses. This takes about a millisecond. */
 const BALLOTS_AT_ONCE = 2048
 
-/** The ballots from the requested position on, each with its position. Others have their turn while the node searches a long board. */
+/**
+ * The ballots from the requested position on, each with its position. Others have their turn while the node
+ * searches a long board.
+ */
 export async function* leftOutAnswer(
   request: Uint8Array,
   { chain, ballots, clock }: LeftOutSource,

@@ -1,6 +1,6 @@
 /**
- * Answers a light client: the last block of each validator set in the requested range, then the target block. The state says which heights those are. One
- * block is read for each chunk.
+ * Answers a light client: the last block of each validator set in the requested range, then the target block.
+ * The state says which heights those are. One block is read for each chunk.
  */
 import { assert } from '../../core/base/index.ts'
 import { decodeHeaderOf, encodeHeader, setEnds, validatorsAt } from '../../core/ledger/index.ts'
@@ -9,7 +9,10 @@ import { encodeLightBlock, MAX_LIGHT_BLOCKS, NetworkError } from '../../network/
 import type { ChainStore } from '../../storage/index.ts'
 import type { Chain } from '../chain/chain.ts'
 
-/** Yields light blocks in order of height. If more sets end than one answer holds, the client requests the rest later. */
+/**
+ * Yields light blocks in order of height. If more sets end than one answer holds, the client requests the
+ * rest later.
+ */
 export async function* lightAnswer(
   { from, to }: LightRequest,
   {

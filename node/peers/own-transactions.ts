@@ -1,6 +1,6 @@
 /**
- * Gossips the transactions that this node received from clients or made itself. It collects them briefly, so that one message carries many, and sends them
- * again while they are not final (T27).
+ * Gossips the transactions that this node received from clients or made itself. It collects them briefly, so
+ * that one message carries many, and sends them again while they are not final (T27).
  */
 import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
 import type { Clock, Timer } from '../clock.ts'
@@ -57,7 +57,8 @@ export class OwnTransactions {
     dependencies.pool.onAdded((entry) => {
       if (entry.isOurs && !this.#isStopped) this.#gather(entry, false)
     })
-    // Another node has usually gossiped it just now, so it counts as sent, and is sent again only if it is not final.
+    // Another node has usually gossiped it just now, so it counts as sent, and is sent again only if it is
+    // not final.
     dependencies.pool.onAdopted(({ id }) => {
       if (this.#offered.has(id)) return
       const now = dependencies.clock.monotonic()
@@ -116,9 +117,11 @@ export class OwnTransactions {
   }
 
   /**
-   * Sends transactions again that are not final after a while, because gossip may have lost them. Under overload, however, nothing is lost and all
-   * transactions wait. Sending them again would then reduce the network's capacity further. So while transactions become final, only those are sent again
-   * that a later one has overtaken. Their number is limited, the pause doubles each time, and the transactions that were sent longest ago come first.
+   * Sends transactions again that are not final after a while, because gossip may have lost them. Under
+   * overload, however, nothing is lost and all transactions wait. Sending them again would then reduce the
+   * network's capacity further. So while transactions become final, only those are sent again that a later
+   * one has overtaken. Their number is limited, the pause doubles each time, and the transactions that were
+   * sent longest ago come first.
    */
   #repeat(): void {
     const { clock, pool } = this.#dependencies
@@ -143,7 +146,10 @@ export class OwnTransactions {
   }
 }
 
-/** Adds copies of the smallest transaction to a repeated batch. Without them, gossip would drop it as a message that it has seen. */
+/**
+ * Adds copies of the smallest transaction to a repeated batch. Without them, gossip would drop it as a
+ * message that it has seen.
+ */
 function withCopies(batch: readonly OfferedTransaction[], copies: number): readonly OfferedTransaction[] {
   const smallest = batch.reduce((least, one) => (one.bytes.length < least.bytes.length ? one : least))
   const { bytes } = smallest

@@ -2,7 +2,10 @@
 import type { Topic, Transport } from '../../network/index.ts'
 import type { Logger } from '../log.ts'
 
-/** Sends a message to all nodes. A failure is only logged, because gossip may lose messages in any case, and senders repeat them. */
+/**
+ * Sends a message to all nodes. A failure is only logged, because gossip may lose messages in any case, and
+ * senders repeat them.
+ */
 export type Publish = (topic: Topic, payload: Uint8Array) => void
 
 export function publisherOn(transport: Transport, logger: Logger): Publish {

@@ -1,4 +1,7 @@
-/** Answers requests of peers that follow the chain, and of clients. Requests about elections are answered in `answers.ts`. */
+/**
+ * Answers requests of peers that follow the chain, and of clients. Requests about elections are answered in
+ * `answers.ts`.
+ */
 
 import { encodeSigned, reachedBytes } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
@@ -110,7 +113,9 @@ async function actHeights(store: ChainStore, subject: string, from: number): Pro
   return [...new Set(heights)].filter((height) => height >= from)
 }
 
-/** The ids of a request, until it is cancelled. Its place is free then, so no limit would count later reads. */
+/**
+ * The ids of a request, until it is cancelled. Its place is free then, so no limit would count later reads.
+ */
 function* wantedIds(request: Uint8Array, signal: AbortSignal): Generator<Uint8Array> {
   for (const id of accepted(decodeIds(request))) {
     if (signal.aborted) return
@@ -129,7 +134,8 @@ function serveNode(dependencies: ResponderDependencies): void {
     const signed = agreement.latestVote(accepted(decodeStatementRequest(request)).validator)
     if (signed !== undefined) yield encodeSigned(signed)
   })
-  // For a restored validator (`repair/recovery.ts`). Only a validator that is caught up with the others and with what it signed answers.
+  // For a restored validator (`repair/recovery.ts`). Only a validator that is caught up with the others and
+  // with what it signed answers.
   transport.handle('reached', async function* (_from, request) {
     const { nonce } = accepted(decodeReachedRequest(request))
     const { networkId, head } = chain.state()

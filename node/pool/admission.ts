@@ -7,15 +7,18 @@ export const MINUTE_MS = 60_000
 const TAKEN: PoolOutcome = { code: 'accepted', detail: 'waiting for a block' }
 
 /**
- * A ballot beyond its voter's limit for this minute waits in the pool for the next minute. If it were refused, two
- * devices would send their ballots again in any order, and the earlier ballot could replace the later one.
+ * A ballot beyond its voter's limit for this minute waits in the pool for the next minute. If it were
+ * refused, two devices would send their ballots again in any order, and the earlier ballot could replace the
+ * later one.
  */
 export const EARLY: PoolOutcome = {
   code: 'accepted',
   detail: 'this credential has cast many ballots in this minute, so this one waits for the next minute',
 }
 
-/** The answer in place of EARLY if too many such ballots wait. Clients of all releases try again after `busy`. */
+/**
+ * The answer in place of EARLY if too many such ballots wait. Clients of all releases try again after `busy`.
+ */
 export const COME_LATER: PoolOutcome = {
   code: 'busy',
   detail:
@@ -29,7 +32,10 @@ const TOO_MANY: PoolOutcome = {
     'this credential has cast too many ballots in the last minute of the election; the last final one counts',
 }
 
-/** Returns TAKEN, EARLY or the reason to refuse a transaction. A ballot that is already on the board is `known`. */
+/**
+ * Returns TAKEN, EARLY or the reason to refuse a transaction. A ballot that is already on the board is
+ * `known`.
+ */
 export function admissionOf({ transaction, hash }: Decoded, state: State, now: number): PoolOutcome {
   const time = Math.max(now, state.head.time + 1)
   const checked = checkTransaction(state, transaction, time)

@@ -1,9 +1,10 @@
 /**
- * The space of transactions that are being verified. It is charged to the peer that sent them, because any stranger may
- * have written their names. A peer may use as much of the free space as a share (`shares.ts`).
+ * The space of transactions that are being verified. It is charged to the peer that sent them, because any
+ * stranger may have written their names. A peer may use as much of the free space as a share (`shares.ts`).
  *
- * If that space is full, a transaction can still arrive on the minimum of its group (`space.ts`). Forgeries can use up
- * this minimum, so each sender has one, too. Peer ids cost nothing, so the senders' minimums have a common limit.
+ * If that space is full, a transaction can still arrive on the minimum of its group (`space.ts`). Forgeries
+ * can use up this minimum, so each sender has one, too. Peer ids cost nothing, so the senders' minimums have
+ * a common limit.
  */
 import { MAX_SUBMITTED_JOBS } from '../limits.ts'
 import { MAX_VERIFYING_BYTES } from './limits.ts'
@@ -40,7 +41,10 @@ export class Arrivals {
     return isBelow(this.#bySender.of(from), minimum) && isBelow(this.#bySender, SENDERS_MINIMUMS)
   }
 
-  /** Counts a transaction whose verification begins (1) or ends (-1). `minimumOf`: its group, if it uses a minimum. */
+  /**
+   * Counts a transaction whose verification begins (1) or ends (-1). `minimumOf`: its group, if it uses a
+   * minimum.
+   */
   note(from: Sender, minimumOf: string | undefined, size: number, change: 1 | -1): void {
     this.#all.note(from, size, change)
     if (minimumOf === undefined) return

@@ -1,6 +1,7 @@
 /**
- * Chooses the pool's transactions for the next block. The shares (`shares.ts`) divide the block's bytes equally, and
- * what one leaves goes to the others. A transaction counts against its share even if the ledger then rejects it.
+ * Chooses the pool's transactions for the next block. The shares (`shares.ts`) divide the block's bytes
+ * equally, and what one leaves goes to the others. A transaction counts against its share even if the ledger
+ * then rejects it.
  */
 import { blockRoom, type State } from '../../core/ledger/index.ts'
 import type { PoolEntry } from './entry.ts'
@@ -9,8 +10,8 @@ import type { PoolSpace } from './space.ts'
 const NO_BYTES: Uint8Array = new Uint8Array(0)
 
 /**
- * Returns transactions up to a number and a total size, and after them spare ones that the block can take in place of
- * rejected ones.
+ * Returns transactions up to a number and a total size, and after them spare ones that the block can take in
+ * place of rejected ones.
  */
 export function candidatesOf(
   space: PoolSpace,

@@ -120,8 +120,9 @@ export function isAboutValidators(transaction: Transaction): boolean {
 }
 
 /**
- * Key for transactions of which only a few may wait at once, because only one will count: a voter's ballots, a trustee's transactions for one duty, evidence
- * against one validator, and one validator's motions, approvals and acceptances. Undefined for transactions with other limits: rolls and strikes have many
+ * Key for transactions of which only a few may wait at once, because only one will count: a voter's ballots,
+ * a trustee's transactions for one duty, evidence against one validator, and one validator's motions,
+ * approvals and acceptances. Undefined for transactions with other limits: rolls and strikes have many
  * chunks, and drafts need an administrator.
  */
 export function slotOf(transaction: Transaction, state: State): Slot | undefined {

@@ -6,7 +6,10 @@ import type { Link } from './line.ts'
 /** A transaction that is being verified, waits for a block, or for a moment both. */
 export interface Held {
   entry: PoolEntry
-  /** What blocks get of it during its verification. It is made once, because a block can name it thousands of times. */
+  /**
+   * What blocks get of it during its verification. It is made once, because a block can name it thousands of
+   * times.
+   */
   copy?: PoolEntry | undefined
   /** The head's height when the ledger's cheap checks passed. */
   readonly height: number
@@ -34,7 +37,9 @@ export const BUSY: PoolOutcome = {
   detail: 'the pool, or the share of this election or sender, is full',
 }
 export const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
-/** Not `malformed`, because a relay that is over its budget can forward such a batch for a good transaction. */
+/**
+ * Not `malformed`, because a relay that is over its budget can forward such a batch for a good transaction.
+ */
 export const UNREAD: PoolOutcome = { code: 'busy', detail: 'not read, because many before it were malformed' }
 export const OVER_BUDGET: PoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
 

@@ -77,7 +77,10 @@ export class Holdings {
     }
   }
 
-  /** Gossip does not forward a message with an invalid part, so other nodes may lack a transaction that waits here. */
+  /**
+   * Gossip does not forward a message with an invalid part, so other nodes may lack a transaction that waits
+   * here.
+   */
   adopt(one: Held): void {
     if (one.isAdopted || one.entry.isOurs) return
     one.isAdopted = true
@@ -88,7 +91,10 @@ export class Holdings {
     return admissionOf(decoded, this.#chain.state(), this.#clock.now())
   }
 
-  /** A block sorts its ballots by id and may refuse the last as too many. So it gets only a voter's oldest ballot. */
+  /**
+   * A block sorts its ballots by id and may refuse the last as too many. So it gets only a voter's oldest
+   * ballot.
+   */
   #isDeferred(entry: PoolEntry): boolean {
     if (entry.isRepeat && this.space.slots.of(entry.slot)[0] !== entry) return true
     return this.#early.has(entry.id) && this.admission(entry) === EARLY
@@ -122,7 +128,8 @@ export class Holdings {
   }
 
   drop(rejected: ReadonlyMap<string, Rejection>): void {
-    // A rejected transaction uses up its share's turn. Otherwise a party could stay first in line with invalid ones.
+    // A rejected transaction uses up its share's turn. Otherwise a party could stay first in line with
+    // invalid ones.
     this.space.shares.served(new Set(rejected.keys()))
     for (const [id, { code }] of rejected) if (!MAY_BECOME_VALID.has(code)) this.#remove(id)
   }
@@ -151,7 +158,8 @@ export class Holdings {
     const { transactions } = committed.block
     const { shares, slots } = this.space
     const voters: Slot[] = []
-    // The turn went to the block's first transaction (`candidates.ts`), or to ballots, which are sorted by id.
+    // The turn went to the block's first transaction (`candidates.ts`), or to ballots, which are sorted by
+    // id.
     const named = new Map<string, Transaction>()
     for (const [i, { id, transaction }] of transactions.entries()) {
       if (i > 0 && transaction.kind !== 'ballot') continue

@@ -1,4 +1,7 @@
-/** A queue from whose middle values can leave. Unlike a `Map`, it needs no search for that, which would wait for the memory. */
+/**
+ * A queue from whose middle values can leave. Unlike a `Map`, it needs no search for that, which would wait
+ * for the memory.
+ */
 
 /** The place of a value in a line. */
 export interface Link<T> {

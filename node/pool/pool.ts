@@ -1,6 +1,7 @@
 /**
- * Transactions that wait for a block. Any of them may come from an attacker. So the pool runs the cheap checks first: size, form, duplicates, free space, the
- * peer's budget, and the ledger's cheap rules. Then it verifies proofs through a bounded queue (T10). The chain knows which transactions are verified, so that
+ * Transactions that wait for a block. Any of them may come from an attacker. So the pool runs the cheap
+ * checks first: size, form, duplicates, free space, the peer's budget, and the ledger's cheap rules. Then it
+ * verifies proofs through a bounded queue (T10). The chain knows which transactions are verified, so that
  * gossip, proposal and execution together verify a ballot once.
  */
 import { assert, RecentMap } from '../../core/base/index.ts'
@@ -100,7 +101,10 @@ export class Pool {
     return { group, share: shares.shareOf(form.value, isRepeat) }
   }
 
-  /** How many more ballots of a share may wait, if `most` may wait for all. Early ones and other kinds need none. */
+  /**
+   * How many more ballots of a share may wait, if `most` may wait for all. Early ones and other kinds need
+   * none.
+   */
   placesOf({ group, share }: Claim, most: number): number {
     if (share === undefined) return Number.POSITIVE_INFINITY
     return this.#space.shares.placesOf(share, group, most) + this.#holdings.earlyIn(share)
@@ -124,7 +128,10 @@ export class Pool {
     this.#holdings.onAdded(listener)
   }
 
-  /** Reports each waiting transaction once that came by gossip first, and then from a client or from this node. */
+  /**
+   * Reports each waiting transaction once that came by gossip first, and then from a client or from this
+   * node.
+   */
   onAdopted(listener: (entry: PoolEntry) => void): void {
     this.#holdings.onAdopted(listener)
   }
@@ -153,7 +160,10 @@ export class Pool {
     return candidatesOf(this.#space, this.#chain.state(), maxTransactions, maxBytes)
   }
 
-  /** Removes transactions that the ledger rejected while building a block, except those that a later time or an earlier block may make valid. */
+  /**
+   * Removes transactions that the ledger rejected while building a block, except those that a later time or
+   * an earlier block may make valid.
+   */
   drop(rejected: ReadonlyMap<string, Rejection>): void {
     this.#holdings.drop(rejected)
   }
@@ -164,7 +174,10 @@ export class Pool {
     return outcome
   }
 
-  /** Offers encoded transactions, and returns the outcomes in order. The budget of the peer `from` pays for them; undefined: they are our own. */
+  /**
+   * Offers encoded transactions, and returns the outcomes in order. The budget of the peer `from` pays for
+   * them; undefined: they are our own.
+   */
   addMany(
     all: readonly OfferedTransaction[],
     from: string | undefined,
@@ -186,7 +199,8 @@ export class Pool {
   ): Promise<readonly PoolOutcome[]> {
     const isPaid = this.#rates.take(from, all.length)
     const arriving: Held[] = []
-    // A loop, because V8 drops the optimised code of a callback at each full collection, and this one would contain all checks.
+    // A loop, because V8 drops the optimised code of a callback at each full collection, and this one would
+    // contain all checks.
     const received: Received[] = []
     let malformed = 0
     try {
@@ -203,7 +217,8 @@ export class Pool {
       this.#holdings.leave(arriving, from)
       return Promise.reject(error)
     }
-    // One promise for all that are verified together, because promises for each ballot would take longer than these steps.
+    // One promise for all that are verified together, because promises for each ballot would take longer than
+    // these steps.
     for (const { entries, done } of verifyEntries(arriving, from, this.#dependencies)) {
       const settled = done
         .then((results) => this.#settleAll(entries, results, from))
@@ -218,7 +233,10 @@ export class Pool {
     return this.#dependencies.verifier.room()
   }
 
-  /** Returns the outcome if it is clear at once. Otherwise returns the transaction that is being verified, which is added to `arriving` if it is new. */
+  /**
+   * Returns the outcome if it is clear at once. Otherwise returns the transaction that is being verified,
+   * which is added to `arriving` if it is new.
+   */
   #receive(
     transaction: Transaction,
     { bytes, accelerator }: OfferedTransaction,

@@ -1,6 +1,6 @@
 /**
- * How many transactions a peer may send. An honest peer forwards those of all parties, so one party can use up its
- * budget. Therefore a peer has a further small budget for each group (`space.ts`).
+ * How many transactions a peer may send. An honest peer forwards those of all parties, so one party can use
+ * up its budget. Therefore a peer has a further small budget for each group (`space.ts`).
  */
 import { Budget } from '../../core/base/index.ts'
 import type { Clock } from '../clock.ts'

@@ -1,7 +1,7 @@
 /**
- * Limits the checks after a block. The check of a draft reads all live elections, and that of a list of tickets
- * all exchanges of its election, so such transactions take turns. An invalid one may wait some blocks longer;
- * the ledger rejects it if it becomes a candidate.
+ * Limits the checks after a block. The check of a draft reads all live elections, and that of a list of
+ * tickets all exchanges of its election, so such transactions take turns. An invalid one may wait some blocks
+ * longer; the ledger rejects it if it becomes a candidate.
  */
 import type { PoolEntry } from './entry.ts'
 import { MAX_RECHECKS } from './limits.ts'

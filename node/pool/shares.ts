@@ -1,22 +1,23 @@
 /**
- * The pool's verified transactions by share. Each election has a share for its ballots, and each administrator,
- * registrar, trustee and validator has one. One of them must not take all space in the pool or in the blocks from the
- * others. A transaction counts here only after its verification, because until then any stranger may have written its
- * names (`arrivals.ts`).
+ * The pool's verified transactions by share. Each election has a share for its ballots, and each
+ * administrator, registrar, trustee and validator has one. One of them must not take all space in the pool or
+ * in the blocks from the others. A transaction counts here only after its verification, because until then
+ * any stranger may have written its names (`arrivals.ts`).
  *
  * An election has a second share for repeats: ballots whose voter has a waiting ballot or a recent final one
- * (`slots.ts`). So voters who vote again and again wait behind each other, and not before a voter's first ballot.
+ * (`slots.ts`). So voters who vote again and again wait behind each other, and not before a voter's first
+ * ballot.
  *
- * An administrator can invent any number of elections and trustees. So the shares of its elections are one group, and
- * those of their trustees another. Every other share is a group of its own.
+ * An administrator can invent any number of elections and trustees. So the shares of its elections are one
+ * group, and those of their trustees another. Every other share is a group of its own.
  *
- * Space: a share may use up to ROOM_SHARE times the free space (Choudhury and Hahne, "Dynamic queue length thresholds
- * for shared-memory packet switches", 1998), and a group three times that. So a share leaves space for another one of
- * its group, and a group for other groups.
+ * Space: a share may use up to ROOM_SHARE times the free space (Choudhury and Hahne, "Dynamic queue length
+ * thresholds for shared-memory packet switches", 1998), and a group three times that. So a share leaves space
+ * for another one of its group, and a group for other groups.
  *
- * Blocks: the groups get equal parts of a block, and so do the shares inside a group, the oldest transaction first.
- * The group and the share that waited longest for a place in a block begin with one transaction of any size, so that
- * each gets a turn even if a block has no space for all.
+ * Blocks: the groups get equal parts of a block, and so do the shares inside a group, the oldest transaction
+ * first. The group and the share that waited longest for a place in a block begin with one transaction of any
+ * size, so that each gets a turn even if a block has no space for all.
  */
 import { assert, toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
@@ -41,7 +42,10 @@ export interface TurnRules {
   readonly wants?: (entry: PoolEntry) => boolean
 }
 
-/** Whether a transaction of this size fits into the space that is left, and a party that uses `own` may have it. */
+/**
+ * Whether a transaction of this size fits into the space that is left, and a party that uses `own` may have
+ * it.
+ */
 export function fits(
   own: Space | undefined,
   size: number,
@@ -107,7 +111,9 @@ export class PoolShares {
     return this.#groups.get(group)
   }
 
-  /** Divides places equally among the groups with ballots and their shares. Returns a share's unused places. */
+  /**
+   * Divides places equally among the groups with ballots and their shares. Returns a share's unused places.
+   */
   placesOf(name: string, groupName: string, places: number): number {
     const [share, group] = [this.#shares.get(name), this.#groups.get(groupName)]
     const groups = this.#ballotGroups + (group === undefined ? 1 : 0)
@@ -180,7 +186,10 @@ export class PoolShares {
     }
   }
 
-  /** The transactions that wait for a block, without deferred ballots, in turns of the groups and their shares. */
+  /**
+   * The transactions that wait for a block, without deferred ballots, in turns of the groups and their
+   * shares.
+   */
   inTurn(rules: TurnRules = {}): Generator<PoolEntry> {
     const groups = [...this.#groups.values()].map(({ shares }) => [...shares])
     const first = groups[0]?.[0]

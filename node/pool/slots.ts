@@ -1,4 +1,6 @@
-/** The verified transactions that wait in each slot (`slotOf`). Unverified ones would let a stranger fill it. */
+/**
+ * The verified transactions that wait in each slot (`slotOf`). Unverified ones would let a stranger fill it.
+ */
 import { assert } from '../../core/base/index.ts'
 import { MAX_POOL_EVIDENCE, MAX_POOL_PER_SLOT } from '../limits.ts'
 import { MINUTE_MS } from './admission.ts'

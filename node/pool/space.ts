@@ -1,15 +1,17 @@
 /**
  * Counts the space that the pool's transactions use, and decides whether one more has a place.
  *
- * Invariant: whatever other groups (`shares.ts`) have waiting or in verification, a group that is below its minimum
- * gets its next valid transaction through the clients' line, into the pool, and into one of the next blocks.
+ * Invariant: whatever other groups (`shares.ts`) have waiting or in verification, a group that is below its
+ * minimum gets its next valid transaction through the clients' line, into the pool, and into one of the next
+ * blocks.
  *
- * Other groups can use up every common limit. So the minimum is no part of such a limit, but is in addition to it: in
- * the line (`submissions.ts`), a peer's budget (`rates.ts`), the verification (`arrivals.ts`, `verification.ts`) and
- * the pool. Slots and early ballots have no common limit, and blocks give each group a turn (`candidates.ts`).
+ * Other groups can use up every common limit. So the minimum is no part of such a limit, but is in addition
+ * to it: in the line (`submissions.ts`), a peer's budget (`rates.ts`), the verification (`arrivals.ts`,
+ * `verification.ts`) and the pool. Slots and early ballots have no common limit, and blocks give each group a
+ * turn (`candidates.ts`).
  *
- * Memory stays limited, because only the network's office holders have groups. A group exceeds its minimum by at most
- * one transaction, which may have any size.
+ * Memory stays limited, because only the network's office holders have groups. A group exceeds its minimum by
+ * at most one transaction, which may have any size.
  */
 import { assert } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
@@ -43,7 +45,9 @@ export class PoolSpace {
     }
   }
 
-  /** The number and the bytes of the transactions that wait for a block, and the number of ballots among them. */
+  /**
+   * The number and the bytes of the transactions that wait for a block, and the number of ballots among them.
+   */
   get waiting(): Readonly<Record<'count' | 'bytes' | 'ballots', number>> {
     return this.#waiting
   }

@@ -1,13 +1,15 @@
 /**
- * The line of clients that submit transactions. A node takes no more than the network makes final, so that under overload all validators have verified the
- * ballots of the next blocks. The other ballots wait in this line. Their clients get the answer later, instead of sending the same ballots again and again.
+ * The line of clients that submit transactions. A node takes no more than the network makes final, so that
+ * under overload all validators have verified the ballots of the next blocks. The other ballots wait in this
+ * line. Their clients get the answer later, instead of sending the same ballots again and again.
  *
- * Requests take turns with a few transactions each, so that a voter does not wait behind thousands of ballots of one client.
+ * Requests take turns with a few transactions each, so that a voter does not wait behind thousands of ballots
+ * of one client.
  *
- * Gossip does not pass this line, and can use up its common places. Then the line holds back only the ballots of
- * shares that have their part of the places. While the verifier is busy, it serves only minimums (`space.ts`).
- * The transactions of one request keep their order. Each part goes to the pool in its client's turn on the
- * thread (`network/thread.ts`).
+ * Gossip does not pass this line, and can use up its common places. Then the line holds back only the ballots
+ * of shares that have their part of the places. While the verifier is busy, it serves only minimums
+ * (`space.ts`). The transactions of one request keep their order. Each part goes to the pool in its client's
+ * turn on the thread (`network/thread.ts`).
  */
 import type { OfferedTransaction, PeerName, Transport } from '../../network/index.ts'
 import type { Chain } from '../chain/chain.ts'
@@ -47,7 +49,10 @@ interface Waiting {
 
 const BUSY: PoolOutcome = { code: 'busy', detail: 'the network gets more than it can process; try again' }
 
-/** Maximum number of ballots that are verified at once: as many as the pool takes from one sender (`arrivals.ts`). */
+/**
+ * Maximum number of ballots that are verified at once: as many as the pool takes from one sender
+ * (`arrivals.ts`).
+ */
 const MAX_VERIFYING = Math.floor((MAX_SUBMITTED_JOBS * ROOM_SHARE) / (ROOM_SHARE + 1))
 
 export class Submissions {
@@ -70,7 +75,10 @@ export class Submissions {
     })
   }
 
-  /** Gives a client's transactions to the pool as soon as it has places. Returns their outcomes in order: `busy` if there was no place for too long. */
+  /**
+   * Gives a client's transactions to the pool as soon as it has places. Returns their outcomes in order:
+   * `busy` if there was no place for too long.
+   */
   async take(
     batch: readonly OfferedTransaction[],
     from: PeerName,

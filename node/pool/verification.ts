@@ -29,7 +29,10 @@ export interface Verification extends Pick<BallotOutcome, 'accelerator' | 'made'
 
 const VALID: Verification = { accelerator: 'none' }
 
-/** Before this protocol version, the ledger can drop transactions of these kinds, and then takes them a second time. */
+/**
+ * Before this protocol version, the ledger can drop transactions of these kinds, and then takes them a second
+ * time.
+ */
 const STEPS_VERSION = 4
 const REPEATABLE: ReadonlySet<TransactionKind> = new Set([
   'rollChunk',
@@ -52,7 +55,10 @@ export interface Verifying<T> {
   readonly done: Promise<readonly Verification[]>
 }
 
-/** Verifies the transactions that are not known to be valid: ballots in batches, others one after the other. The chain remembers the others if they are valid, and asks the pool about ballots. */
+/**
+ * Verifies the transactions that are not known to be valid: ballots in batches, others one after the other.
+ * The chain remembers the others if they are valid, and asks the pool about ballots.
+ */
 export function verifyEntries<T extends Pick<Held, 'entry' | 'minimumOf'>>(
   all: readonly T[],
   from: Sender,
@@ -64,7 +70,8 @@ export function verifyEntries<T extends Pick<Held, 'entry' | 'minimumOf'>>(
   const others: T[] = []
   for (const one of all) {
     const { transaction, id } = one.entry
-    // Gossip forwards the accelerator with its ballot, so it must be checked even if the ballot is known to be valid.
+    // Gossip forwards the accelerator with its ballot, so it must be checked even if the ballot is known to
+    // be valid.
     const isKnown = chain.isVerified(id) && one.entry.accelerator === undefined
     if (isKnown && !REPEATABLE.has(transaction.kind)) known.push(one)
     else if (transaction.kind === 'ballot') ballots.push(one)
@@ -108,7 +115,9 @@ async function verifyOther(
   return (await isRepeated(entry, from, chain)) ? { ...VALID, fault: REPEATED } : VALID
 }
 
-/** Whether a transaction was final before, on a network whose ledger would take it again from any stranger. */
+/**
+ * Whether a transaction was final before, on a network whose ledger would take it again from any stranger.
+ */
 async function isRepeated(
   { transaction: { kind }, hash }: PoolEntry,
   from: Sender,
@@ -137,7 +146,8 @@ async function verifyBallots(
   }
   let outcomes = await verifier.verify(jobs, 'normal')
   if (outcomes === 'busy' && usesMinimum) {
-    // These ballots count as arrivals while they wait, so ballots in the common space cannot take their places.
+    // These ballots count as arrivals while they wait, so ballots in the common space cannot take their
+    // places.
     await verifier.room()
     outcomes = await verifier.verify(jobs, 'normal')
   }

@@ -1,6 +1,7 @@
 /**
- * Checks whether a database has a complete finalised chain of this network: all heights exist, each block names its parent, a quorum signed the last block,
- * and the stored state has that block's state root. Blocks are not executed again, because the signed last block determines the ids of all others.
+ * Checks whether a database has a complete finalised chain of this network: all heights exist, each block
+ * names its parent, a quorum signed the last block, and the stored state has that block's state root. Blocks
+ * are not executed again, because the signed last block determines the ids of all others.
  */
 
 import type { Trust } from '../../client/index.ts'
@@ -30,19 +31,27 @@ import { openStoredChain } from '../chain/migration.ts'
 import { NodeError } from '../error.ts'
 import { MAX_REPORTED_FAULTS } from '../limits.ts'
 
-/** Requests a check of every certificate and every index entry as well. `onHeight` is called after each height. */
+/**
+ * Requests a check of every certificate and every index entry as well. `onHeight` is called after each
+ * height.
+ */
 export interface Thorough {
   readonly onHeight: (height: number, total: number) => void
 }
 
-/** The errors found in a database: their number, and one sentence for each of the first `MAX_REPORTED_FAULTS`. */
+/**
+ * The errors found in a database: their number, and one sentence for each of the first `MAX_REPORTED_FAULTS`.
+ */
 export interface ChainFaults {
   readonly height: number
   readonly faults: readonly string[]
   readonly count: number
 }
 
-/** Like {@link checkChain}, but continues after an error. Rejects if the database cannot be opened or the disk fails. */
+/**
+ * Like {@link checkChain}, but continues after an error. Rejects if the database cannot be opened or the disk
+ * fails.
+ */
 export async function faultsOfChain(
   database: Database,
   trust: Trust,
@@ -66,7 +75,9 @@ export async function faultsOfChain(
   return { height, faults: [...faults], count }
 }
 
-/** The message of an error that reports damaged data. Undefined for other errors, which a repair cannot solve. */
+/**
+ * The message of an error that reports damaged data. Undefined for other errors, which a repair cannot solve.
+ */
 export function damageOf(error: unknown): string | undefined {
   const isDamage =
     (error instanceof StorageError && (error.code === 'damaged' || error.code === 'wrong-schema')) ||
@@ -210,7 +221,10 @@ export interface StoredSets {
   readonly rules: ImportOptions
 }
 
-/** The stored state names the validator sets but is not trusted: the last block of each set must announce the next one. */
+/**
+ * The stored state names the validator sets but is not trusted: the last block of each set must announce the
+ * next one.
+ */
 export async function storedSets(
   store: ChainStore,
   { genesis, networkId }: Trust,

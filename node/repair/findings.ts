@@ -1,4 +1,7 @@
-/** The state of a home's database, journal and last-signed record, as found by a repair: sound, missing or damaged. */
+/**
+ * The state of a home's database, journal and last-signed record, as found by a repair: sound, missing or
+ * damaged.
+ */
 import { readdir } from 'node:fs/promises'
 import type { Trust } from '../../client/index.ts'
 import {
@@ -44,7 +47,10 @@ export interface HomeFindings extends Partial<Omit<Findings, 'database'>> {
   readonly isRestored: boolean
 }
 
-/** Checks a database. If it can be opened, it stays open to prevent a daemon from starting, and the caller must close it. */
+/**
+ * Checks a database. If it can be opened, it stays open to prevent a daemon from starting, and the caller
+ * must close it.
+ */
 export async function lookAtDatabase(
   path: string,
   trust: Trust,

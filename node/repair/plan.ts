@@ -1,20 +1,28 @@
 /**
- * Decides how to repair a home. This is a pure function, so that all cases can be read here. The first goal is that the validator never contradicts a
- * statement that it signed. The second is that it votes again as soon as possible.
+ * Decides how to repair a home. This is a pure function, so that all cases can be read here. The first goal
+ * is that the validator never contradicts a statement that it signed. The second is that it votes again as
+ * soon as possible.
  *
- * - The record is lost and the journal is sound: the record follows exactly from the journal (`signed-slots.ts`).
- * - The journal is lost: the validator no longer knows which block it had prepared, and its next round change would have to carry that. So it must not sign
- *   again at any height where it may have voted. A barrier ensures this. A validator signs only at the height after its head, and the block before is durable
- *   when that height begins. So no statement is above the database's height + 1, or above a height that a sound guard names.
- * - Both are lost: it is unknown whether this database is the one that the validator used when it signed, or was fetched again since. A statement at h + 1
- *   was signed on top of a block h to which a quorum had committed, and each validator in that quorum had block h - 1 in its database. Any quorum of other
- *   validators shares an honest one with that quorum [R1]. So at least one height that they show now is h - 1 or more, and two above the highest one is
- *   enough. Therefore the barrier is two above our own database, which must be as far as theirs.
- * - The database is damaged: LevelDB recovers what it can. If the result is not a complete chain, it is set aside, and the node fetches the chain from the
- *   network. The database's height then no longer tells what was signed.
+ * - The record is lost and the journal is sound: the record follows exactly from the journal
+ *   (`signed-slots.ts`).
+ * - The journal is lost: the validator no longer knows which block it had prepared, and its next round change
+ *   would have to carry that. So it must not sign again at any height where it may have voted. A barrier
+ *   ensures this. A validator signs only at the height after its head, and the block before is durable when
+ *   that height begins. So no statement is above the database's height + 1, or above a height that a sound
+ *   guard names.
+ * - Both are lost: it is unknown whether this database is the one that the validator used when it signed, or
+ *   was fetched again since. A statement at h + 1 was signed on top of a block h to which a quorum had
+ *   committed, and each validator in that quorum had block h - 1 in its database. Any quorum of other
+ *   validators shares an honest one with that quorum [R1]. So at least one height that they show now is h - 1
+ *   or more, and two above the highest one is enough. Therefore the barrier is two above our own database,
+ *   which must be as far as theirs.
+ * - The database is damaged: LevelDB recovers what it can. If the result is not a complete chain, it is set
+ *   aside, and the node fetches the chain from the network. The database's height then no longer tells what
+ *   was signed.
  *
- * A barrier means that the others must finalise its heights without this validator, which follows them as an observer. If the others are fewer than a quorum,
- * they could never do that. Then the operator must confirm that they have no block above ours.
+ * A barrier means that the others must finalise its heights without this validator, which follows them as an
+ * observer. If the others are fewer than a quorum, they could never do that. Then the operator must confirm
+ * that they have no block above ours.
  */
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
 import type { Findings } from './findings.ts'
@@ -30,7 +38,10 @@ export interface PlanOptions {
 
 export type RepairStep =
   | { readonly act: 'write-record'; readonly recorded: SignedSlot }
-  /** Writes a new journal and last-signed record, so that the validator signs nothing up to this height. If the existing record is higher, it stays. */
+  /**
+   * Writes a new journal and last-signed record, so that the validator signs nothing up to this height. If
+   * the existing record is higher, it stays.
+   */
   | {
       readonly act: 'bar'
       readonly height: number
@@ -41,7 +52,10 @@ export type RepairStep =
   /** This validator votes before the other restored ones (`recovery.ts`). */
   | { readonly act: 'go-first' }
 
-/** The steps of a repair, or why there is none. After a crash between two steps, the home is either safe or refused by the daemon. */
+/**
+ * The steps of a repair, or why there is none. After a crash between two steps, the home is either safe or
+ * refused by the daemon.
+ */
 export type Plan =
   | { readonly ok: true; readonly steps: readonly RepairStep[] }
   | {
@@ -122,9 +136,10 @@ function isNewHome({ database, journal, lastSigned }: Findings): boolean {
 }
 
 /**
- * Whether a sound journal comes from an older backup. A journal begins at a height before the validator signs there. So a record above the journal's height
- * shows that the journal is outdated. If the record is lost, a journal below the head is less reliable than the database, although the node may only have
- * observed since. If the record is sound, a journal below the head is no problem, because the node begins a new one.
+ * Whether a sound journal comes from an older backup. A journal begins at a height before the validator signs
+ * there. So a record above the journal's height shows that the journal is outdated. If the record is lost, a
+ * journal below the head is less reliable than the database, although the node may only have observed since.
+ * If the record is sound, a journal below the head is no problem, because the node begins a new one.
  */
 function isOutOfDate({ database, journal, lastSigned }: Findings): boolean {
   if (journal.is !== 'sound') return false

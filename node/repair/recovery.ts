@@ -1,25 +1,32 @@
 /**
- * Determines what a validator may have signed before its home was restored from a backup. The backup cannot say this, because the old machine may have signed
- * until it died. So the journal and the last-signed record ("guards") start locked (`restored-home.ts`): no height begins, and the key signs nothing. They
- * unlock when a quorum of the other validators has told its heights. This is safe for the following reasons:
+ * Determines what a validator may have signed before its home was restored from a backup. The backup cannot
+ * say this, because the old machine may have signed until it died. So the journal and the last-signed record
+ * ("guards") start locked (`restored-home.ts`): no height begins, and the key signs nothing. They unlock when
+ * a quorum of the other validators has told its heights. This is safe for the following reasons:
  *
- * - Let s be the last height at which the old home signed. It did so on top of block s - 1, to which a quorum had committed. Each honest validator in that
- *   quorum had signed at height s - 1, and had a durable record of it before.
- * - A validator answers only while its record is at most one height above its last block (`mayTellHeight`). So each of those honest validators answers with
- *   s - 2 or more, or not at all. This holds at any later time, even if it was restored or repaired itself.
- * - Any quorum of the others shares more than f validators with that quorum, so it includes an honest one [R1]. So the highest answer H is at least s - 2,
- *   and a record at H + 2 covers everything that was ever signed. Each answer includes a certificate, so no validator can claim too much.
- * - The validator set may have changed since s. When this node knows of the change, its own chain has passed s, and its own height counts like an answer. An
- *   answer from a height whose validators this node does not know yet is ignored.
+ * - Let s be the last height at which the old home signed. It did so on top of block s - 1, to which a quorum
+ *   had committed. Each honest validator in that quorum had signed at height s - 1, and had a durable record
+ *   of it before.
+ * - A validator answers only while its record is at most one height above its last block (`mayTellHeight`).
+ *   So each of those honest validators answers with s - 2 or more, or not at all. This holds at any later
+ *   time, even if it was restored or repaired itself.
+ * - Any quorum of the others shares more than f validators with that quorum, so it includes an honest one
+ *   [R1]. So the highest answer H is at least s - 2, and a record at H + 2 covers everything that was ever
+ *   signed. Each answer includes a certificate, so no validator can claim too much.
+ * - The validator set may have changed since s. When this node knows of the change, its own chain has passed
+ *   s, and its own height counts like an answer. An answer from a height whose validators this node does not
+ *   know yet is ignored.
  *
- * The validator also stays silent for one further height, by a mark in the journal. The record does not cover that height. So a statement of this key there
- * can only come from the original home, if that still runs. It stops this node (`../agreement/own-key.ts`) before the node signs anything.
+ * The validator also stays silent for one further height, by a mark in the journal. The record does not cover
+ * that height. So a statement of this key there can only come from the original home, if that still runs. It
+ * stops this node (`../agreement/own-key.ts`) before the node signs anything.
  *
- * If so many validators were restored that the others are one short of a quorum, those silent heights would never be finalised. Then one restored validator
- * *goes first*, if its operator says so:
+ * If so many validators were restored that the others are one short of a quorum, those silent heights would
+ * never be finalised. Then one restored validator *goes first*, if its operator says so:
  *
- * - All other validators that were not restored must have answered. Together with this one they are exactly a quorum, so every decision needs all of them. If
- *   a block became final that no node has any more, one of them committed to it and reports it in its round changes.
+ * - All other validators that were not restored must have answered. Together with this one they are exactly a
+ *   quorum, so every decision needs all of them. If a block became final that no node has any more, one of
+ *   them committed to it and reports it in its round changes.
  * - It votes at H + 1, above the last round in which any node has heard it.
  */
 
@@ -50,12 +57,18 @@ import type { Logger } from '../log.ts'
 import { afterSilence, type LockedGuards, type VotingStart } from './restored-home.ts'
 import { barrierAt } from './signed-slots.ts'
 
-/** Whether a validator may tell others its height: its last-signed record is at most one height above its last block. */
+/**
+ * Whether a validator may tell others its height: its last-signed record is at most one height above its last
+ * block.
+ */
 export function mayTellHeight(last: SigningSlot | undefined, height: number): boolean {
   return (last?.height ?? 0) <= height + 1
 }
 
-/** Whether a restored validator may go first: with quorum - 1 others it is a quorum, and each earlier quorum had one of them. */
+/**
+ * Whether a restored validator may go first: with quorum - 1 others it is a quorum, and each earlier quorum
+ * had one of them.
+ */
 export function canGoFirst(n: number): boolean {
   return 2 * quorum(n) >= n + 2
 }
@@ -167,7 +180,8 @@ export class Recovery {
     if (certificate?.ok === false) return false
     // Without a certificate, the validator has no block yet.
     const height = certificate?.value.height ?? 0
-    // The validators of that height are known only after the blocks below it have arrived. The node is asked again then.
+    // The validators of that height are known only after the blocks below it have arrived. The node is asked
+    // again then.
     if (!validatorSets.isCertain(height + 1)) return true
     if (
       certificate !== undefined &&
@@ -206,14 +220,18 @@ export class Recovery {
     return this.#opening
   }
 
-  /** Continues at the next height, above the last round in which this validator was heard. Undefined if it was heard at a later height. */
+  /**
+   * Continues at the next height, above the last round in which this validator was heard. Undefined if it was
+   * heard at a later height.
+   */
   #first(highest: number): VotingStart | undefined {
     const height = highest + 1
     const heard = this.#dependencies.lastHeard()
     if (heard === undefined || heard.height < height)
       return { recorded: barrierAt(highest), height, isSilent: false }
     if (heard.height > height) return undefined
-    // The first slot of the next round, with an empty hash. In the current round, the validator may have signed further statements that were lost.
+    // The first slot of the next round, with an empty hash. In the current round, the validator may have
+    // signed further statements that were lost.
     const slot = { height, round: heard.round + 1, step: 0 }
     return { recorded: { slot, hash: new Uint8Array(32) }, height, isSilent: false }
   }

@@ -1,7 +1,8 @@
 /**
- * `psephos repair`: checks a home's database, journal and last-signed record, describes what to do, and does it. It deletes nothing and never forgets what
- * was signed. It works only while no daemon runs in the home. The database's lock ensures this. A database that cannot be opened has no lock, but a daemon
- * cannot start with it either.
+ * `psephos repair`: checks a home's database, journal and last-signed record, describes what to do, and does
+ * it. It deletes nothing and never forgets what was signed. It works only while no daemon runs in the home.
+ * The database's lock ensures this. A database that cannot be opened has no lock, but a daemon cannot start
+ * with it either.
  */
 
 import { quorum } from '../../consensus/index.ts'
@@ -64,7 +65,8 @@ async function look(options: RepairOptions): Promise<Repair> {
     const guards = signatory && (await lookAtGuards(paths, signatory))
     const n = (sets?.genesisAt((store?.height() ?? 0) + 1) ?? home.genesis).validators.length
     const canOthersGoOn = n - 1 >= quorum(n)
-    // Only a barrier removes the mark of a restored home, even if the guards look sound or the home looks new.
+    // Only a barrier removes the mark of a restored home, even if the guards look sound or the home looks
+    // new.
     const choices = { canOthersGoOn, isAlone, signedUpTo: signedUpTo ?? (isMarked ? 0 : undefined) }
     const plan =
       isFirst === true
@@ -82,7 +84,10 @@ async function look(options: RepairOptions): Promise<Repair> {
   }
 }
 
-/** Undefined without a validator key, because there is nothing to guard. Without a sound database, the validators of a height are only assumed. */
+/**
+ * Undefined without a validator key, because there is nothing to guard. Without a sound database, the
+ * validators of a height are only assumed.
+ */
 function signatoryOf(
   { genesis, networkId, keys }: Home,
   sets: StoredSets | undefined,

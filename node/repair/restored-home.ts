@@ -1,7 +1,8 @@
 /**
- * A restored home has the mark `data/restored`. While the mark exists, it is unknown what the validator signed last, and its guards (the journal and the
- * last-signed record) are locked until `recovery.ts` knows it. The mark is removed last, when both guards are on disk. So after a crash in between, the node
- * asks the other validators again.
+ * A restored home has the mark `data/restored`. While the mark exists, it is unknown what the validator
+ * signed last, and its guards (the journal and the last-signed record) are locked until `recovery.ts` knows
+ * it. The mark is removed last, when both guards are on disk. So after a crash in between, the node asks the
+ * other validators again.
  */
 import { rm } from 'node:fs/promises'
 import { MAX_HEIGHT, MAX_ROUND } from '../../consensus/index.ts'
@@ -77,7 +78,10 @@ export function lockGuards(make: (start: VotingStart) => Promise<Guards>, goesFi
   }
 }
 
-/** The locked guards of a restored home. When they unlock, the new record covers everything that may have been signed, and the journal begins after it. */
+/**
+ * The locked guards of a restored home. When they unlock, the new record covers everything that may have been
+ * signed, and the journal begins after it.
+ */
 export async function restoredGuards(paths: DataPaths): Promise<LockedGuards> {
   return lockGuards(
     async (start) => {

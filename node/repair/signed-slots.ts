@@ -1,4 +1,7 @@
-/** Determines the last statement that a validator may have signed: from its journal, or as a barrier above all statements. */
+/**
+ * Determines the last statement that a validator may have signed: from its journal, or as a barrier above all
+ * statements.
+ */
 
 import {
   createState,
@@ -21,7 +24,10 @@ export interface Signatory {
   readonly publicKey: Uint8Array
   /** The genesis file as it holds at a height. */
   readonly genesisAt: (height: number) => Genesis
-  /** Whether `genesisAt` is reliable. If the database is lost, the validators may have changed since the genesis file was made. */
+  /**
+   * Whether `genesisAt` is reliable. If the database is lost, the validators may have changed since the
+   * genesis file was made.
+   */
   readonly isCertain: boolean
 }
 
@@ -32,10 +38,12 @@ export function barrierAt(height: number): SignedSlot {
 }
 
 /**
- * The last-signed record that follows from a sound journal. It is exact: before a statement was signed, all inputs that led to it were durable. So stepping
- * through the inputs again requests every statement that was signed, and otherwise only those that were about to be signed. Below the journal's height the
- * validator signs nothing more. Undefined if a record was not written by a runner. If the validators of that height are only assumed, and a signature shows
- * that the assumption is wrong, everything at that height counts as signed.
+ * The last-signed record that follows from a sound journal. It is exact: before a statement was signed, all
+ * inputs that led to it were durable. So stepping through the inputs again requests every statement that was
+ * signed, and otherwise only those that were about to be signed. Below the journal's height the validator
+ * signs nothing more. Undefined if a record was not written by a runner. If the validators of that height are
+ * only assumed, and a signature shows that the assumption is wrong, everything at that height counts as
+ * signed.
  */
 export function signedAccordingTo(
   journal: { readonly height: number; readonly records: readonly Uint8Array[] },

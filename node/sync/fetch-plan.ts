@@ -1,9 +1,11 @@
 /**
- * Decides which blocks to request from which peer, as a function of the blocks that are here, the requests in progress, and the heights that peers claim.
- * Blocks are imported in order, so the lowest missing heights come first. Each range goes to one peer, and each peer has one range at a time.
+ * Decides which blocks to request from which peer, as a function of the blocks that are here, the requests in
+ * progress, and the heights that peers claim. Blocks are imported in order, so the lowest missing heights
+ * come first. Each range goes to one peer, and each peer has one range at a time.
  *
- * The next height to import has a request slot of its own, so that neither slow peers nor a full buffer can block it. If it does not arrive in time, a second
- * peer gets the same range. Near the others' head this time is short, because they may need this node's vote.
+ * The next height to import has a request slot of its own, so that neither slow peers nor a full buffer can
+ * block it. If it does not arrive in time, a second peer gets the same range. Near the others' head this time
+ * is short, because they may need this node's vote.
  */
 import {
   SYNC_BATCH_BLOCKS,

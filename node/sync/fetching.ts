@@ -1,11 +1,13 @@
 /**
- * Fetches missing blocks: requests ranges from several peers at once (`fetch-plan.ts` decides which), verifies certificates as blocks arrive, and imports the
- * blocks in order. The buffer holds only blocks that a quorum has signed. The proofs of their ballots are accepted on that certificate for now and verified
+ * Fetches missing blocks: requests ranges from several peers at once (`fetch-plan.ts` decides which),
+ * verifies certificates as blocks arrive, and imports the blocks in order. The buffer holds only blocks that
+ * a quorum has signed. The proofs of their ballots are accepted on that certificate for now and verified
  * later (`recheck.ts`).
  *
- * A peer that sends a wrong block is disconnected. If a peer sends nothing, or less than it claims, the node lowers the height that it assumes for the peer.
- * If another peer delivers a peer's range first, the slow peer is not asked for a while. In all cases another peer gets the range.
- * An answer ends with the first block after BLOCKS_TIMEOUT_MS, so that a slow peer cannot keep its range.
+ * A peer that sends a wrong block is disconnected. If a peer sends nothing, or less than it claims, the node
+ * lowers the height that it assumes for the peer. If another peer delivers a peer's range first, the slow
+ * peer is not asked for a while. In all cases another peer gets the range. An answer ends with the first
+ * block after BLOCKS_TIMEOUT_MS, so that a slow peer cannot keep its range.
  */
 import { type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -55,7 +57,10 @@ export class Fetching {
   /** When the node started, or a fetched block last showed that it is behind. Claims never change this. */
   #behindAt = 0
   #isBehind = false
-  /** The first height whose validators are not known yet. Blocks from here on cannot be checked, so they are not requested. */
+  /**
+   * The first height whose validators are not known yet. Blocks from here on cannot be checked, so they are
+   * not requested.
+   */
   #unknownFrom = Number.POSITIVE_INFINITY
   /** Aborted to wake the loop. */
   #news = new AbortController()
@@ -81,8 +86,8 @@ export class Fetching {
   }
 
   /**
-   * Whether certificates have proved that this node misses blocks. It ends when all proven blocks are here. Claims and
-   * block times never prolong it, because a faulty validator can choose both.
+   * Whether certificates have proved that this node misses blocks. It ends when all proven blocks are here.
+   * Claims and block times never prolong it, because a faulty validator can choose both.
    */
   get isBehind(): boolean {
     if (this.#hasAllProven()) this.#isBehind = false
@@ -90,8 +95,8 @@ export class Fetching {
   }
 
   /**
-   * Fetches and imports blocks until no available peer claims a higher block or the signal is aborted. Rejects with a
-   * `NodeError` if the node must stop. Only one call may run at a time.
+   * Fetches and imports blocks until no available peer claims a higher block or the signal is aborted.
+   * Rejects with a `NodeError` if the node must stop. Only one call may run at a time.
    */
   async run(signal: AbortSignal): Promise<void> {
     const { chain, clock, onChange } = this.#dependencies
@@ -123,7 +128,8 @@ export class Fetching {
       for (const { done } of this.#underWay.values()) done.abort()
       await Promise.all(tasks)
       this.#arrived.clear()
-      // Only a faulty validator may have the certificate of a dropped block, so the node must not wait for it.
+      // Only a faulty validator may have the certificate of a dropped block, so the node must not wait for
+      // it.
       this.#highestProven = 0
       this.#heldBytes = 0
     }
@@ -139,7 +145,10 @@ export class Fetching {
     return clock.now() - chain.state().head.time >= BLOCKS_TIMEOUT_MS
   }
 
-  /** Being one block behind is normal. So a new block shows nothing, or a peer could hold a node by relaying each. */
+  /**
+   * Being one block behind is normal. So a new block shows nothing, or a peer could hold a node by relaying
+   * each.
+   */
   #noteProgress(): void {
     const { chain, clock } = this.#dependencies
     const isBehind = this.#highestProven > chain.height() + 1
@@ -147,7 +156,10 @@ export class Fetching {
     if (isBehind || this.#isHeadOld()) this.#behindAt = clock.monotonic()
   }
 
-  /** Fetches a peer's block at the height of our head. Rejects with `fork` if a quorum has signed a different block there. */
+  /**
+   * Fetches a peer's block at the height of our head. Rejects with `fork` if a quorum has signed a different
+   * block there.
+   */
   async compare(peer: PeerName, signal: AbortSignal): Promise<void> {
     const { chain, clock } = this.#dependencies
     const from = chain.height()
@@ -233,7 +245,8 @@ export class Fetching {
     if (range.from === to && clock.monotonic() - range.sinceMs < SYNC_HEDGE_MS) standings.served(peer)
     if (range.from === to || done.signal.aborted || signal?.aborted === true) return
     if (range.from === first) standings.avoid(peer, SYNC_PATIENCE_MS)
-    // A peer also ends an answer when it reaches the size limit. Only a shorter answer shows that it has no more blocks.
+    // A peer also ends an answer when it reaches the size limit. Only a shorter answer shows that it has no
+    // more blocks.
     if (bytes <= SYNC_RANGE_BYTES - MAX_BLOCK_BYTES) standings.showed(peer, range.from - 1)
   }
 

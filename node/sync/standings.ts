@@ -1,6 +1,7 @@
 /**
- * Remembers the height of each peer, and which peers not to ask for a while. A height is what the peer last claimed or showed. If it does not deliver the
- * blocks, the height is lowered, so that the node does not wait for a peer because of its claim alone.
+ * Remembers the height of each peer, and which peers not to ask for a while. A height is what the peer last
+ * claimed or showed. If it does not deliver the blocks, the height is lowered, so that the node does not wait
+ * for a peer because of its claim alone.
  */
 import { RecentMap } from '../../core/base/index.ts'
 import type { PeerName, Transport } from '../../network/index.ts'
@@ -15,11 +16,20 @@ interface Standing {
   readonly askedAt: number
   /** Whether the peer delivered all blocks of its last request in time. Such peers are preferred. */
   readonly hasServed: boolean
-  /** How far the peer's clock was at least ahead of ours at its last status, or behind if negative. 0 if the duration of the request explains it. */
+  /**
+   * How far the peer's clock was at least ahead of ours at its last status, or behind if negative. 0 if the
+   * duration of the request explains it.
+   */
   readonly clockLeadMs?: number
-  /** Since when the peer has answered each time, and when it did so last. Absent if it did not answer the last time. */
+  /**
+   * Since when the peer has answered each time, and when it did so last. Absent if it did not answer the last
+   * time.
+   */
   readonly answers?: { readonly since: number; readonly last: number } | undefined
-  /** A peer that never answered is not asked for its status before this time. Most such peers are clients, which do not answer. */
+  /**
+   * A peer that never answered is not asked for its status before this time. Most such peers are clients,
+   * which do not answer.
+   */
   readonly silentUntil: number
 }
 
@@ -49,7 +59,10 @@ export class Standings {
     return this.#of(peer).clockLeadMs
   }
 
-  /** Since when the peer has answered all questions for its status. Undefined if it did not answer the last one. */
+  /**
+   * Since when the peer has answered all questions for its status. Undefined if it did not answer the last
+   * one.
+   */
   answersSince(peer: PeerName): number | undefined {
     return this.#of(peer).answers?.since
   }
@@ -110,9 +123,9 @@ export class Standings {
   }
 
   /**
-   * Connected peers above a height that may be asked for blocks. Kept peers come first, because strangers can claim a
-   * height with any number of peer ids. Then come peers that delivered their last request, then those that waited
-   * longest.
+   * Connected peers above a height that may be asked for blocks. Kept peers come first, because strangers can
+   * claim a height with any number of peer ids. Then come peers that delivered their last request, then those
+   * that waited longest.
    */
   above(height: number): readonly { readonly peer: PeerName; readonly height: number }[] {
     const now = this.#clock.monotonic()

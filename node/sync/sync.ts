@@ -1,15 +1,18 @@
 /**
- * Catches up with the chain. It learns of higher heads from status requests, gossiped blocks, and consensus messages of later heights, and has the missing
- * blocks fetched (`fetching.ts`). It relies only on blocks that a quorum has signed. If a peer claims heights that it cannot deliver, the claim is dropped.
+ * Catches up with the chain. It learns of higher heads from status requests, gossiped blocks, and consensus
+ * messages of later heights, and has the missing blocks fetched (`fetching.ts`). It relies only on blocks
+ * that a quorum has signed. If a peer claims heights that it cannot deliver, the claim is dropped.
  *
- * A starting validator counts as catching up until it knows the heights of a quorum. After START_WAIT_MS it goes on with the peers that it can reach, so that
- * a new network can start. Later it counts as catching up whenever certificates prove that it is behind, until it has those blocks. This only saves work. The
- * journal and the last-signed record are what prevents the validator from equivocating.
+ * A starting validator counts as catching up until it knows the heights of a quorum. After START_WAIT_MS it
+ * goes on with the peers that it can reach, so that a new network can start. Later it counts as catching up
+ * whenever certificates prove that it is behind, until it has those blocks. This only saves work. The journal
+ * and the last-signed record are what prevents the validator from equivocating.
  *
- * Status requests and fetching run in separate loops, so that neither waits for the other's peers. A round of status
- * requests lasts at most STATUS_TIMEOUT_MS. Claims hold up the start only while `Fetching.mayBeBehind`.
- * Old blocks prolong that, and a faulty validator can supply them. So BLOCKS_TIMEOUT_MS after its start a
- * validator votes whenever it has all proven blocks, even if it still counts as catching up.
+ * Status requests and fetching run in separate loops, so that neither waits for the other's peers. A round of
+ * status requests lasts at most STATUS_TIMEOUT_MS. Claims hold up the start only while
+ * `Fetching.mayBeBehind`. Old blocks prolong that, and a faulty validator can supply them. So
+ * BLOCKS_TIMEOUT_MS after its start a validator votes whenever it has all proven blocks, even if it still
+ * counts as catching up.
  */
 import { setMaxListeners } from 'node:events'
 import { quorum } from '../../consensus/index.ts'
@@ -126,7 +129,10 @@ export class Sync {
     return this.#standings.heightOf(peer)
   }
 
-  /** Since when a peer has answered all status requests, by the monotonic clock. Undefined if it did not answer the last one. */
+  /**
+   * Since when a peer has answered all status requests, by the monotonic clock. Undefined if it did not
+   * answer the last one.
+   */
   answersSince(peer: PeerName): number | undefined {
     return this.#standings.answersSince(peer)
   }
@@ -135,7 +141,10 @@ export class Sync {
     return this.#standings.clockLeadMs(peer)
   }
 
-  /** Takes note that a peer named a height as final. Requests a single missing block only if it does not arrive soon by itself. */
+  /**
+   * Takes note that a peer named a height as final. Requests a single missing block only if it does not
+   * arrive soon by itself.
+   */
   noteHeight(peer: PeerName, height: number): void {
     const { chain, clock } = this.#dependencies
     if (height <= chain.height() || !this.#standings.claims(peer, height)) return
@@ -273,7 +282,8 @@ export class Sync {
       }
     } catch (error) {
       if (error instanceof NodeError || !(error instanceof NetworkError)) throw error
-      // Clients are not logged, because no log may link a client's connection to the arrival of a ballot (T38).
+      // Clients are not logged, because no log may link a client's connection to the arrival of a ballot
+      // (T38).
       if (this.#standings.hasAnswered(peer)) logger.debug('a peer sent no status', { peer, code: error.code })
       this.#standings.silent(peer)
     } finally {

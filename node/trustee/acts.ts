@@ -1,7 +1,7 @@
 /**
- * Creates the transactions with which a trustee fulfils its duties, from its seed and the finalised state. After a
- * restart, a transaction that is created again has the same keys, coefficients and shares (T23). Only the randomness of
- * its proofs is new. `answers.ts` and `gate.ts` decide whether a transaction may be sent.
+ * Creates the transactions with which a trustee fulfils its duties, from its seed and the finalised state.
+ * After a restart, a transaction that is created again has the same keys, coefficients and shares (T23). Only
+ * the randomness of its proofs is new. `answers.ts` and `gate.ts` decide whether a transaction may be sent.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -56,7 +56,10 @@ export interface Actor {
   readonly transaction: (id: Uint8Array) => Promise<Transaction | undefined>
 }
 
-/** The transaction, or why it cannot be created. `later`: try again. `other-seed`: an operator must act. `refused`: the trustee must not do it. */
+/**
+ * The transaction, or why it cannot be created. `later`: try again. `other-seed`: an operator must act.
+ * `refused`: the trustee must not do it.
+ */
 export type Act = Result<Transaction, ActRefusal>
 export type ActRefusal = Refusal<'later' | 'other-seed' | 'refused'>
 
@@ -212,7 +215,10 @@ class Part {
     return signTransaction(this.#actor.networkId, body, trusteeSigningKey(this.#actor.seed))
   }
 
-  /** This trustee's share of the key: the sum of the shares from all members. Or the first share that does not open. Undefined if a dealing is not available. */
+  /**
+   * This trustee's share of the key: the sum of the shares from all members. Or the first share that does not
+   * open. Undefined if a dealing is not available.
+   */
   async #ownShare(): Promise<bigint | BadShare | undefined> {
     const { members } = this.#ceremony
     const recipient = certificateOf(members[this.#number]!)
@@ -242,8 +248,8 @@ class Part {
   }
 
   /**
-   * Whether the dealer signed this dealing for these members. A complaint opens a share, so a quorum's word is not
-   * enough.
+   * Whether the dealer signed this dealing for these members. A complaint opens a share, so a quorum's word
+   * is not enough.
    */
   #isDealers({ dealer, dealt }: BadShare): boolean {
     const { draft } = this.#record

@@ -1,14 +1,15 @@
 /**
- * Lets a trustee act only under one draft for each election, and answer each step of a ceremony only once (T24). The
- * record is on disk before an answer leaves the machine.
+ * Lets a trustee act only under one draft for each election, and answer each step of a ceremony only once
+ * (T24). The record is on disk before an answer leaves the machine.
  *
- * The secrets themselves are bound to the draft and the members (`trustee-secrets.ts`), which needs no record. The
- * record is needed for complaints, because a complaint opens a share of the real attempt. So a trustee either complains
- * or publishes its key share, and never complains once the election has opened by its own clock.
+ * The secrets themselves are bound to the draft and the members (`trustee-secrets.ts`), which needs no
+ * record. The record is needed for complaints, because a complaint opens a share of the real attempt. So a
+ * trustee either complains or publishes its key share, and never complains once the election has opened by
+ * its own clock.
  *
- * Secrets of earlier releases are not bound to the draft. The first draft that this release sees for such an election
- * counts. A dealing or complaint reveals these secrets, and the earlier release kept no record of its own. So the
- * trustee gives one only if its daemon has executed the chain, or if its operator allows it.
+ * Secrets of earlier releases are not bound to the draft. The first draft that this release sees for such an
+ * election counts. A dealing or complaint reveals these secrets, and the earlier release kept no record of
+ * its own. So the trustee gives one only if its daemon has executed the chain, or if its operator allows it.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -71,8 +72,8 @@ export class Answers {
   }
 
   /**
-   * Records an answer to a step of a ceremony, and returns it if it may be sent. Undefined if it waits for the
-   * operator.
+   * Records an answer to a step of a ceremony, and returns it if it may be sent. Undefined if it waits for
+   * the operator.
    */
   async release(duty: Duty, election: ElectionWithCeremony, answer: Transaction): Promise<Act | undefined> {
     const { record, ceremony } = election

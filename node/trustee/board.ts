@@ -1,4 +1,7 @@
-/** The port through which a trustee reads finalised data and submits transactions: from its daemon's chain, or from peers. */
+/**
+ * The port through which a trustee reads finalised data and submits transactions: from its daemon's chain, or
+ * from peers.
+ */
 
 import type { CheckOptions, ElectionWithCeremony, TallyCheck } from '../../client/index.ts'
 import { ok, refuse } from '../../core/base/index.ts'
@@ -19,13 +22,17 @@ import type { BallotArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Pool } from '../pool/pool.ts'
 
-/** A batch of tickets that trustees open (`core/ledger/tickets/ticket-batches.ts`): the certified records of the election and of the exchange. */
+/**
+ * A batch of tickets that trustees open (`core/ledger/tickets/ticket-batches.ts`): the certified records of
+ * the election and of the exchange.
+ */
 export interface OpenBatch {
   readonly election: ElectionRecord
   readonly batch: TicketBatch
   readonly exchange: ElectionWithCeremony
   /**
-   * Whether the exchange counts for the election. Before protocol version 4, the ledger also takes tickets of others.
+   * Whether the exchange counts for the election. Before protocol version 4, the ledger also takes tickets of
+   * others.
    */
   readonly isCounting: boolean
 }
@@ -39,15 +46,18 @@ export interface TrusteeBoard {
    */
   resting?(): readonly ElectionRecord[]
   /**
-   * The elections that are being decrypted, if `elections` can leave them out for a while. The trustee keeps its work
-   * for them, but does not act on them.
+   * The elections that are being decrypted, if `elections` can leave them out for a while. The trustee keeps
+   * its work for them, but does not act on them.
    */
   decrypting?(): readonly ElectionWithCeremony[]
   /** Whether this machine has executed the chain, so that a quorum cannot show it a made-up state. */
   readonly isExecuted?: boolean
   /** The batches of tickets in which this trustee may have a part. */
   batches(): Promise<readonly OpenBatch[]>
-  /** Checks on this machine whether the certified tally of a closed election is that of its valid ballots, and each shuffle follows from the one before. */
+  /**
+   * Checks on this machine whether the certified tally of a closed election is that of its valid ballots, and
+   * each shuffle follows from the one before.
+   */
   checkTally(election: ElectionWithCeremony, options: CheckOptions): Promise<TallyCheck>
   /** A finalised transaction, checked against its id. Undefined if it is not available now. */
   transaction(id: Uint8Array): Promise<Transaction | undefined>
@@ -56,7 +66,10 @@ export interface TrusteeBoard {
   isWaiting(id: string): boolean
 }
 
-/** In a daemon, which executes the chain, a tally is known to be right as soon as all proofs of ballots are verified. */
+/**
+ * In a daemon, which executes the chain, a tally is known to be right as soon as all proofs of ballots are
+ * verified.
+ */
 export function createChainBoard({
   chain,
   pool,

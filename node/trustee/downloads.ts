@@ -1,6 +1,6 @@
 /**
- * A duty can need a thousand transactions, and any peer can fail to send one. So the trustee keeps what an interrupted
- * attempt has read, and the next attempt at that duty reads only the rest.
+ * A duty can need a thousand transactions, and any peer can fail to send one. So the trustee keeps what an
+ * interrupted attempt has read, and the next attempt at that duty reads only the rest.
  */
 import { toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'

@@ -1,4 +1,7 @@
-/** Determines what a trustee must do for an election now, from the election's record, the ceremony and the trustee's key. */
+/**
+ * Determines what a trustee must do for an election now, from the election's record, the ceremony and the
+ * trustee's key.
+ */
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import {
   awaitedPlaces,
@@ -13,7 +16,9 @@ export interface Duty {
   readonly kind: 'key' | 'certificate' | 'commitment' | 'dealing' | 'share' | 'shuffle' | 'decryption'
   /** The trustee's index in the draft. */
   readonly place: number
-  /** If the ballots are mixed: the number of shuffles so far, and the parts of this trustee that are final. */
+  /**
+   * If the ballots are mixed: the number of shuffles so far, and the parts of this trustee that are final.
+   */
   readonly mixing?: { readonly shuffles: number; readonly before: Publication | undefined }
 }
 
@@ -33,7 +38,9 @@ export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): D
   return record.mixing?.turn === ownerOf(record.draft, ceremony, duty.place) ? duty : undefined
 }
 
-/** The duty that the election needs from this trustee now, or the shuffle that it may need in a later turn. */
+/**
+ * The duty that the election needs from this trustee now, or the shuffle that it may need in a later turn.
+ */
 export function owedDutyOf(
   { record, ceremony }: ElectionWithCeremony,
   publicKey: Uint8Array,
@@ -45,7 +52,8 @@ export function owedDutyOf(
     const isKey = ceremony.step === 'dealings' && place < draft.mandatoryTrustees.length
     return { kind: isKey ? 'key' : DUTY_OF[ceremony.step], place }
   }
-  // The state has only one tally of an election, that of all finalised ballots, computed when the election closed (T22).
+  // The state has only one tally of an election, that of all finalised ballots, computed when the election
+  // closed (T22).
   const owner = phase === 'decrypting' ? ownerOf(draft, ceremony, place) : undefined
   if (owner === undefined) return undefined
   const isNeeded = neededOwners(record, ceremony).includes(owner)

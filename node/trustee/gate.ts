@@ -2,14 +2,15 @@
  * Decides whether a trustee decrypts a tally. All of these conditions must hold (T22):
  *
  * 1. The election is closed according to this machine's own clock.
- * 2. This home has never decrypted another tally of the election. The decryption is recorded on disk before a partial decryption is created.
- * 3. The tally is that of the valid ballots on the board: the sum, and the numbers of exactly the ballots that count.
- *    If trustees shuffle the ballots, each shuffle follows from the one before. The {@link TrusteeBoard} checks this
- *    itself.
- * 4. At least as many voters voted as the operator's settings require, or the operator has allowed this tally. The
- *    operator must also allow it if the election closed before this home was restored from a backup, because
- *    decryptions after the backup are not on record. The operator is asked only about a checked tally, so that the
- *    number of voters in the question is true.
+ * 2. This home has never decrypted another tally of the election. The decryption is recorded on disk before a
+ *    partial decryption is created.
+ * 3. The tally is that of the valid ballots on the board: the sum, and the numbers of exactly the ballots
+ *    that count. If trustees shuffle the ballots, each shuffle follows from the one before. The
+ *    {@link TrusteeBoard} checks this itself.
+ * 4. At least as many voters voted as the operator's settings require, or the operator has allowed this
+ *    tally. The operator must also allow it if the election closed before this home was restored from a
+ *    backup, because decryptions after the backup are not on record. The operator is asked only about a
+ *    checked tally, so that the number of voters in the question is true.
  *
  * A trustee that waits logs the reason once.
  */
@@ -52,7 +53,9 @@ export class DecryptionGate {
   readonly #dependencies: Dependencies
   readonly #checks: TallyChecks
   readonly #told = new Map<string, string>()
-  /** What waits for the operator, by administrator: as found in its present pass, and in its last whole one. */
+  /**
+   * What waits for the operator, by administrator: as found in its present pass, and in its last whole one.
+   */
   readonly #found = new Map<string, WaitingDecryption[]>()
   readonly #waiting = new Map<string, readonly WaitingDecryption[]>()
   /** One lane for each file, so that no other change comes between reading a record and writing it. */
@@ -121,7 +124,10 @@ export class DecryptionGate {
     return this.#files.run('decrypted', () => this.#dependencies.decryptions.recordTickets(batch))
   }
 
-  /** The shuffled ballots to decrypt with the tally of this election; empty if none are mixed. The decryption is already recorded. Undefined if it must wait. */
+  /**
+   * The shuffled ballots to decrypt with the tally of this election; empty if none are mixed. The decryption
+   * is already recorded. Undefined if it must wait.
+   */
   async rowsToDecrypt(election: ElectionWithCeremony): Promise<MixedRows | undefined> {
     if (this.#isStopped) return undefined
     const { clock, decryptions, onChange } = this.#dependencies
@@ -163,7 +169,10 @@ export class DecryptionGate {
     }
   }
 
-  /** Whether this home may open tickets of this exchange. If it was restored after the exchange, its operator must allow it. */
+  /**
+   * Whether this home may open tickets of this exchange. If it was restored after the exchange, its operator
+   * must allow it.
+   */
   async allowsTickets({ election, batch, exchange }: OpenBatch): Promise<boolean> {
     const { draft } = election
     const { decryptions } = this.#dependencies
@@ -184,7 +193,10 @@ export class DecryptionGate {
     return false
   }
 
-  /** Whether the operator allows an answer to this view of a ceremony, with secrets that an earlier release made. */
+  /**
+   * Whether the operator allows an answer to this view of a ceremony, with secrets that an earlier release
+   * made.
+   */
   async allowsEarlierSecrets(record: ElectionRecord, hash: string): Promise<boolean> {
     const { draft } = record
     const { decryptions } = this.#dependencies
@@ -250,7 +262,10 @@ export class DecryptionGate {
     return false
   }
 
-  /** The present ciphertexts of the mixnet, once tally and shuffles were found to be correct. Starts the check if necessary. */
+  /**
+   * The present ciphertexts of the mixnet, once tally and shuffles were found to be correct. Starts the check
+   * if necessary.
+   */
   checkedRows(election: ElectionWithCeremony): MixedRows | undefined {
     return this.#checks.rows(election)
   }

@@ -1,7 +1,7 @@
 /**
- * Shares a trustee between administrators. The work of one administrator is done piece by piece, in its own lane. The
- * lanes run side by side, so no piece waits for the end of another administrator's, however long that takes. Only if
- * too many lanes have work do they take turns, one piece each.
+ * Shares a trustee between administrators. The work of one administrator is done piece by piece, in its own
+ * lane. The lanes run side by side, so no piece waits for the end of another administrator's, however long
+ * that takes. Only if too many lanes have work do they take turns, one piece each.
  */
 import { MAX_TRUSTEE_LANES } from '../limits.ts'
 

@@ -1,7 +1,7 @@
 /**
- * The shuffles and decryptions that a trustee publishes in parts. They are made in the background, in the lane of their
- * administrator, and kept only in memory. After a restart the trustee makes a new one and begins with its first part,
- * which the ledger allows.
+ * The shuffles and decryptions that a trustee publishes in parts. They are made in the background, in the
+ * lane of their administrator, and kept only in memory. After a restart the trustee makes a new one and
+ * begins with its first part, which the ledger allows.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'

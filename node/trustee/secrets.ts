@@ -1,4 +1,7 @@
-/** Finds the secrets with which a trustee takes part in an attempt, and checks them against its finalised parts. */
+/**
+ * Finds the secrets with which a trustee takes part in an attempt, and checks them against its finalised
+ * parts.
+ */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { concat, equalBytes } from '../../core/base/index.ts'
@@ -23,7 +26,8 @@ import { draftHash } from './views.ts'
 export interface AttemptSecrets {
   readonly keys: CeremonyKeys
   /**
-   * The secret whose public points the trustee commits to: a mandatory trustee's private key, or a member's polynomial.
+   * The secret whose public points the trustee commits to: a mandatory trustee's private key, or a member's
+   * polynomial.
    */
   readonly secret: readonly bigint[]
   /** Which of the two an earlier release made. They are not bound to the draft (`answers.ts`). */
@@ -50,9 +54,9 @@ export function dealingPlace(networkId: Uint8Array, election: ElectionWithCeremo
 }
 
 /**
- * Returns the secrets of the trustee at a place of the draft. Undefined if its finalised parts do not follow from its
- * seed under this draft. A secret of an earlier release is chosen only if its public part is already finalised. Nothing
- * here publishes such a part, so a new election never has one.
+ * Returns the secrets of the trustee at a place of the draft. Undefined if its finalised parts do not follow
+ * from its seed under this draft. A secret of an earlier release is chosen only if its public part is already
+ * finalised. Nothing here publishes such a part, so a new election never has one.
  */
 export function attemptSecrets(
   holder: Holder,

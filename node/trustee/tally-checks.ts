@@ -32,7 +32,10 @@ export class TallyChecks {
   readonly #dependencies: Dependencies
   /** By election. */
   readonly #checks = new Map<string, Check>()
-  /** An administrator's tallies are checked one after the other, because each may have a hundred thousand ballots. */
+  /**
+   * An administrator's tallies are checked one after the other, because each may have a hundred thousand
+   * ballots.
+   */
   readonly #lanes = new Lanes()
   #isStopped = false
 
@@ -47,7 +50,9 @@ export class TallyChecks {
     await this.#lanes.ended()
   }
 
-  /** Forgets the verdicts on all tallies but those of these elections as they stand, and stops their checks. */
+  /**
+   * Forgets the verdicts on all tallies but those of these elections as they stand, and stops their checks.
+   */
   keep(elections: readonly ElectionWithCeremony[]): void {
     const views = new Set(elections.map((election) => tallyView(this.#networkId, election)))
     for (const [uuid, { view, abort }] of this.#checks) {
@@ -58,8 +63,8 @@ export class TallyChecks {
   }
 
   /**
-   * The present ciphertexts of the mixnet, once tally and shuffles were found to be correct. Starts the check if
-   * necessary.
+   * The present ciphertexts of the mixnet, once tally and shuffles were found to be correct. Starts the check
+   * if necessary.
    */
   rows(election: ElectionWithCeremony): MixedRows | undefined {
     if (this.#isStopped) return undefined

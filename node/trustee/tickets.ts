@@ -1,15 +1,18 @@
 /**
- * A trustee's part in opening tickets of voters who voted on paper (`core/ledger/tickets/ticket-batches.ts`). It acts only under the
- * drafts that it knows (`answers.ts`). It shuffles any batch of them, and decrypts one only if all of these conditions
- * hold (T22):
+ * A trustee's part in opening tickets of voters who voted on paper (`core/ledger/tickets/ticket-batches.ts`).
+ * It acts only under the drafts that it knows (`answers.ts`). It shuffles any batch of them, and decrypts one
+ * only if all of these conditions hold (T22):
  *
- * 1. As many registrars of the election have signed for each ticket as must sign its roll, the ciphertexts are those of the tickets' own ballots, and each shuffle
- *    follows from the one before. The trustee checks this itself on what they have signed (`core/ledger/tickets/ticket-evidence.ts`).
- * 2. This home has opened none of the tickets in another batch, because two batches that differ in one ticket reveal that voter. The batch is recorded on disk before its
- *    decryption is created.
- * 3. If the exchange closed before this home was restored from a backup, the operator has allowed it, because batches after the backup are not on record.
+ * 1. As many registrars of the election have signed for each ticket as must sign its roll, the ciphertexts
+ *    are those of the tickets' own ballots, and each shuffle follows from the one before. The trustee checks
+ *    this itself on what they have signed (`core/ledger/tickets/ticket-evidence.ts`).
+ * 2. This home has opened none of the tickets in another batch, because two batches that differ in one ticket
+ *    reveal that voter. The batch is recorded on disk before its decryption is created.
+ * 3. If the exchange closed before this home was restored from a backup, the operator has allowed it, because
+ *    batches after the backup are not on record.
  *
- * The number of voters does not matter here, unlike for a tally: what comes out is no vote, and the voters are struck off in public.
+ * The number of voters does not matter here, unlike for a tally: what comes out is no vote, and the voters
+ * are struck off in public.
  */
 import {
   assert,

@@ -1,9 +1,11 @@
 /**
- * Runs a trustee, in a validator's daemon or alone (`psephos trustee run`). For each election whose draft names its key, it takes part in the key ceremony that
- * a quorum certified (T24). After the closing it shuffles rankings and grades in its turn, and publishes its partial decryption if `gate.ts` allows it (T22).
- * It also opens the tickets of voters who voted on paper (`tickets.ts`). After a restart it repeats everything that is
- * not final yet (T23). It answers each step only once, and under one draft (`answers.ts`).
- * It works for each administrator in a lane of its own (`lanes.ts`), and goes on reading its duties meanwhile.
+ * Runs a trustee, in a validator's daemon or alone (`psephos trustee run`). For each election whose draft
+ * names its key, it takes part in the key ceremony that a quorum certified (T24). After the closing it
+ * shuffles rankings and grades in its turn, and publishes its partial decryption if `gate.ts` allows it
+ * (T22). It also opens the tickets of voters who voted on paper (`tickets.ts`). After a restart it repeats
+ * everything that is not final yet (T23). It answers each step only once, and under one draft (`answers.ts`).
+ * It works for each administrator in a lane of its own (`lanes.ts`), and goes on reading its duties
+ * meanwhile.
  */
 import { AssertionFailure, refuse, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -27,7 +29,9 @@ import { TicketOpener } from './tickets.ts'
 interface Options {
   readonly networkId: Uint8Array
   readonly seed: Uint8Array
-  /** The trustee decrypts the tally of fewer voters only after asking its operator. Default: 0, any number. */
+  /**
+   * The trustee decrypts the tally of fewer voters only after asking its operator. Default: 0, any number.
+   */
   readonly minVoters?: number
 }
 
@@ -89,7 +93,10 @@ export class Trustee {
     this.#tasks = new Tasks(this.#actor, publicKey, parts)
   }
 
-  /** Starts to check the elections: now, after each call of `look`, and regularly, because a submitted transaction may be lost while no new blocks arrive. */
+  /**
+   * Starts to check the elections: now, after each call of `look`, and regularly, because a submitted
+   * transaction may be lost while no new blocks arrive.
+   */
   start(): void {
     this.look()
     this.#timer = this.#dependencies.clock.setTimer(TRUSTEE_RETRY_MS, () => this.start())
@@ -105,13 +112,18 @@ export class Trustee {
     await this.#publications.stop()
   }
 
-  /** Allows or forbids the trustee to act, because its node may see outdated states. By default it is allowed. */
+  /**
+   * Allows or forbids the trustee to act, because its node may see outdated states. By default it is allowed.
+   */
   allow(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
     this.look()
   }
 
-  /** Reads the duties again, because something may have been finalised. Calls meanwhile lead to one further reading. */
+  /**
+   * Reads the duties again, because something may have been finalised. Calls meanwhile lead to one further
+   * reading.
+   */
   look(): void {
     if (this.#isLooking || !this.#isActive()) return
     this.#isLooking = true
@@ -162,7 +174,9 @@ export class Trustee {
     this.#passes.set(administrator, pass)
   }
 
-  /** Makes one pass over the duties in an administrator's elections, with a limited number of transactions. */
+  /**
+   * Makes one pass over the duties in an administrator's elections, with a limited number of transactions.
+   */
   async #pass(administrator: string, tasks: Task[]): Promise<void> {
     const since = ({ key }: Task): number => this.#offered.get(key)?.at ?? this.#refused.get(key) ?? -1
     let acts = 0
@@ -175,7 +189,10 @@ export class Trustee {
     await this.#gate.end(administrator)
   }
 
-  /** Submits the transaction for a duty, again and again until the duty is gone. Returns whether it did so now. */
+  /**
+   * Submits the transaction for a duty, again and again until the duty is gone. Returns whether it did so
+   * now.
+   */
   async #offer({ key, fields, create }: Task): Promise<boolean> {
     const { clock, board } = this.#dependencies
     if (!this.#isActive() || !this.#present.has(key)) return false

@@ -1,4 +1,7 @@
-/** Shares a trustee's time between administrators, so that the many drafts of one do not delay those of another. */
+/**
+ * Shares a trustee's time between administrators, so that the many drafts of one do not delay those of
+ * another.
+ */
 
 /** Orders items so that the groups take turns. Each group keeps its own order. */
 export function byTurns<T>(items: readonly T[], groupOf: (item: T) => string): readonly T[] {

@@ -1,6 +1,6 @@
 /**
- * Names what a trustee was shown. A quorum can certify other contents for the same election, so every answer, cache and
- * verdict of a trustee is filed under a hash of all that it is about.
+ * Names what a trustee was shown. A quorum can certify other contents for the same election, so every answer,
+ * cache and verdict of a trustee is filed under a hash of all that it is about.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -19,7 +19,8 @@ import type { Duty } from './duty.ts'
 const hashesOf = remembered((_: ElectionDraft) => new Map<string, Uint8Array>())
 
 /**
- * The SHA-256 of the network's id and of the transaction of a draft, with zeros for the signature, which no record has.
+ * The SHA-256 of the network's id and of the transaction of a draft, with zeros for the signature, which no
+ * record has.
  */
 export function draftHash(
   networkId: Uint8Array,
@@ -47,7 +48,10 @@ function plain(value: Value): unknown {
   return typeof value === 'bigint' ? String(value) : value
 }
 
-/** The hash of a ceremony before each duty. A step's own parts are left out, because they arrive during the step. */
+/**
+ * The hash of a ceremony before each duty. A step's own parts are left out, because they arrive during the
+ * step.
+ */
 const stepsOf = remembered(({ attempt, members, mandatory }: Ceremony): Record<Duty['kind'], string> => {
   const certificate = hashOf(
     attempt,
@@ -79,7 +83,10 @@ export function stepView(
   return hashOf(draftHash(networkId, record), stepsOf(ceremony)[kind])
 }
 
-/** Names all that the check of a tally is about. The head of the board is left out, because decryptions move it. */
+/**
+ * Names all that the check of a tally is about. The head of the board is left out, because decryptions move
+ * it.
+ */
 export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony): string {
   const { safeguards } = election.record
   const { electionKey, electionHash, roll, ballots, ballotsRoot, voted, votedWeight, tally, mixing } =
@@ -97,7 +104,10 @@ export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony)
   )
 }
 
-/** Names the work for a duty by all that it is made from. Turns and steps are left out, so the work outlasts them. */
+/**
+ * Names the work for a duty by all that it is made from. Turns and steps are left out, so the work outlasts
+ * them.
+ */
 export function workView(
   networkId: Uint8Array,
   { kind, place }: Duty,

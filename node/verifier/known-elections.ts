@@ -1,11 +1,15 @@
 /**
- * The elections that a thread has parsed, with the plans of their ballots. The thread and its owner each keep this list and call it in the same order, so both
- * forget the same elections, and the owner knows when it must send an election's JSON again.
+ * The elections that a thread has parsed, with the plans of their ballots. The thread and its owner each keep
+ * this list and call it in the same order, so both forget the same elections, and the owner knows when it
+ * must send an election's JSON again.
  */
 import { type AnyElection, isHomomorphic } from '../../core/election/index.ts'
 import { MAX_WORKER_ELECTIONS_BYTES } from '../limits.ts'
 
-/** Memory of an election: for any, and for each answer of a question with homomorphic ballots, whose plans are large. As measured with 1 and 50 answers. */
+/**
+ * Memory of an election: for any, and for each answer of a question with homomorphic ballots, whose plans are
+ * large. As measured with 1 and 50 answers.
+ */
 const ELECTION_BYTES = 16 * 1024
 const ANSWER_BYTES = 8 * 1024
 
@@ -27,7 +31,10 @@ export class KnownElections<V> {
     return entry.value
   }
 
-  /** Adds an election that is not in the list. If there is not enough memory, the list forgets others, first those that were not used for the longest time. */
+  /**
+   * Adds an election that is not in the list. If there is not enough memory, the list forgets others, first
+   * those that were not used for the longest time.
+   */
   add(hash: string, election: AnyElection, value: V): void {
     const bytes = bytesOf(election)
     this.#entries.set(hash, { value, bytes })

@@ -1,11 +1,14 @@
 /**
- * Verifies ballots on worker threads. Ballots wait in queues by urgency and go to the threads in batches of bytes, also if they are for different elections.
- * The event loop only passes on batches and results. The size of a batch follows from the time that the last ones took, so that a thread is busy for only a
- * moment and urgent ballots never wait long. Ballots with accelerators are cheap only in large batches, so these have a least size.
+ * Verifies ballots on worker threads. Ballots wait in queues by urgency and go to the threads in batches of
+ * bytes, also if they are for different elections. The event loop only passes on batches and results. The
+ * size of a batch follows from the time that the last ones took, so that a thread is busy for only a moment
+ * and urgent ballots never wait long. Ballots with accelerators are cheap only in large batches, so these
+ * have a least size.
  *
- * If a waiting ballot is requested again, it is verified once, with the highest urgency requested. A thread that dies is replaced, and its ballots are
- * verified again, each alone at first, because one of them may be the cause. A ballot whose threads die repeatedly gets the answer `busy`. If threads die one
- * after the other without a single result, the machine is faulty and the node stops.
+ * If a waiting ballot is requested again, it is verified once, with the highest urgency requested. A thread
+ * that dies is replaced, and its ballots are verified again, each alone at first, because one of them may be
+ * the cause. A ballot whose threads die repeatedly gets the answer `busy`. If threads die one after the other
+ * without a single result, the machine is faulty and the node stops.
  */
 import type { Worker } from 'node:worker_threads'
 import { assert, concatAll, equalBytes, ok, toHex } from '../../core/base/index.ts'
@@ -193,7 +196,10 @@ class VerifierPool implements BallotVerifier {
     }
   }
 
-  /** The next batch of the most urgent ballots. A thread that is busy gets only a full or urgent one, because more ballots may come until it is free. */
+  /**
+   * The next batch of the most urgent ballots. A thread that is busy gets only a full or urgent one, because
+   * more ballots may come until it is free.
+   */
   #nextItems(isBusy: boolean): readonly Item[] {
     const first = URGENCIES.find((one) => this.#queues[one].length > 0)
     if (first === undefined) return []

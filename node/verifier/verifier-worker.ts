@@ -1,6 +1,7 @@
 /**
- * A thread that verifies ballots. It receives batches of bytes and returns a result for each ballot. It remembers only elections (`known-elections.ts`), so
- * that its owner, `verifier-pool.ts`, need not send their JSON again.
+ * A thread that verifies ballots. It receives batches of bytes and returns a result for each ballot. It
+ * remembers only elections (`known-elections.ts`), so that its owner, `verifier-pool.ts`, need not send their
+ * JSON again.
  */
 import { getPriority, setPriority } from 'node:os'
 import { parentPort } from 'node:worker_threads'

@@ -1,6 +1,7 @@
 /**
- * The BallotVerifier port. All costly checks of ballots go through it, so that they can run in worker threads without a change for the callers. A job has
- * only the public values of the election and the ballot, nothing from the state.
+ * The BallotVerifier port. All costly checks of ballots go through it, so that they can run in worker threads
+ * without a change for the callers. A job has only the public values of the election and the ballot, nothing
+ * from the state.
  */
 import { assert } from '../../core/base/index.ts'
 import type { AnyBallot, AnyElection, BallotOutcome } from '../../core/election/index.ts'
@@ -30,13 +31,16 @@ export function ballotJob(
 }
 
 /**
- * `urgent` jobs block a proposal: they go before all others and are never refused. `background` jobs come last,
- * but the threads' pool gives them a small share while `normal` ones keep coming.
+ * `urgent` jobs block a proposal: they go before all others and are never refused. `background` jobs come
+ * last, but the threads' pool gives them a small share while `normal` ones keep coming.
  */
 export type Urgency = 'urgent' | 'normal' | 'background'
 
 export interface BallotVerifier {
-  /** Returns the outcomes in the order of the jobs, or `busy` without verifying anything if the queue has no space for all of them. */
+  /**
+   * Returns the outcomes in the order of the jobs, or `busy` without verifying anything if the queue has no
+   * space for all of them.
+   */
   verify(jobs: readonly BallotJob[], urgency: Urgency): Promise<readonly BallotOutcome[] | 'busy'>
   /** Number of ballots that wait or are being verified, without those in the background. */
   pending(): number

@@ -18,7 +18,10 @@ export interface KeptCertificate {
 
 type Log = (level: Level, message: string, fields: Readonly<Record<string, unknown>>) => void
 
-/** Reads the certificate, and reads it again whenever its files change. Undefined if the settings name none; throws a `WebError` if it cannot be used. */
+/**
+ * Reads the certificate, and reads it again whenever its files change. Undefined if the settings name none;
+ * throws a `WebError` if it cannot be used.
+ */
 export async function keepCertificate(
   directory: string,
   settings: PagesSettings,
@@ -43,7 +46,8 @@ export async function keepCertificate(
       warnedAt = now
       log('warn', 'the certificate of the pages expires soon', { expires: new Date(current.expiresAt) })
     }
-    // Files may be missing or incomplete while they are replaced, so wait until nothing changes between two looks.
+    // Files may be missing or incomplete while they are replaced, so wait until nothing changes between two
+    // looks.
     const latest = await changedAt().catch(() => known)
     const isWritten = latest === seen
     seen = latest

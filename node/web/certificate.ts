@@ -1,4 +1,7 @@
-/** The certificate with which the server proves its name to browsers: read from files, and checked before it is used. */
+/**
+ * The certificate with which the server proves its name to browsers: read from files, and checked before it
+ * is used.
+ */
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { isIP } from 'node:net'
@@ -14,10 +17,16 @@ export interface Certificate {
   readonly expiresAt: number
 }
 
-/** Why the files cannot be used. The code is the setting that names the faulty file, and the sentence says what to do. */
+/**
+ * Why the files cannot be used. The code is the setting that names the faulty file, and the sentence says
+ * what to do.
+ */
 export type CertificateFault = Refusal<'certificate' | 'key'>
 
-/** Reads and checks the files of the settings. Relative paths start at `directory`. Undefined if the settings name none, because a proxy provides TLS. */
+/**
+ * Reads and checks the files of the settings. Relative paths start at `directory`. Undefined if the settings
+ * name none, because a proxy provides TLS.
+ */
 export async function readCertificate(
   directory: string,
   { certificate, key, address }: Pick<PagesSettings, 'certificate' | 'key' | 'address'>,

@@ -1,6 +1,7 @@
 /**
- * All files of a site: the built pages (`scripts/build/pages.ts`), which are the same everywhere, the settings of the site, and the genesis file of its
- * network. A node serves them; `psephos pages export` writes them, and `psephos pages check` compares them with what a server sends.
+ * All files of a site: the built pages (`scripts/build/pages.ts`), which are the same everywhere, the
+ * settings of the site, and the genesis file of its network. A node serves them; `psephos pages export`
+ * writes them, and `psephos pages check` compares them with what a server sends.
  */
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
@@ -87,7 +88,10 @@ async function readBuilt(directory: string): Promise<ReadonlyMap<string, Uint8Ar
   return new Map(await Promise.all(files))
 }
 
-/** Finds the policies for trusted types that the scripts create, so that the headers allow these and no others. */
+/**
+ * Finds the policies for trusted types that the scripts create, so that the headers allow these and no
+ * others.
+ */
 function policiesIn(files: ReadonlyMap<string, Uint8Array>): readonly string[] {
   const scripts = [...files].filter(([name]) => name.endsWith('.js'))
   const names = scripts.flatMap(([, content]) =>

@@ -1,6 +1,6 @@
 /**
- * The headers of the web pages, as strict as the pages allow. They hold for every server of the pages: a node, or a static site that `psephos pages export`
- * fills.
+ * The headers of the web pages, as strict as the pages allow. They hold for every server of the pages: a
+ * node, or a static site that `psephos pages export` fills.
  */
 import type { Site } from '../../client/site.ts'
 
@@ -21,8 +21,21 @@ const LONG_S = 31_536_000
 
 /** Abilities of a device that no page needs. */
 const DENIED: readonly string[] = [
-  ...['accelerometer', 'browsing-topics', 'camera', 'display-capture', 'geolocation', 'gyroscope', 'hid'],
-  ...['local-fonts', 'magnetometer', 'microphone', 'midi', 'payment', 'serial', 'usb', 'xr-spatial-tracking'],
+  'accelerometer',
+  'browsing-topics',
+  'camera',
+  'display-capture',
+  'geolocation',
+  'gyroscope',
+  'hid',
+  'local-fonts',
+  'magnetometer',
+  'microphone',
+  'midi',
+  'payment',
+  'serial',
+  'usb',
+  'xr-spatial-tracking',
 ]
 
 /** Returns the headers that every answer of a site has. */
@@ -43,7 +56,10 @@ export function cachingOf(name: string): string {
   return /-[A-Z0-9]{8}\.\w+$/.test(name) ? `public, max-age=${LONG_S}, immutable` : 'no-cache'
 }
 
-/** Scripts, styles and workers of this site alone, no text as code, no frames, no forms; connections to the site, its hosts and enrolment desks alone. */
+/**
+ * Scripts, styles and workers of this site alone, no text as code, no frames, no forms; connections to the
+ * site, its hosts and enrolment desks alone.
+ */
 function contentPolicy(hosts: readonly string[], trustedTypes: readonly string[]): string {
   const others = hosts.filter((host) => URL.canParse(host)).map((host) => new URL(host).origin)
   return [
@@ -61,7 +77,10 @@ function contentPolicy(hosts: readonly string[], trustedTypes: readonly string[]
   ].join('; ')
 }
 
-/** Whether the pages have a host of their own with TLS. The header would also bind the city's other pages, if they are below a path of its site. */
+/**
+ * Whether the pages have a host of their own with TLS. The header would also bind the city's other pages, if
+ * they are below a path of its site.
+ */
 function hasOwnHost(address: string | undefined): boolean {
   return address !== undefined && /^https:\/\/[^/]+\/?$/i.test(address)
 }

@@ -9,7 +9,10 @@ export const MAX_DESKS = 32
 export const MAX_TEXT_LENGTH = 256
 
 // ---- connections ----------------------------------------------------------------------------------------------------
-/** Connections at once. A browser opens up to six, so this is enough for a thousand that load the page at the same moment. */
+/**
+ * Connections at once. A browser opens up to six, so this is enough for a thousand that load the page at the
+ * same moment.
+ */
 export const MAX_CONNECTIONS = 8192
 /** From this many connections on, those that wait for a browser's next request are closed. */
 export const CROWDED_CONNECTIONS: number = MAX_CONNECTIONS / 2
@@ -59,7 +62,10 @@ export const QUESTION_LINES = {
 export const PATIENCE_MS = 5000
 /** When a browser that was refused may ask again. */
 export const RETRY_AFTER_S = 5
-/** How long an answer that does not depend on the asking voter is given to others, too. Blocks are about as old when they arrive. */
+/**
+ * How long an answer that does not depend on the asking voter is given to others, too. Blocks are about as
+ * old when they arrive.
+ */
 export const SHARED_MS = 1000
 /** Bytes of such answers in memory. */
 export const MAX_SHARED_BYTES: number = 32 * 1024 * 1024
@@ -82,5 +88,8 @@ export const RESTART_MAX_MS = 60_000
 export const FIGURES_MS = 1000
 /** How often the files of the certificate are looked at. */
 export const CERTIFICATE_LOOK_MS = 60_000
-/** A certificate that is still in use this long before its end was probably not renewed. Certificates of Let's Encrypt are renewed 30 days before. */
+/**
+ * A certificate that is still in use this long before its end was probably not renewed. Certificates of Let's
+ * Encrypt are renewed 30 days before.
+ */
 export const CERTIFICATE_WARNING_MS: number = 14 * 24 * 3_600_000

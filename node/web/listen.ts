@@ -19,7 +19,10 @@ export function parseHttpListen(text: string): HttpAddress | undefined {
   return { host, port, isLoopback }
 }
 
-/** The sockets that a place to listen on takes; none if there is no such place. `localhost` stands for two addresses. */
+/**
+ * The sockets that a place to listen on takes; none if there is no such place. `localhost` stands for two
+ * addresses.
+ */
 export function httpSockets(place: string | undefined): readonly Socket[] {
   const address = place === undefined ? undefined : parseHttpListen(place)
   if (address === undefined) return []

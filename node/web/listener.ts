@@ -1,4 +1,7 @@
-/** The HTTP or HTTPS server with its limits on connections: how many there are, and how long each part of a request may take. */
+/**
+ * The HTTP or HTTPS server with its limits on connections: how many there are, and how long each part of a
+ * request may take.
+ */
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'

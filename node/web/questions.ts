@@ -1,6 +1,7 @@
 /**
- * Answers the questions that clients ask over HTTP (`network/http/`). Of the questions that many ask at the same moment, the node sees one. The others wait in
- * lines: short questions, ballots that are verified, and long answers, so that none of these holds up the others.
+ * Answers the questions that clients ask over HTTP (`network/http/`). Of the questions that many ask at the
+ * same moment, the node sees one. The others wait in lines: short questions, ballots that are verified, and
+ * long answers, so that none of these holds up the others.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { Readable } from 'node:stream'

@@ -1,6 +1,7 @@
 /**
- * The line in which questions wait for the node. Hosts take turns, so that one that asks much delays mostly itself. A question that cannot be answered soon is
- * refused at once, because the browser can ask another node.
+ * The line in which questions wait for the node. Hosts take turns, so that one that asks much delays mostly
+ * itself. A question that cannot be answered soon is refused at once, because the browser can ask another
+ * node.
  */
 import { assert } from '../../core/base/index.ts'
 import { displace, type Holder } from '../../network/index.ts'

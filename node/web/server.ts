@@ -1,6 +1,6 @@
 /**
- * Serves the web pages on a thread of its own (`web-worker.ts`), and answers the thread's questions about the chain. If the thread dies, the node goes on, and
- * another thread takes its place.
+ * Serves the web pages on a thread of its own (`web-worker.ts`), and answers the thread's questions about the
+ * chain. If the thread dies, the node goes on, and another thread takes its place.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Worker } from 'node:worker_threads'

@@ -1,4 +1,7 @@
-/** Gives one answer to everybody who asks the same within a moment, so that a thousand browsers cost as much as one. */
+/**
+ * Gives one answer to everybody who asks the same within a moment, so that a thousand browsers cost as much
+ * as one.
+ */
 
 interface Shared<T> {
   readonly answer: Promise<T | undefined>
@@ -27,7 +30,10 @@ export class SharedAnswers<T> {
     return this.#answers.get(question)?.found
   }
 
-  /** Returns the recent answer, or the one that `load` gets. Undefined if it gets none; then the next one who asks tries again. */
+  /**
+   * Returns the recent answer, or the one that `load` gets. Undefined if it gets none; then the next one who
+   * asks tries again.
+   */
   get(question: string, load: () => Promise<T | undefined>): Promise<T | undefined> {
     const known = this.#answers.get(question)
     if (known !== undefined) return known.answer

@@ -1,12 +1,16 @@
 /**
- * How questions about the chain cross from the server's thread to the node, and answers come back. The thread asks for each piece of an answer when it can pass
- * it on, so that a slow reader costs the node nothing. Bytes cross in buffers of their own, because a part of a larger buffer would take the rest along.
+ * How questions about the chain cross from the server's thread to the node, and answers come back. The thread
+ * asks for each piece of an answer when it can pass it on, so that a slow reader costs the node nothing.
+ * Bytes cross in buffers of their own, because a part of a larger buffer would take the rest along.
  */
 import { assert, concatAll } from '../../core/base/index.ts'
 import { type Answerer, NetworkError, type Protocol } from '../../network/index.ts'
 import { CROSSING_BYTES } from './limits.ts'
 
-/** From the thread: a question, the wish for the next piece of its answer, or the news that the browser has left. */
+/**
+ * From the thread: a question, the wish for the next piece of its answer, or the news that the browser has
+ * left.
+ */
 export type Question =
   | {
       readonly kind: 'ask'
@@ -24,7 +28,10 @@ export interface Piece {
   readonly id: number
   readonly bytes: Uint8Array
   readonly lengths: readonly number[]
-  /** Missing if there is more. `refused` has a sentence for the client; `failed` is the node's own fault, of which the client learns nothing. */
+  /**
+   * Missing if there is more. `refused` has a sentence for the client; `failed` is the node's own fault, of
+   * which the client learns nothing.
+   */
   readonly end?: 'done' | 'failed' | { readonly refused: string }
 }
 

@@ -1,4 +1,7 @@
-/** Translations of elections' texts, which lie in `translations/` of the node's home. Their names are their hashes, so nothing else can be read there. */
+/**
+ * Translations of elections' texts, which lie in `translations/` of the node's home. Their names are their
+ * hashes, so nothing else can be read there.
+ */
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { readTranslations, TRANSLATIONS_BYTES_MAX } from '../../client/index.ts'
@@ -11,7 +14,10 @@ export const TRANSLATIONS = 'translations'
 /** The files that fit their names, so that a visitor cannot have them hashed again and again. */
 const verified = new Map<string, Uint8Array>()
 
-/** Returns the file at a path below the address of the pages; undefined if it is no translation, or another one than its name says. */
+/**
+ * Returns the file at a path below the address of the pages; undefined if it is no translation, or another
+ * one than its name says.
+ */
 export async function translationsAt(
   home: string,
   path: string,

@@ -1,6 +1,6 @@
 /**
- * The thread that serves the web pages: TLS, HTTP, compression and files, so that agreement does not notice the browsers. It has no key of the node, and asks
- * the node only questions about the chain (`crossing.ts`).
+ * The thread that serves the web pages: TLS, HTTP, compression and files, so that agreement does not notice
+ * the browsers. It has no key of the node, and asks the node only questions about the chain (`crossing.ts`).
  */
 import { randomBytes } from 'node:crypto'
 import { getPriority, setPriority } from 'node:os'

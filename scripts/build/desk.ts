@@ -1,4 +1,7 @@
-/** Builds what the pages of the clerk's desk load into `dist/desk/`: a style, a script and the icon, and the voters' page for drafts. */
+/**
+ * Builds what the pages of the clerk's desk load into `dist/desk/`: a style, a script and the icon, and the
+ * voters' page for drafts.
+ */
 import { join } from 'node:path'
 import { build } from 'esbuild'
 import { bundledIn, ROOT } from './settings.ts'

@@ -1,9 +1,10 @@
 /**
- * Keeps the number of files small that a page loads. esbuild makes a file for each set of modules that some parts of a page share. On a telephone, a further file
- * costs more time than its bytes, because browsers load only six at once from a server.
+ * Keeps the number of files small that a page loads. esbuild makes a file for each set of modules that some
+ * parts of a page share. On a telephone, a further file costs more time than its bytes, because browsers load
+ * only six at once from a server.
  *
- * So each part that is loaded later also imports all that the parts before it import. The page has these modules already, and esbuild puts them into one file for
- * each part.
+ * So each part that is loaded later also imports all that the parts before it import. The page has these
+ * modules already, and esbuild puts them into one file for each part.
  */
 import { readFile } from 'node:fs/promises'
 import { dirname, join, relative, sep } from 'node:path'
@@ -12,7 +13,10 @@ import { ROOT } from './settings.ts'
 
 const IMPORT = /^(?:import|export) (?!type\b)(?:[^']* from )?'(\.[^']+)'/gm
 
-/** Returns the plugin for a page that loads the modules `first` and `next`, and then parts of the folders of the page or of `next`. */
+/**
+ * Returns the plugin for a page that loads the modules `first` and `next`, and then parts of the folders of
+ * the page or of `next`.
+ */
 export function fewFiles(first: string, next: string): Plugin {
   return {
     name: 'few-files',

@@ -1,6 +1,7 @@
 /**
- * Bundles the modules that programs and pages import (`exports` of package.json), with their dependencies, into `dist/library/node/` and
- * `dist/library/browser/`. The entries of one platform share their modules, so that a value from one entry works with all others.
+ * Bundles the modules that programs and pages import (`exports` of package.json), with their dependencies,
+ * into `dist/library/node/` and `dist/library/browser/`. The entries of one platform share their modules, so
+ * that a value from one entry works with all others.
  */
 import { isBuiltin } from 'node:module'
 import { join } from 'node:path'
@@ -19,8 +20,9 @@ const FOR_PAGES = {
 }
 
 /**
- * Bundled CommonJS packages call `require` for Node's own modules, but ES modules have no `require`. This plugin replaces the calls with imports. It
- * leaves out the optional packages of `ws`, as if they were not installed.
+ * Bundled CommonJS packages call `require` for Node's own modules, but ES modules have no `require`. This
+ * plugin replaces the calls with imports. It leaves out the optional packages of `ws`, as if they were not
+ * installed.
  */
 const BUILTINS: Plugin = {
   name: 'builtins',
@@ -37,8 +39,8 @@ const BUILTINS: Plugin = {
 }
 
 /**
- * In pages, the kernel is loaded on demand (`core/crypto/kernel/start-in-pages.ts`). This plugin gives it from the start to pages that import the entries for
- * verification, whose functions cannot wait for it.
+ * In pages, the kernel is loaded on demand (`core/crypto/kernel/start-in-pages.ts`). This plugin gives it
+ * from the start to pages that import the entries for verification, whose functions cannot wait for it.
  */
 const WITH_KERNEL: Plugin = {
   name: 'with-kernel',

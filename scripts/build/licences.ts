@@ -63,12 +63,17 @@ interface Manifest {
   readonly author?: string | { readonly name: string }
 }
 
-/** Writes the licences of all packages to which these files belong. Fails if a package has no licence, or one that does not allow this. */
+/**
+ * Writes the licences of all packages to which these files belong. Fails if a package has no licence, or one
+ * that does not allow this.
+ */
 export async function writeLicences(files: readonly string[]): Promise<void> {
   await writeFile(join(ROOT, 'dist/licences.txt'), licencesOf(files))
 }
 
-/** Returns the licences of the packages to which these files belong. Paths are relative to the project's root. */
+/**
+ * Returns the licences of the packages to which these files belong. Paths are relative to the project's root.
+ */
 export function licencesOf(files: readonly string[]): string {
   const packages = new Set(
     files.flatMap(

@@ -1,6 +1,8 @@
 /**
- * Builds the web pages into `dist/pages/`: one HTML file for each page, and scripts, style and icon with the hash of their content in their names. The files are
- * the same on every machine and in every directory. `manifest.json` names the release and lists the hashes, so that anybody can compare a server's files with them.
+ * Builds the web pages into `dist/pages/`: one HTML file for each page, and scripts, style and icon with the
+ * hash of their content in their names. The files are the same on every machine and in every directory.
+ * `manifest.json` names the release and lists the hashes, so that anybody can compare a server's files with
+ * them.
  */
 import { createHash } from 'node:crypto'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
@@ -14,8 +16,8 @@ import { bundledIn, ROOT } from './settings.ts'
 const TARGET = join(ROOT, 'dist/pages')
 
 /**
- * Leaves out the WebAssembly with vectors of `@chainsafe/as-sha256`, which then uses the smaller one without. Only a page that recounts hashes enough to make up for
- * loading and compiling it.
+ * Leaves out the WebAssembly with vectors of `@chainsafe/as-sha256`, which then uses the smaller one without.
+ * Only a page that recounts hashes enough to make up for loading and compiling it.
  */
 const WITHOUT_VECTORS: Plugin = {
   name: 'without-vectors',
@@ -26,7 +28,10 @@ const WITHOUT_VECTORS: Plugin = {
   },
 }
 
-/** The pages: the name of the HTML file, the script it starts with, what that script loads next, its styles, and its title until the script runs. */
+/**
+ * The pages: the name of the HTML file, the script it starts with, what that script loads next, its styles,
+ * and its title until the script runs.
+ */
 const PAGES = [
   {
     file: 'index.html',
@@ -138,7 +143,10 @@ async function writeManifest(): Promise<void> {
   await writeFile(join(TARGET, 'manifest.json'), `${JSON.stringify({ release, files }, null, 2)}\n`)
 }
 
-/** Writes the files of `dist/pages/` a second time, compressed for browsers and with the ending `.br`. They are not in the manifest. */
+/**
+ * Writes the files of `dist/pages/` a second time, compressed for browsers and with the ending `.br`. They
+ * are not in the manifest.
+ */
 export async function compressPages(): Promise<void> {
   const names = (await readdir(TARGET)).filter((name) => !name.endsWith('.br'))
   const write = async (name: string): Promise<void> => {

@@ -1,7 +1,8 @@
 /**
- * Bundles the command `psephos` with everything that it imports into `dist/program/`, and compiles it. Without this, a daemon would find, read, parse
- * and compile a thousand files before its first line runs. All programs are in one directory, so that a program finds the programs of its threads
- * next to itself. Their modules are in `modules/`, for `node/loader.ts`.
+ * Bundles the command `psephos` with everything that it imports into `dist/program/`, and compiles it.
+ * Without this, a daemon would find, read, parse and compile a thousand files before its first line runs. All
+ * programs are in one directory, so that a program finds the programs of its threads next to itself. Their
+ * modules are in `modules/`, for `node/loader.ts`.
  */
 import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
@@ -103,8 +104,9 @@ async function buildModule(file: string, text: string): Promise<void> {
 }
 
 /**
- * Makes the module export values. esbuild would turn its `export` into getters, because exported variables can change, and each use from another
- * module would then call a function. Only variables that are assigned after their declaration get a getter.
+ * Makes the module export values. esbuild would turn its `export` into getters, because exported variables
+ * can change, and each use from another module would then call a function. Only variables that are assigned
+ * after their declaration get a getter.
  */
 function withPlainExports(text: string, variables: ReadonlySet<string>): string {
   return text.replace(EXPORTS, (_, exported: string) => {
@@ -116,8 +118,9 @@ function withPlainExports(text: string, variables: ReadonlySet<string>): string 
 }
 
 /**
- * Makes constants of the imports that cannot change. esbuild would read each from the other module's exports at every use, and V8 keeps an object with so
- * many properties as a hash table. Modules do not import each other in a circle, so the values are there.
+ * Makes constants of the imports that cannot change. esbuild would read each from the other module's exports
+ * at every use, and V8 keeps an object with so many properties as a hash table. Modules do not import each
+ * other in a circle, so the values are there.
  */
 function withConstantImports(text: string, variables: ReadonlyMap<string, ReadonlySet<string>>): string {
   return text.replace(/^import \{([^}]*)\} from "(\.\/[^"]*)";$/gm, (_, imported: string, from: string) => {

@@ -1,6 +1,6 @@
 /**
- * Writes the types of the modules that programs import into `dist/library/types/`, together with the types of the packages that they mention, because
- * installing psephos does not install these packages.
+ * Writes the types of the modules that programs import into `dist/library/types/`, together with the types of
+ * the packages that they mention, because installing psephos does not install these packages.
  */
 import { execFile } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'

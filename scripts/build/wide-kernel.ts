@@ -1,4 +1,7 @@
-/** Compiles the wide kernel (`core/crypto/kernel/wide`) with the system's C compiler: GCC from version 12 on. psephos also works without it. */
+/**
+ * Compiles the wide kernel (`core/crypto/kernel/wide`) with the system's C compiler: GCC from version 12 on.
+ * psephos also works without it.
+ */
 import { execFile } from 'node:child_process'
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -13,13 +16,22 @@ const SOURCES = join(ROOT, 'core/crypto/kernel/wide')
 const BINDING = 'binding.c'
 const INSTRUCTIONS = ['-mavx512f', '-mavx512dq', '-mavx512ifma']
 const OPTIONS = [
-  ...['-std=gnu11', '-O2', '-fPIC', '-fvisibility=hidden', '-fstack-protector-strong'],
+  '-std=gnu11',
+  '-O2',
+  '-fPIC',
+  '-fvisibility=hidden',
+  '-fstack-protector-strong',
   // Vectors are passed only to functions of the same file, so their calling convention does not matter.
-  ...['-Wall', '-Wextra', '-Wno-psabi'],
+  '-Wall',
+  '-Wextra',
+  '-Wno-psabi',
   `-I${join(ROOT, 'node_modules/node-api-headers/include')}`,
 ]
 
-/** Writes the addon to `file`. A portable one is for tests: it is slow, and runs on every processor. `more` are further options of the compiler. */
+/**
+ * Writes the addon to `file`. A portable one is for tests: it is slow, and runs on every processor. `more`
+ * are further options of the compiler.
+ */
 export async function compileWideKernel(
   file: string,
   isPortable = false,
@@ -38,7 +50,10 @@ export async function compileWideKernel(
   }
 }
 
-/** Adds the wide kernel to the program in `directory` on Linux for x64. If that fails, says what the program lacks. */
+/**
+ * Adds the wide kernel to the program in `directory` on Linux for x64. If that fails, says what the program
+ * lacks.
+ */
 export async function buildWideKernel(directory: string): Promise<void> {
   if (process.platform !== 'linux' || process.arch !== 'x64') return
   await compileWideKernel(join(directory, WIDE_KERNEL_FILE)).catch(({ message }: Error) => {

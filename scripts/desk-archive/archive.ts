@@ -1,8 +1,10 @@
 /**
- * Makes the archive with which people without Node.js and without a terminal open the clerk's desk: a zip file with a starter, a text to read first, psephos from `dist/`,
- * and Node.js. The same files give the same bytes on every machine: names are sorted, all times are equal, and `fflate` compresses the same everywhere.
+ * Makes the archive with which people without Node.js and without a terminal open the clerk's desk: a zip
+ * file with a starter, a text to read first, psephos from `dist/`, and Node.js. The same files give the same
+ * bytes on every machine: names are sorted, all times are equal, and `fflate` compresses the same everywhere.
  *
- * The desk uses no package with a binary (`classic-level`, `@chainsafe/hashtree`). `test/e2e/desk-archive.test.ts` makes sure of that.
+ * The desk uses no package with a binary (`classic-level`, `@chainsafe/hashtree`).
+ * `test/e2e/desk-archive.test.ts` makes sure of that.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -72,7 +74,9 @@ function filesIn(directory: string): readonly (readonly [string, Uint8Array])[] 
   })
 }
 
-/** Adds the other languages to the English text. Editors recognise the encoding by the mark at the beginning. */
+/**
+ * Adds the other languages to the English text. Editors recognise the encoding by the mark at the beginning.
+ */
 function inAllLanguages(english: Uint8Array): Uint8Array {
   return Buffer.concat([
     Buffer.from('\ufeff'),

@@ -1,6 +1,6 @@
 /**
- * Takes Node.js for a system from its makers' file. The file stays in a folder, so the next run needs no network. A file that a person has put there works as well, because
- * its hash is compared in each run.
+ * Takes Node.js for a system from its makers' file. The file stays in a folder, so the next run needs no
+ * network. A file that a person has put there works as well, because its hash is compared in each run.
  */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
@@ -27,7 +27,10 @@ export interface Source {
 
 const REPORT_BYTES = 10_000_000
 
-/** Returns Node.js for a system. Throws an error that says what to do if its file cannot be downloaded or has another hash. */
+/**
+ * Returns Node.js for a system. Throws an error that says what to do if its file cannot be downloaded or has
+ * another hash.
+ */
 export async function fetchRuntime(
   { file, sha256, node }: Pick<System, 'file' | 'sha256' | 'node'>,
   source: Source,
@@ -97,7 +100,10 @@ async function contentAt(
   }
 }
 
-/** `fetch` has the reason of a failed connection in the cause of its error. The cause has only a code if several addresses failed. */
+/**
+ * `fetch` has the reason of a failed connection in the cause of its error. The cause has only a code if
+ * several addresses failed.
+ */
 function reasonOf(error: unknown): string {
   const { message, cause } = error as Error & { cause?: NodeJS.ErrnoException }
   return cause?.message || cause?.code || message
@@ -110,7 +116,10 @@ function unpackZip(directory: string, file: string, path: string): Uint8Array {
   return content
 }
 
-/** Runs `tar` in the directory, because some versions take the colon of a Windows path for the end of a computer's name. */
+/**
+ * Runs `tar` in the directory, because some versions take the colon of a Windows path for the end of a
+ * computer's name.
+ */
 function unpackTar(directory: string, file: string, path: string): Uint8Array {
   return execFileSync('tar', ['-xzOf', file, path], { cwd: directory, maxBuffer: Number.POSITIVE_INFINITY })
 }

@@ -1,6 +1,7 @@
 /**
- * The systems for which there is an archive of the clerk's desk, and the release of Node.js for all of them. Its makers list the hashes of its files in `SHASUMS256.txt`
- * beside them, and sign the list: https://github.com/nodejs/node#verifying-binaries
+ * The systems for which there is an archive of the clerk's desk, and the release of Node.js for all of them.
+ * Its makers list the hashes of its files in `SHASUMS256.txt` beside them, and sign the list:
+ * https://github.com/nodejs/node#verifying-binaries
  */
 
 export interface System {
@@ -28,22 +29,32 @@ const IN_APP = 'Open the desk.app/Contents/Resources/program'
 /** By the name that the archive gets. */
 export const SYSTEMS: Readonly<Record<string, System>> = {
   linux: {
-    ...{ template: 'linux', program: 'program', node: UNIX },
+    template: 'linux',
+    program: 'program',
+    node: UNIX,
     file: `node-${VERSION}-linux-x64.tar.gz`,
     sha256: '361718c444e49af2ca5a110c83ba6a8901143f23ab285ebbef0341f391f482a9',
   },
   windows: {
-    ...{ template: 'windows', program: 'program', node: { path: 'node.exe', name: 'node.exe' } },
+    template: 'windows',
+    program: 'program',
+    node: { path: 'node.exe', name: 'node.exe' },
     file: `node-${VERSION}-win-x64.zip`,
     sha256: 'ca1bff5d8ead13c9f2ea404a176db46bd430704d5b5113734049fa365e7799e2',
   },
   mac: {
-    ...{ template: 'mac', program: IN_APP, node: UNIX, architecture: 'arm64' },
+    template: 'mac',
+    program: IN_APP,
+    node: UNIX,
+    architecture: 'arm64',
     file: `node-${VERSION}-darwin-arm64.tar.gz`,
     sha256: 'aa9549349e47dffaa42dcf95d6e06ade8c4bdafc980979883b88767670df385a',
   },
   'mac-intel': {
-    ...{ template: 'mac', program: IN_APP, node: UNIX, architecture: 'x86_64' },
+    template: 'mac',
+    program: IN_APP,
+    node: UNIX,
+    architecture: 'x86_64',
     file: `node-${VERSION}-darwin-x64.tar.gz`,
     sha256: 'd5e336d588c45be0c37dbd52cc29895593009ca4997a77a1fd02815131ed0e52',
   },

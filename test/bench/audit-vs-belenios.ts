@@ -1,8 +1,10 @@
 /**
- * Audits the same archive with `psephos audit`, on one core and on all cores, and with the official tool's `election verify`. Each audit is a whole
- * process. `taskset`, if it exists, pins the audit to one core, because Node.js compiles and collects garbage on threads of its own. The commands
- * take turns several times, and their medians are compared. They do not inherit this process's environment, which may contain settings for Node.js.
- * The benchmark needs the official tool: run `scripts/install-belenios-tool`, or set BELENIOS_TOOL to its path.
+ * Audits the same archive with `psephos audit`, on one core and on all cores, and with the official tool's
+ * `election verify`. Each audit is a whole process. `taskset`, if it exists, pins the audit to one core,
+ * because Node.js compiles and collects garbage on threads of its own. The commands take turns several times,
+ * and their medians are compared. They do not inherit this process's environment, which may contain settings
+ * for Node.js. The benchmark needs the official tool: run `scripts/install-belenios-tool`, or set
+ * BELENIOS_TOOL to its path.
  */
 import { spawnSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'

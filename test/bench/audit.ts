@@ -1,6 +1,7 @@
 /**
- * Recounts a large archive of yes/no ballots with `psephos audit` on all cores, with its hints and without. Each audit is a whole process. Its memory is the most that the
- * system ever counted for it. The ballots are made beforehand (`made-archive.ts`).
+ * Recounts a large archive of yes/no ballots with `psephos audit` on all cores, with its hints and without.
+ * Each audit is a whole process. Its memory is the most that the system ever counted for it. The ballots are
+ * made beforehand (`made-archive.ts`).
  */
 import { availableParallelism } from 'node:os'
 import { madeArchive } from './made-archive.ts'

@@ -1,8 +1,10 @@
 /**
- * Measures how long a voter's device needs to make a ballot with its accelerator, on one core. The figure is the median of several ballots, each of
- * another voter. Runs in Node.js, and also in headless Chromium if it is installed.
+ * Measures how long a voter's device needs to make a ballot with its accelerator, on one core. The figure is
+ * the median of several ballots, each of another voter. Runs in Node.js, and also in headless Chromium if it
+ * is installed.
  *
- * Reference: the ballot's multiplications by secret scalars, one by one; in Chromium, the same ballot in Node.js.
+ * Reference: the ballot's multiplications by secret scalars, one by one; in Chromium, the same ballot in
+ * Node.js.
  */
 import { deriveScalar, GENERATOR, multiplySecret } from '../../core/crypto/index.ts'
 import { findChromium, startChromium } from '../browser/chromium.ts'
@@ -17,7 +19,10 @@ const WARM_UP = 10
 const CHROMIUM_BALLOTS = 20
 const MULTIPLICATIONS = 100
 
-/** Prints `ballot.create.*` for the questions yes or no, one of six and one of ten, and for one of ten in Chromium. */
+/**
+ * Prints `ballot.create.*` for the questions yes or no, one of six and one of ten, and for one of ten in
+ * Chromium.
+ */
 export async function run(report: Report): Promise<void> {
   const scalar = deriveScalar(random(32), 'bench')
   const point = multiplySecret(GENERATOR, scalar)
@@ -56,7 +61,10 @@ async function inChromium(report: Report, nodeMs: number): Promise<void> {
   }
 }
 
-/** Two multiplications for each ciphertext, three for each branch of a proof, and one each for the credential and the signature. */
+/**
+ * Two multiplications for each ciphertext, three for each branch of a proof, and one each for the credential
+ * and the signature.
+ */
 function multiplicationsOf({ election: { questions } }: Sample): number {
   const { answers, min, max } = questions[0]!
   return 2 * answers.length + 3 * (2 * answers.length + max - min + 1) + 2

@@ -1,7 +1,8 @@
 /**
- * Verifies ballots by their accelerators in batches of 256 on one core, and compares this with the exact path on the same ballots. The first starts from
- * compact forms, as a node's thread receives them; the second starts from decoded ballots. The two take turns. A build of the kernel with counters counts
- * the field multiplications and squarings.
+ * Verifies ballots by their accelerators in batches of 256 on one core, and compares this with the exact path
+ * on the same ballots. The first starts from compact forms, as a node's thread receives them; the second
+ * starts from decoded ballots. The two take turns. A build of the kernel with counters counts the field
+ * multiplications and squarings.
  */
 import { unwrap } from '../../core/base/index.ts'
 import { type Arithmetic, arithmetic } from '../../core/crypto/index.ts'
@@ -60,7 +61,10 @@ export async function run(report: Report): Promise<void> {
   }
 }
 
-/** Returns a function that counts the multiplications and squarings of `work`, without those for tables that are made once. */
+/**
+ * Returns a function that counts the multiplications and squarings of `work`, without those for tables that
+ * are made once.
+ */
 async function createCountingKernel(kind: KernelKind): Promise<(work: (by: Arithmetic) => void) => number> {
   const binary = await compileKernel(kind, ['--use', 'COUNT_OPERATIONS=ASC_TARGET'])
   const memory = new KernelMemory(new WebAssembly.Module(binary), kind)

@@ -1,4 +1,7 @@
-/** Measures what a web page that uses the library loads: one file, minified by esbuild, and the same file compressed by gzip at its highest level. */
+/**
+ * Measures what a web page that uses the library loads: one file, minified by esbuild, and the same file
+ * compressed by gzip at its highest level.
+ */
 import { bundleForBrowsers } from '../support/source/bundle.ts'
 import type { Report } from './report.ts'
 

@@ -1,9 +1,11 @@
 /**
- * Measures how fast a new node reaches the head. Four daemons have a chain with many ballots. Another one starts with only the genesis file and an
- * address, and fetches the chain. All are processes with real disks, connected over loopback. The time starts with the new process.
+ * Measures how fast a new node reaches the head. Four daemons have a chain with many ballots. Another one
+ * starts with only the genesis file and an address, and fetches the chain. All are processes with real disks,
+ * connected over loopback. The time starts with the new process.
  *
- * Reference: the rate at which the same four daemons finalise ballots under load. A block with a certificate is executed without verifying the proofs of
- * its ballots. Their later verification in the background is a separate figure.
+ * Reference: the rate at which the same four daemons finalise ballots under load. A block with a certificate
+ * is executed without verifying the proofs of its ballots. Their later verification in the background is a
+ * separate figure.
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -48,7 +50,10 @@ export interface NewNode {
   readonly head: number
   /** The time from the start of its process. */
   readonly seconds: number
-  /** Waits until it has verified the proofs of all ballots in the background, and returns the seconds that this took. */
+  /**
+   * Waits until it has verified the proofs of all ballots in the background, and returns the seconds that
+   * this took.
+   */
   readonly verifying: () => Promise<number>
 }
 

@@ -1,6 +1,7 @@
 /**
- * Runs a key ceremony on four daemons, each with its own trustee, and with more trustees in this process, which read the certified state from the daemons
- * and submit their transactions to them. All of them share this machine's cores.
+ * Runs a key ceremony on four daemons, each with its own trustee, and with more trustees in this process,
+ * which read the certified state from the daemons and submit their transactions to them. All of them share
+ * this machine's cores.
  */
 
 import { orFail } from '../../apps/office/error.ts'
@@ -79,7 +80,10 @@ export async function ceremonyOnDaemons(size: number): Promise<number> {
   )
 }
 
-/** Reads everything once for all trustees of this process. In a real network, each trustee reads it for itself. */
+/**
+ * Reads everything once for all trustees of this process. In a real network, each trustee reads it for
+ * itself.
+ */
 function sharedBoard(board: TrusteeBoard): TrusteeBoard {
   let read = { at: Number.NEGATIVE_INFINITY, elections: board.elections() }
   const transactions = new Map<string, Promise<Transaction | undefined>>()

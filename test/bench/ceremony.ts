@@ -1,10 +1,12 @@
 /**
- * Measures what the key ceremony costs a trustee and a validator, and how many bytes it puts on the chain, for 4 to 32 trustees with the default
- * threshold. Every trustee runs the daemon's own code on the ledger's own state. A validator without any cached results executes the blocks.
- * The largest ceremony also runs on real daemons (`ceremony-network.ts`).
+ * Measures what the key ceremony costs a trustee and a validator, and how many bytes it puts on the chain,
+ * for 4 to 32 trustees with the default threshold. Every trustee runs the daemon's own code on the ledger's
+ * own state. A validator without any cached results executes the blocks. The largest ceremony also runs on
+ * real daemons (`ceremony-network.ts`).
  *
- * References: for times, the group multiplications that the protocol requires (counted below), done one by one; for the daemons, the computations of all
- * trustees and validators, distributed evenly over the cores. The rest of their time is agreement, gossip, reads, and waiting for the slowest trustee.
+ * References: for times, the group multiplications that the protocol requires (counted below), done one by
+ * one; for the daemons, the computations of all trustees and validators, distributed evenly over the cores.
+ * The rest of their time is agreement, gossip, reads, and waiting for the slowest trustee.
  */
 import { availableParallelism } from 'node:os'
 import { quorum } from '../../consensus/index.ts'
@@ -31,7 +33,9 @@ const SIZES = [4, 8, 16, 32]
 const HOUR_MS = 3_600_000
 const NOTHING_VERIFIED: ExecutionInputs = { isVerified: () => false, ballots: new Map() }
 
-/** Prints `ceremony.trustee`, `.validator` and `.bytes` for each size, and `ceremony.network` for the largest. */
+/**
+ * Prints `ceremony.trustee`, `.validator` and `.bytes` for each size, and `ceremony.network` for the largest.
+ */
 export async function run(report: Report): Promise<void> {
   // The first one warms up.
   await ceremony(4, 3)
@@ -62,12 +66,18 @@ export async function run(report: Report): Promise<void> {
   }
 }
 
-/** Four for each share that is dealt (encryption, key and signature), four and a sum for each that is opened, and the proofs. */
+/**
+ * Four for each share that is dealt (encryption, key and signature), four and a sum for each that is opened,
+ * and the proofs.
+ */
 function multiplicationsOfTrustee(size: number, threshold: number): number {
   return size * 4 + size * (4 + threshold / 8) + threshold + 6
 }
 
-/** A subgroup check for each point of a dealing (two in each share), two for each signature and proof, and a sum for each key share. */
+/**
+ * A subgroup check for each point of a dealing (two in each share), two for each signature and proof, and a
+ * sum for each key share.
+ */
 function multiplicationsOfValidator(size: number, threshold: number): number {
   const certificate = 2 + 2 + 2
   const dealing = threshold + 2 * size + 4 + 2

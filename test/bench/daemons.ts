@@ -1,4 +1,7 @@
-/** Runs the validators of a made network as processes, casts ballots through them, and reads from Linux what they use. */
+/**
+ * Runs the validators of a made network as processes, casts ballots through them, and reads from Linux what
+ * they use.
+ */
 import { readdirSync, statSync } from 'node:fs'
 import { cp, readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
@@ -58,7 +61,10 @@ export async function withProcesses<T>(
   }
 }
 
-/** Gives a home the chain, and the journal and last-signed record of a validator that has just committed the last block. */
+/**
+ * Gives a home the chain, and the journal and last-signed record of a validator that has just committed the
+ * last block.
+ */
 export async function prepareHome(
   { nodes, trust, head }: MadeNetwork,
   node: MadeNetwork['nodes'][number],
@@ -88,7 +94,10 @@ const DESK = {
 /** How long ballots may take to become final after the last one was due. */
 const SETTLE_S = 600
 
-/** Casts ballots at a rate, with the same protocol as voters, and reads in certified blocks when they are final. If the signal is aborted, it ends early. */
+/**
+ * Casts ballots at a rate, with the same protocol as voters, and reads in certified blocks when they are
+ * final. If the signal is aborted, it ends early.
+ */
 export async function cast(
   daemons: Daemons,
   load: Omit<Load, 'settle'>,
@@ -107,7 +116,10 @@ export async function cast(
   )
 }
 
-/** Casts all ballots at the same time. Returns how many become final each second after the first block, and how many are in a block. */
+/**
+ * Casts all ballots at the same time. Returns how many become final each second after the first block, and
+ * how many are in a block.
+ */
 export async function castAtOnce(
   daemons: Daemons,
   ballots: readonly OfferedTransaction[],
@@ -145,7 +157,8 @@ export async function costsOf(pids: readonly number[], work: () => Promise<unkno
 /** Returns the processor time of a process since its start. */
 export async function cpuMsOf(pid: number): Promise<number> {
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
-  // The fields after the name, which may contain anything and ends with the last bracket. State is field 3, utime and stime are 14 and 15.
+  // The fields after the name, which may contain anything and ends with the last bracket. State is field 3,
+  // utime and stime are 14 and 15.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
   return TICK_MS * (Number(fields[11]) + Number(fields[12]))
 }

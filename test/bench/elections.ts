@@ -1,11 +1,14 @@
 /**
- * Runs many elections at the same time (`--elections N` with `--voters N` each) on four daemons on this machine. Each election has its own roll and key.
- * All of them are drafted, keyed, opened, voted in, closed and tallied together. Each result is compared with the count of the plain votes.
+ * Runs many elections at the same time (`--elections N` with `--voters N` each) on four daemons on this
+ * machine. Each election has its own roll and key. All of them are drafted, keyed, opened, voted in, closed
+ * and tallied together. Each result is compared with the count of the plain votes.
  *
- * A draft fixes the opening and closing times. So the measurement first prepares a few elections and estimates from their cost how long all of them take.
- * If that was too short, elections are abandoned and the run fails.
+ * A draft fixes the opening and closing times. So the measurement first prepares a few elections and
+ * estimates from their cost how long all of them take. If that was too short, elections are abandoned and the
+ * run fails.
  *
- * Reference: the cost of each of the first few elections. The difference is what many elections cost each other.
+ * Reference: the cost of each of the first few elections. The difference is what many elections cost each
+ * other.
  */
 import { availableParallelism } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -33,7 +36,10 @@ const SAFETY = 3
 const BASE_MS = 30_000
 /** The time to make a ballot here, with its accelerator. */
 const BALLOT_MS = 5
-/** Voting time for each election and ballot. A batch contains only ballots of one election, so the batches are small. */
+/**
+ * Voting time for each election and ballot. A batch contains only ballots of one election, so the batches are
+ * small.
+ */
 const VOTE_MS = { election: 100, ballot: 3 }
 const DAY_MS = 86_400_000
 const TIMEOUT_MS = 3_600_000
@@ -80,7 +86,10 @@ interface Cost {
   readonly coreMs: number
 }
 
-/** Prepares a few elections, and estimates from their cost how long so many take at most: `safety` times as long. `firstMs` is the time that the few have taken. */
+/**
+ * Prepares a few elections, and estimates from their cost how long so many take at most: `safety` times as
+ * long. `firstMs` is the time that the few have taken.
+ */
 export async function estimate(
   daemons: Daemons,
   elections: number,
@@ -100,7 +109,10 @@ export async function estimate(
   return { ms, coreMs, firstMs }
 }
 
-/** Drafts elections, publishes their rolls while the trustees make the keys, and waits until all of them are frozen. */
+/**
+ * Drafts elections, publishes their rolls while the trustees make the keys, and waits until all of them are
+ * frozen.
+ */
 export async function prepare(
   daemons: Daemons,
   elections: readonly { readonly draft: ElectionDraft; readonly roll: readonly RollEntry[] }[],

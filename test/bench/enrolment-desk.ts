@@ -1,4 +1,7 @@
-/** An enrolment desk in a process of its own, so that its time and memory can be measured. The measurement controls it by messages. */
+/**
+ * An enrolment desk in a process of its own, so that its time and memory can be measured. The measurement
+ * controls it by messages.
+ */
 import { once } from 'node:events'
 import { writeEvidence } from '../../apps/enrolment/evidence.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
@@ -32,7 +35,9 @@ const { issuer, voters, network, database, evidence } = order
 // Without the time to load the code, which differs between source and package.
 const start = process.cpuUsage()
 const desk = await anEnrolmentDesk({
-  ...{ provider: { issuer }, voters, network },
+  provider: { issuer },
+  voters,
+  network,
   // Most log-ins were made before the desk starts.
   settings: { opensAt: Date.now() - DAY_MS },
   dependencies: { database: await openLevelDatabase(database) },

@@ -1,7 +1,9 @@
 /**
- * Measures an enrolment desk that has many entries: what a further one costs its processor, memory and disk, how long the desk takes to start with all of them, and how
- * fast a registrar verifies them again for the roll. Devices and provider are in the process of the measurement. They put most entries into the
- * database of the desk before it starts, with tokens that take little time to sign; the desk takes the last ones over HTTP. Times are those of a core, so other programs change them little.
+ * Measures an enrolment desk that has many entries: what a further one costs its processor, memory and disk,
+ * how long the desk takes to start with all of them, and how fast a registrar verifies them again for the
+ * roll. Devices and provider are in the process of the measurement. They put most entries into the database
+ * of the desk before it starts, with tokens that take little time to sign; the desk takes the last ones over
+ * HTTP. Times are those of a core, so other programs change them little.
  */
 import { fork } from 'node:child_process'
 import { generateKeyPairSync, sign } from 'node:crypto'
@@ -34,9 +36,11 @@ export async function run(report: Report, { voters: count }: Options): Promise<v
     const provider = await anIdentityProvider({})
     const emails = Array.from({ length: count }, (_, i) => `v${i}@town.example`)
     const order: DeskOrder = {
-      ...{ issuer: provider.issuer, network: toHex(systemRandom(32)) },
+      issuer: provider.issuer,
+      network: toHex(systemRandom(32)),
       voters: `name,email\n${emails.map((email, i) => `Voter ${i},${email}`).join('\n')}\n`,
-      ...{ database: join(directory, 'entries'), evidence: join(directory, 'evidence') },
+      database: join(directory, 'entries'),
+      evidence: join(directory, 'evidence'),
     }
     const early = Math.max(0, count - HANDED_IN)
     await fill(order, emails.slice(0, early))
@@ -85,7 +89,10 @@ async function startDesk(order: DeskOrder): Promise<{
   }
 }
 
-/** Makes entries, and puts them into the database of a desk that is not running. An elliptic curve signs their tokens, which is faster than RSA, and slower to verify. */
+/**
+ * Makes entries, and puts them into the database of a desk that is not running. An elliptic curve signs their
+ * tokens, which is faster than RSA, and slower to verify.
+ */
 async function fill({ database, network, issuer }: DeskOrder, emails: readonly string[]): Promise<void> {
   const { book } = await Book.open(await openLevelDatabase(database), () => undefined)
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })

@@ -1,6 +1,7 @@
 /**
- * Holds the exchange of an election on four daemons on this machine: their trustees make the key, voters hand in a credential each, the trustees shuffle and decrypt, and
- * `psephos roll exchange` computes the roll. Devices and registrars are in the process of the measurement.
+ * Holds the exchange of an election on four daemons on this machine: their trustees make the key, voters hand
+ * in a credential each, the trustees shuffle and decrypt, and `psephos roll exchange` computes the roll.
+ * Devices and registrars are in the process of the measurement.
  *
  * Reference of the last step: the time that the trustees and validators need for the exchange.
  */
@@ -30,7 +31,10 @@ import { withNetwork } from './made-network.ts'
 import { type Options, progress, type Report } from './report.ts'
 
 const VALIDATORS = 4
-/** Time for the key, the roll and the ballots before the exchange opens, and for handing in: some seconds, and more for each voter. */
+/**
+ * Time for the key, the roll and the ballots before the exchange opens, and for handing in: some seconds, and
+ * more for each voter.
+ */
 const PREPARE_MS = { base: 30_000, voter: 6 }
 const OPEN_MS = { base: 5_000, voter: 4 }
 const DAY_MS = 86_400_000

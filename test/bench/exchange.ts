@@ -1,6 +1,7 @@
 /**
- * Measures how long the roll of an election takes to compute from the record of an exchange, and the memory of the process: `psephos audit` of its archive, which
- * verifies every ballot, two shuffles and two decryptions. `psephos roll exchange` does the same after it has fetched the archive.
+ * Measures how long the roll of an election takes to compute from the record of an exchange, and the memory
+ * of the process: `psephos audit` of its archive, which verifies every ballot, two shuffles and two
+ * decryptions. `psephos roll exchange` does the same after it has fetched the archive.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

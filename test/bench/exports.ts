@@ -1,7 +1,8 @@
 /**
- * Measures what it costs to serve and to read the archive of a large election. One validator has the whole chain, and ten `psephos export` read from
- * it at the same time; all are processes connected over loopback. Meanwhile, more ballots are cast, one each second, which must become final. Then it
- * verifies and audits one export alone. Memory is the peak of a process, as reported by Linux.
+ * Measures what it costs to serve and to read the archive of a large election. One validator has the whole
+ * chain, and ten `psephos export` read from it at the same time; all are processes connected over loopback.
+ * Meanwhile, more ballots are cast, one each second, which must become final. Then it verifies and audits one
+ * export alone. Memory is the peak of a process, as reported by Linux.
  */
 import { join } from 'node:path'
 import { cast, residentMemory, withDaemons } from './daemons.ts'

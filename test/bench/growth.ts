@@ -1,16 +1,22 @@
 /**
- * `npm run bench -- growth [NAME...]`: how the cost of commands and daemons grows when the job is ten times as large.
+ * `npm run bench -- growth [NAME...]`: how the cost of commands and daemons grows when the job is ten times
+ * as large.
  *
- * Each job is done three times: as small as possible, which shows what the start of a process costs; small; and ten times as large. A figure is that of the large job beside
- * that of the small one, both without that of the smallest. So a ratio of 10 means that the cost grows as the job does. Processor time is that of a whole process with all its
- * threads, which other programs hardly change. Memory is the most that the process had. It often grows less than the job, because a process frees memory only when it has to.
+ * Each job is done three times: as small as possible, which shows what the start of a process costs; small;
+ * and ten times as large. A figure is that of the large job beside that of the small one, both without that
+ * of the smallest. So a ratio of 10 means that the cost grows as the job does. Processor time is that of a
+ * whole process with all its threads, which other programs hardly change. Memory is the most that the process
+ * had. It often grows less than the job, because a process frees memory only when it has to.
  */
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { SETTINGS } from './growth/settings.ts'
 import { createReport, progress, type Report } from './report.ts'
 
 const FACTOR = 10
-/** A cost grows faster than the job if its ratio is this many times that of the sizes. Measurements differ by some percent. */
+/**
+ * A cost grows faster than the job if its ratio is this many times that of the sizes. Measurements differ by
+ * some percent.
+ */
 const TOLERANCE = 1.2
 /** What is measured, its unit, and the smallest growth that is more than chance. */
 const COLUMNS = [
@@ -47,7 +53,8 @@ async function measure(report: Report, name: string): Promise<void> {
     await costsOf(name, small),
     await costsOf(name, FACTOR * small),
   ]
-  // The smallest job is taken off both sizes, as its cost is off both costs. This matters for validators: 19 others are 19 times as many as one.
+  // The smallest job is taken off both sizes, as its cost is off both costs. This matters for validators: 19
+  // others are 19 times as many as one.
   const larger = (FACTOR * small - smallest) / (small - smallest)
   const steady: string[] = []
   for (const [cost, whole] of after) {

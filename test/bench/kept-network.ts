@@ -1,6 +1,7 @@
 /**
- * A made network that stays in `~/.cache/psephos-bench` with its spare ballots, because ballots with randomness of their own take minutes to make. Each run
- * gets a copy of the homes, with the ports that were free when they were made.
+ * A made network that stays in `~/.cache/psephos-bench` with its spare ballots, because ballots with
+ * randomness of their own take minutes to make. Each run gets a copy of the homes, with the ports that were
+ * free when they were made.
  */
 import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'

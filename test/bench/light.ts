@@ -1,7 +1,8 @@
 /**
- * Measures a light client on its way from the genesis to the head of a chain of 100 validators, some of which are replaced at each change: the bytes
- * of the answers, and the time on one core. Two peers show the whole chain. They are in memory, and their answers are prepared. Also measures the size
- * of receipts and the time to verify one, in a small network and in the largest one of the design.
+ * Measures a light client on its way from the genesis to the head of a chain of 100 validators, some of which
+ * are replaced at each change: the bytes of the answers, and the time on one core. Two peers show the whole
+ * chain. They are in memory, and their answers are prepared. Also measures the size of receipts and the time
+ * to verify one, in a small network and in the largest one of the design.
  *
  * References: all headers and certificates of the chain; the signatures of a receipt alone.
  */

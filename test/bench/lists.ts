@@ -1,4 +1,7 @@
-/** Measures how fast a list of voters is read out of a workbook with five columns, beside the same list as CSV. The files are made first, which takes longer. */
+/**
+ * Measures how fast a list of voters is read out of a workbook with five columns, beside the same list as
+ * CSV. The files are made first, which takes longer.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { performance } from 'node:perf_hooks'
@@ -11,7 +14,11 @@ import type { Options, Report } from './report.ts'
 /** Prints `lists.xlsx` against the same list as CSV. */
 export async function run(report: Report, { voters }: Options): Promise<void> {
   const rows = Array.from({ length: voters }, (_, i) => [
-    ...[`Jörg Weiß ${i}`, '1', `v${i}@town.example`, 'Mill Lane', 'Athens'],
+    `Jörg Weiß ${i}`,
+    '1',
+    `v${i}@town.example`,
+    'Mill Lane',
+    'Athens',
   ])
   const secondsOf = (format: string): Promise<number> =>
     inTemporaryDirectory(async (directory) => {

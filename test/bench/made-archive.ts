@@ -1,7 +1,8 @@
 /**
- * Makes the archive of an election with one yes/no question, and its hints. The archive is written piece by piece, because it may be larger than memory. Both files stay in
- * `~/.cache/psephos-bench` for the next run: a million ballots take 3.9 GB. The ballots share their randomness (`quick-ballots.ts`), so the hints of those with the same
- * choice differ only in the credential.
+ * Makes the archive of an election with one yes/no question, and its hints. The archive is written piece by
+ * piece, because it may be larger than memory. Both files stay in `~/.cache/psephos-bench` for the next run:
+ * a million ballots take 3.9 GB. The ballots share their randomness (`quick-ballots.ts`), so the hints of
+ * those with the same choice differ only in the credential.
  */
 import { stat } from 'node:fs/promises'
 import { homedir } from 'node:os'

@@ -1,9 +1,11 @@
 /**
- * Makes a network on disk without running it: the homes of its validators, and a chain with an open yes-or-no election that may have a large roll and
- * many ballots. A node's own code builds the blocks and stores them, and the keys of all validators sign them.
+ * Makes a network on disk without running it: the homes of its validators, and a chain with an open yes-or-no
+ * election that may have a large roll and many ballots. A node's own code builds the blocks and stores them,
+ * and the keys of all validators sign them.
  *
- * The ballots and credentials are made here, so they are known to be valid. The checks that a validator would make (proofs, and that a credential is in
- * the group) are recorded as done. Everything else is what a node does.
+ * The ballots and credentials are made here, so they are known to be valid. The checks that a validator would
+ * make (proofs, and that a credential is in the group) are recorded as done. Everything else is what a node
+ * does.
  */
 import { existsSync } from 'node:fs'
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
@@ -63,7 +65,10 @@ export interface Plan {
   readonly abstaining?: number
   /** More elections with a voter each, all open. */
   readonly others?: number
-  /** Whether each ballot has randomness of its own, as compression sees. By default, ballots are made much faster and share it. */
+  /**
+   * Whether each ballot has randomness of its own, as compression sees. By default, ballots are made much
+   * faster and share it.
+   */
   readonly areDistinct?: boolean
   /** The version with which the network begins. */
   readonly protocolVersion?: number
@@ -73,7 +78,10 @@ export interface Plan {
   readonly logLevel?: NodeSettings['logLevel']
   /** Where a node is, from 1 on, and its settings. By default, it is on a free port of this machine. */
   readonly placeOf?: (node: number) => Place
-  /** A file for the genesis. If it exists, the network is the same again, with the same ports and keys, so that its trustees make the same keys for elections. */
+  /**
+   * A file for the genesis. If it exists, the network is the same again, with the same ports and keys, so
+   * that its trustees make the same keys for elections.
+   */
   readonly genesis?: string
   /** A new directory, which is kept. By default, a temporary one is removed afterwards. */
   readonly directory?: string
@@ -85,7 +93,10 @@ interface Place {
   readonly settings: Partial<NodeSettings>
 }
 
-/** The network. Its parties have the keys of `test/support/basics/parties.ts`: `validator 1`, `administrator 1`, `registrar 1`. */
+/**
+ * The network. Its parties have the keys of `test/support/basics/parties.ts`: `validator 1`,
+ * `administrator 1`, `registrar 1`.
+ */
 export interface MadeNetwork {
   readonly directory: string
   readonly trust: { readonly genesis: ReturnType<typeof aGenesis>; readonly networkId: Uint8Array }
@@ -108,7 +119,9 @@ const CHUNKS_A_BLOCK = 2
 const ELECTIONS_A_BLOCK = 10
 const PROGRESS_MS = 5000
 
-/** Makes a network in a temporary directory, and removes it after `use`. Without voters, it has no election. */
+/**
+ * Makes a network in a temporary directory, and removes it after `use`. Without voters, it has no election.
+ */
 export async function withNetwork<T>(plan: Plan, use: (network: MadeNetwork) => Promise<T>): Promise<T> {
   const directory = plan.directory ?? (await mkdtemp(join(tmpdir(), 'psephos-bench-')))
   try {
@@ -214,7 +227,8 @@ async function makeChain(
     const draft = aNewDraft()
     const code = createCredential(systemRandom)
     const roll = [...credentials, publicCredential(credentialSecret(draft.uuid, code))].map((credential) => ({
-      ...{ credential, weight: 1n },
+      credential,
+      weight: 1n,
     }))
     const prepared = aPreparation(networkId, draft, roll)
     await extend([prepared.draft])
@@ -247,7 +261,10 @@ async function makeChain(
     const { height, id } = chain.state().head
     return {
       head: { height, id: Buffer.from(id).toString('hex') },
-      ...{ uuid: draft.uuid, electionHash, code, spare: offered },
+      uuid: draft.uuid,
+      electionHash,
+      code,
+      spare: offered,
     }
   } finally {
     await store.close()
@@ -278,7 +295,10 @@ function ballotMaker(
 /** Points that share one inversion. */
 const BATCH = 1000
 
-/** Returns this many public credentials, whose secrets are 1, 2, 3 and so on. Repeated addition makes a roll of a million in seconds. */
+/**
+ * Returns this many public credentials, whose secrets are 1, 2, 3 and so on. Repeated addition makes a roll
+ * of a million in seconds.
+ */
 export function fillingCredentials(count: number): readonly Uint8Array[] {
   const credentials: Uint8Array[] = []
   let next = GENERATOR

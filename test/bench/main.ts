@@ -1,4 +1,7 @@
-/** `npm run bench -- NAME`: measures one thing, or several. To add a measurement, write a file with a function `run` and add it to the table. */
+/**
+ * `npm run bench -- NAME`: measures one thing, or several. To add a measurement, write a file with a function
+ * `run` and add it to the table.
+ */
 import { hashNatively } from '../../node/native-hasher.ts'
 import { createReport, type Options, type Report } from './report.ts'
 
@@ -105,7 +108,10 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   bundle: { what: 'bytes that a page loads to vote', load: () => import('./bundle.ts') },
 }
 
-/** Takes options of its own, and needs root and more of Debian's packages than the others, so `all` leaves it out. */
+/**
+ * Takes options of its own, and needs root and more of Debian's packages than the others, so `all` leaves it
+ * out.
+ */
 const FAR_APART = 'wan'
 
 /** Takes names of its own, so `all` leaves it out, too. */

@@ -1,4 +1,7 @@
-/** Runs commands of `psephos` as people do, each as a process of its own, and measures how much time and memory it needs. Linux only. */
+/**
+ * Runs commands of `psephos` as people do, each as a process of its own, and measures how much time and
+ * memory it needs. Linux only.
+ */
 import { spawn } from 'node:child_process'
 import { text } from 'node:stream/consumers'
 import { PSEPHOS } from './daemons.ts'
@@ -7,7 +10,9 @@ import { PSEPHOS } from './daemons.ts'
 const SHOWN = 1000
 
 export interface Used {
-  /** Processor time of all threads together, in milliseconds. It hardly depends on what else the machine does. */
+  /**
+   * Processor time of all threads together, in milliseconds. It hardly depends on what else the machine does.
+   */
   readonly cpuMs: number
   /** The most resident memory, in megabytes. */
   readonly peak: number
@@ -19,7 +24,10 @@ export interface Measured<T = unknown> extends Used {
   readonly seconds: number
 }
 
-/** A module that each process loads first. At its end, the process writes to descriptor 3 what it has used. `resourceUsage()` would count the memory of the process that started it, too. */
+/**
+ * A module that each process loads first. At its end, the process writes to descriptor 3 what it has used.
+ * `resourceUsage()` would count the memory of the process that started it, too.
+ */
 const AT_END = `
 import { readFileSync, writeSync } from 'node:fs'
 import { isMainThread } from 'node:worker_threads'

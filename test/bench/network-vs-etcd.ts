@@ -1,10 +1,12 @@
 /**
- * Four daemons that finalise ballots, beside three members of etcd that commit small writes: both on this machine, one after the other, and both write to the
- * disk before they answer. etcd replicates what it is given; the daemons also verify each ballot, and need no trust in each other.
+ * Four daemons that finalise ballots, beside three members of etcd that commit small writes: both on this
+ * machine, one after the other, and both write to the disk before they answer. etcd replicates what it is
+ * given; the daemons also verify each ballot, and need no trust in each other.
  *
- * First, ballots are due at a fixed rate (`--rate`) for `--seconds`, like in `network`, after a warm-up at a lower rate. Then etcd's own measurement finds
- * its limit (`etcdctl check perf --load=l`: 60 s, at most 8,000 writes a second). Last, new daemons are offered more than etcd has committed, to find theirs.
- * Each ballot has randomness of its own (`kept-network.ts`). Needs Debian's packages etcd-server and etcd-client.
+ * First, ballots are due at a fixed rate (`--rate`) for `--seconds`, like in `network`, after a warm-up at a
+ * lower rate. Then etcd's own measurement finds its limit (`etcdctl check perf --load=l`: 60 s, at most 8,000
+ * writes a second). Last, new daemons are offered more than etcd has committed, to find theirs. Each ballot
+ * has randomness of its own (`kept-network.ts`). Needs Debian's packages etcd-server and etcd-client.
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -156,7 +158,8 @@ async function stopped(child: ChildProcess): Promise<void> {
 async function writesPerSecond(endpoints: string): Promise<number> {
   progress('etcd writes for a minute')
   const args = ['--endpoints', endpoints, 'check', 'perf', '--load=l']
-  // It ends with an error if the cluster is slower than its authors recommend for this load, which no small machine reaches.
+  // It ends with an error if the cluster is slower than its authors recommend for this load, which no small
+  // machine reaches.
   const output = await execute('etcdctl', args, ENVIRONMENT).then(
     ({ stdout, stderr }) => stdout + stderr,
     ({ stdout, stderr }: { readonly stdout: string; readonly stderr: string }) => stdout + stderr,

@@ -1,13 +1,16 @@
 /**
- * Casts yes-or-no ballots through four daemons on this machine, with the same protocol as voters, and reads in certified blocks when they are final.
+ * Casts yes-or-no ballots through four daemons on this machine, with the same protocol as voters, and reads
+ * in certified blocks when they are final.
  *
- * First, it casts a few ballots one after the other on the idle network. Then it casts a part of the ballots together, more than the network can handle.
- * The number that becomes final each second, from the first block on, is the network's capacity. Then ballots are due at a fixed rate (`--rate`, default
- * 80% of the capacity) for some time (`--seconds`, or as long as there are ballots). The benchmark reports how many became final in this time, and how long
- * each took from the moment when it was due. Only this rate is one that the network can sustain; the capacity is its limit.
+ * First, it casts a few ballots one after the other on the idle network. Then it casts a part of the ballots
+ * together, more than the network can handle. The number that becomes final each second, from the first block
+ * on, is the network's capacity. Then ballots are due at a fixed rate (`--rate`, default 80% of the capacity)
+ * for some time (`--seconds`, or as long as there are ballots). The benchmark reports how many became final
+ * in this time, and how long each took from the moment when it was due. Only this rate is one that the
+ * network can sustain; the capacity is its limit.
  *
- * Reference: the ballots that one core of this process verifies (by accelerators, in a batch of 256), times the cores, divided by the validators,
- * because each of them verifies every ballot.
+ * Reference: the ballots that one core of this process verifies (by accelerators, in a batch of 256), times
+ * the cores, divided by the validators, because each of them verifies every ballot.
  */
 import { availableParallelism } from 'node:os'
 import { ballotsNeeded, type LoadOutcome } from '../../apps/cli/load/run.ts'
@@ -24,11 +27,17 @@ import { fastestMs, type Options, progress, type Report } from './report.ts'
 
 const VALIDATORS = 4
 const WARM_UP_S = 3
-/** Ballots that are cast one after the other, and how many of them each second. Looking for them takes up to 40 ms. */
+/**
+ * Ballots that are cast one after the other, and how many of them each second. Looking for them takes up to
+ * 40 ms.
+ */
 const LONE = { ballots: 20, rate: 0.7 }
 /** The share of the ballots that is cast together. */
 const AT_ONCE = 0.2
-/** The share of the capacity that the network should sustain. Ballots that are cast together travel in larger batches. */
+/**
+ * The share of the capacity that the network should sustain. Ballots that are cast together travel in larger
+ * batches.
+ */
 const RATE_OF_CAPACITY = 0.8
 const VERIFIED = 256
 const VERIFIED_RUNS = 20
@@ -103,7 +112,10 @@ function tellTimes(report: Report, bench: string, { window }: LoadOutcome, note:
     report(`${bench}.${name}`, window.fromDue[name] ?? Number.NaN, 'ms', { note })
 }
 
-/** Returns how many ballots these cores would finalise each second if they only verified each ballot once for every validator. */
+/**
+ * Returns how many ballots these cores would finalise each second if they only verified each ballot once for
+ * every validator.
+ */
 async function verifiedPerSecond(
   { client, network }: Daemons,
   ballots: readonly OfferedTransaction[],

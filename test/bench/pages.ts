@@ -1,10 +1,12 @@
 /**
- * Browsers that visit the web pages of one validator all at once, while people vote. Each loads the page over a connection of its own, asks what the page asks,
- * and then asks twice every five seconds whether its ballot counts and how the election stands. The browsers are imitated by a thread of this process, and come
- * from four addresses.
+ * Browsers that visit the web pages of one validator all at once, while people vote. Each loads the page over
+ * a connection of its own, asks what the page asks, and then asks twice every five seconds whether its ballot
+ * counts and how the election stands. The browsers are imitated by a thread of this process, and come from
+ * four addresses.
  *
- * Four daemons share this machine with the browsers. Ballots are cast at the same rate before and during the visit, so the difference is what the browsers
- * cost, including some time of the processor for imitating them.
+ * Four daemons share this machine with the browsers. Ballots are cast at the same rate before and during the
+ * visit, so the difference is what the browsers cost, including some time of the processor for imitating
+ * them.
  */
 import { appendFile, readdir, readFile } from 'node:fs/promises'
 import { getPriority } from 'node:os'
@@ -118,7 +120,10 @@ interface Threads {
   readonly pages: number
 }
 
-/** Reads from Linux what the main thread and that of the pages have used. The latter is the only one with its nice value. */
+/**
+ * Reads from Linux what the main thread and that of the pages have used. The latter is the only one with its
+ * nice value.
+ */
 async function threadsOf(pid: number): Promise<Threads> {
   const used = { at: performance.now(), main: 0, pages: 0 }
   for (const thread of await readdir(`/proc/${pid}/task`)) {

@@ -1,7 +1,8 @@
 /**
- * Compares "Recount here" of the observers' pages with `psephos audit` on the same archive and all cores. The page is the built one, in headless Chromium; its
- * time is that from the choice of a file to the outcome, with the start of the workers. The command's time is that of a whole process. They take turns, and
- * their medians are compared.
+ * Compares "Recount here" of the observers' pages with `psephos audit` on the same archive and all cores. The
+ * page is the built one, in headless Chromium; its time is that from the choice of a file to the outcome,
+ * with the start of the workers. The command's time is that of a whole process. They take turns, and their
+ * medians are compared.
  */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { availableParallelism, tmpdir } from 'node:os'

@@ -1,7 +1,10 @@
 /** How measurements print their figures: one line for each, or with `--json` one JSON object on each line. */
 import { percentile } from '../../apps/cli/load/book.ts'
 
-/** What the command line sets. A measurement gets its defaults from the table in `main.ts`, and 0 for an option that it does not take. */
+/**
+ * What the command line sets. A measurement gets its defaults from the table in `main.ts`, and 0 for an
+ * option that it does not take.
+ */
 export interface Options {
   readonly ballots: number
   readonly elections: number
@@ -11,7 +14,10 @@ export interface Options {
   readonly seconds: number
 }
 
-/** Prints a figure. `against` names a reference of the same unit that was measured in the same run; the ratio to it is printed, too. */
+/**
+ * Prints a figure. `against` names a reference of the same unit that was measured in the same run; the ratio
+ * to it is printed, too.
+ */
 export type Report = (
   bench: string,
   value: number,
@@ -44,7 +50,10 @@ export function msOf(work: () => unknown): number {
   return performance.now() - start
 }
 
-/** Returns the milliseconds of the fastest of several runs. The first ones run code that the engine has not compiled yet. */
+/**
+ * Returns the milliseconds of the fastest of several runs. The first ones run code that the engine has not
+ * compiled yet.
+ */
 export function fastestMs(runs: number, work: () => unknown): number {
   return Math.min(...Array.from({ length: runs }, () => msOf(work)))
 }

@@ -1,6 +1,7 @@
 /**
- * Measures how long a daemon with a large roll takes to start, and its memory: after the start, and after some ballots. Each time, the daemon first
- * rests, because it releases the memory that it needed only for a moment. The roll is on its disk before.
+ * Measures how long a daemon with a large roll takes to start, and its memory: after the start, and after
+ * some ballots. Each time, the daemon first rests, because it releases the memory that it needed only for a
+ * moment. The roll is on its disk before.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import { cast, residentMemory, withDaemons } from './daemons.ts'

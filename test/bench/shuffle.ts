@@ -1,7 +1,9 @@
 /**
- * Shuffles the encrypted rankings of an election and verifies the shuffle, in this process and with the official tool. That tool has no command that only verifies a
- * shuffle, so its figure is the difference between two runs of `election verify --skip-ballot-check`, with and without the shuffle in the archive. The figures are
- * those of one thread, and the tool's begin with the start of its process. Run `scripts/install-belenios-tool` first, or set BELENIOS_TOOL.
+ * Shuffles the encrypted rankings of an election and verifies the shuffle, in this process and with the
+ * official tool. That tool has no command that only verifies a shuffle, so its figure is the difference
+ * between two runs of `election verify --skip-ballot-check`, with and without the shuffle in the archive. The
+ * figures are those of one thread, and the tool's begin with the start of its process. Run
+ * `scripts/install-belenios-tool` first, or set BELENIOS_TOOL.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

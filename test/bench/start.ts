@@ -1,6 +1,7 @@
 /**
- * How soon commands are done that do little: one that only prints its version, and two that ask a daemon on this machine; and how long the demo takes. Each run is a new process. `node -e 0` runs in
- * turn with them, so the difference is what psephos adds.
+ * How soon commands are done that do little: one that only prints its version, and two that ask a daemon on
+ * this machine; and how long the demo takes. Each run is a new process. `node -e 0` runs in turn with them,
+ * so the difference is what psephos adds.
  */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'

@@ -1,12 +1,15 @@
 /**
- * Measures what a ballot of one ciphertext costs on disk, in the memory of a node, on the wire, and in the proofs that clients ask for.
+ * Measures what a ballot of one ciphertext costs on disk, in the memory of a node, on the wire, and in the
+ * proofs that clients ask for.
  *
- * On disk: a chain of `--ballots N` ballots, each by another voter, in blocks of a hundred, with the certificates of four validators, after a full
- * compaction. The size of the whole directory counts, including the roll. In memory: the id of each ballot in the order of the board, its position by id,
- * and its id as the ballot that counts for its voter, all in the ledger's own structures. On the wire: the bytes of a message, divided by its number of ballots.
+ * On disk: a chain of `--ballots N` ballots, each by another voter, in blocks of a hundred, with the
+ * certificates of four validators, after a full compaction. The size of the whole directory counts, including
+ * the roll. In memory: the id of each ballot in the order of the board, its position by id, and its id as the
+ * ballot that counts for its voter, all in the ledger's own structures. On the wire: the bytes of a message,
+ * divided by its number of ballots.
  *
- * Reference: the 416 bytes that such a ballot needs at least (13 points and scalars of 32 bytes: a ciphertext, two proofs of two branches, the
- * credential, the signature); in memory, the two ids alone.
+ * Reference: the 416 bytes that such a ballot needs at least (13 points and scalars of 32 bytes: a
+ * ciphertext, two proofs of two branches, the credential, the signature); in memory, the two ids alone.
  */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -65,7 +68,10 @@ async function reportDisk(report: Report, { nodes, head }: MadeNetwork, ballots:
   for (const [kind, size] of Object.entries(kinds)) report(`storage.disk.${kind}`, size / ballots, 'B')
 }
 
-/** Reports the bytes for each ballot in messages that carry ballots, and in a proof that a ballot is on the board or not. */
+/**
+ * Reports the bytes for each ballot in messages that carry ballots, and in a proof that a ballot is on the
+ * board or not.
+ */
 async function reportMessages(report: Report, { nodes, trust, head, uuid }: MadeNetwork): Promise<void> {
   const store = await openChainStore(
     await openLevelDatabase(dataPaths(nodes[0]!.home).database),

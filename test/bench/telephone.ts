@@ -1,6 +1,7 @@
 /**
- * How soon the voters' page is there on a slow telephone: Chromium with a processor slowed down four times, 1.6 Mbit/s, and 150 ms until an answer begins. A new
- * browser follows the link of a letter to one of four daemons, which run on this machine. A script in the page presses each button as soon as it is there, so the
+ * How soon the voters' page is there on a slow telephone: Chromium with a processor slowed down four times,
+ * 1.6 Mbit/s, and 150 ms until an answer begins. A new browser follows the link of a letter to one of four
+ * daemons, which run on this machine. A script in the page presses each button as soon as it is there, so the
  * times are those of the page and not of a voter.
  */
 import { appendFile } from 'node:fs/promises'
@@ -62,7 +63,8 @@ async function visit(browser: Browser, link: string): Promise<Times> {
   })
   await telephone.send('Runtime.enable')
   await telephone.send('Runtime.addBinding', { name: 'tell' })
-  // Waiting for a value in the page would load a large script of Playwright's, which costs this telephone 80 ms.
+  // Waiting for a value in the page would load a large script of Playwright's, which costs this telephone 80
+  // ms.
   const told = new Promise<Times>((resolve) => {
     telephone.on('Runtime.bindingCalled', ({ payload }) => resolve(JSON.parse(payload)))
   })
@@ -73,7 +75,10 @@ async function visit(browser: Browser, link: string): Promise<Times> {
   return times
 }
 
-/** Runs in the page: presses the button of each screen, and notes when the first screen and the first question were there. */
+/**
+ * Runs in the page: presses the button of each screen, and notes when the first screen and the first question
+ * were there.
+ */
 function pressOn(): void {
   let screen = 0
   // A function with a name would not survive the way into the page.

@@ -46,7 +46,10 @@ async function visit({ url, network, uuid, seconds }: VisitPlan, browser: number
   ): Promise<{ readonly status: number; readonly body: Buffer }> =>
     new Promise((resolve, reject) => {
       const asked = request(new URL(path, url), {
-        ...{ agent, localAddress, headers, method: body === undefined ? 'GET' : 'POST' },
+        agent,
+        localAddress,
+        headers,
+        method: body === undefined ? 'GET' : 'POST',
       })
       asked.once('error', reject)
       asked.once('response', (response) => {

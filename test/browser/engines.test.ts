@@ -1,6 +1,6 @@
 /**
- * The web pages in the browsers that people have: from a voter's letter to the recount, served by four real nodes, of which one lies and one dies. Other tests try the
- * rest of the pages, in today's Chromium.
+ * The web pages in the browsers that people have: from a voter's letter to the recount, served by four real
+ * nodes, of which one lies and one dies. Other tests try the rest of the pages, in today's Chromium.
  */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'

@@ -1,6 +1,8 @@
 /**
- * Opens browsers without a window. Firefox and WebKit are those of Debian. WebKit takes the commands of WebDriver over HTTP from its driver. Firefox takes the same commands
- * over a socket (https://firefox-source-docs.mozilla.org/testing/marionette/Protocol.html). Its driver for HTTP, `geckodriver`, is not in Debian.
+ * Opens browsers without a window. Firefox and WebKit are those of Debian. WebKit takes the commands of
+ * WebDriver over HTTP from its driver. Firefox takes the same commands over a socket
+ * (https://firefox-source-docs.mozilla.org/testing/marionette/Protocol.html). Its driver for HTTP,
+ * `geckodriver`, is not in Debian.
  */
 import { type ChildProcessByStdio, spawn } from 'node:child_process'
 import { existsSync, writeFileSync } from 'node:fs'
@@ -58,7 +60,10 @@ export const webKit: Engine = (use) =>
     return use(createVisitor(await overHttp(`http://127.0.0.1:${port}/session`)))
   })
 
-/** Opens Chromium without the functions that are newer than Safari 16.4 and Chrome 110, in pages and in workers. */
+/**
+ * Opens Chromium without the functions that are newer than Safari 16.4 and Chrome 110, in pages and in
+ * workers.
+ */
 export const olderChromium: Engine = async (use) => {
   const browser = await startChromium()
   try {
@@ -108,7 +113,10 @@ type Start = (
   environment?: NodeJS.ProcessEnv,
 ) => ChildProcessByStdio<null, Readable, Readable>
 
-/** Offers a way to start programs, and a home for them. Ends them and their children after `use`, or when this process dies, however it does. */
+/**
+ * Offers a way to start programs, and a home for them. Ends them and their children after `use`, or when this
+ * process dies, however it does.
+ */
 function withProcesses<T>(use: (start: Start, home: string) => Promise<T>): Promise<T> {
   return inTemporaryDirectory(async (home) => {
     const running: { readonly group: number; readonly ended: Promise<unknown> }[] = []
@@ -190,7 +198,8 @@ async function overHttp(address: string): Promise<Send> {
 }
 
 /**
- * Opens a session with Firefox. A message is its length, a colon, and JSON: `[0, number, command, parameters]`, which `[1, number, error, result]` answers.
+ * Opens a session with Firefox. A message is its length, a colon, and JSON:
+ * `[0, number, command, parameters]`, which `[1, number, error, result]` answers.
  */
 async function overSocket(port: number): Promise<Send> {
   const socket = connect(port, '127.0.0.1')

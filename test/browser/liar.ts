@@ -1,4 +1,7 @@
-/** A node that lies to browsers: a server before a real node, which changes what the node answers about elections and ballots. */
+/**
+ * A node that lies to browsers: a server before a real node, which changes what the node answers about
+ * elections and ballots.
+ */
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 

@@ -1,4 +1,7 @@
-/** A clerk without a mouse sends e-mails to voters: the page shows how far they are, and the work can be paused and goes on. The network is in memory, the mail server real. */
+/**
+ * A clerk without a mouse sends e-mails to voters: the page shows how far they are, and the work can be
+ * paused and goes on. The network is in memory, the mail server real.
+ */
 import assert from 'node:assert/strict'
 import type { Browser as Chromium, Page } from 'playwright-core'
 import { readAsset } from '../../apps/desk/assets.ts'

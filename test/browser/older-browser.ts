@@ -6,8 +6,9 @@ export function olderBrowser(): string {
 }
 
 /**
- * What it removes came after the older of the two, by the compatibility tables of MDN, and is
- * what code for pages could call: functions of the language, `AbortSignal`, `URL`, streams, and Ed25519 and X25519 in Web Cryptography.
+ * What it removes came after the older of the two, by the compatibility tables of MDN, and is what code for
+ * pages could call: functions of the language, `AbortSignal`, `URL`, streams, and Ed25519 and X25519 in Web
+ * Cryptography.
  */
 function makeOlder(): void {
   const iterator = Object.getPrototypeOf(Object.getPrototypeOf([].values())) as object

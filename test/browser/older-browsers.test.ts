@@ -1,6 +1,6 @@
 /**
- * The library in a browser as old as Safari 16.4 and Chrome 110: Chromium without its newer functions. Its peers are in this process and answer
- * out of a chain of the test, so that they can hold ballots back.
+ * The library in a browser as old as Safari 16.4 and Chrome 110: Chromium without its newer functions. Its
+ * peers are in this process and answer out of a chain of the test, so that they can hold ballots back.
  */
 import assert from 'node:assert/strict'
 import type { Browser, BrowserContext, Page } from 'playwright-core'

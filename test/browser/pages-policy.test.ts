@@ -1,4 +1,7 @@
-/** The headers of the pages, as Chromium enforces them: the pages work, and foreign code and sites get nothing. */
+/**
+ * The headers of the pages, as Chromium enforces them: the pages work, and foreign code and sites get
+ * nothing.
+ */
 import { strict as assert } from 'node:assert'
 import type { Browser, Page } from 'playwright-core'
 import { genesisFile, networkIdOf } from '../../core/ledger/index.ts'

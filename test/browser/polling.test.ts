@@ -1,4 +1,7 @@
-/** Two registrars at their desks while people vote: help on the telephone, and voters on paper whom both strike off. By keyboard, in Chromium, with a real node. */
+/**
+ * Two registrars at their desks while people vote: help on the telephone, and voters on paper whom both
+ * strike off. By keyboard, in Chromium, with a real node.
+ */
 import assert from 'node:assert/strict'
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -16,7 +19,10 @@ import { faultsOf } from './vote/screen.ts'
 
 const PASSPHRASE = 'five green apples'
 
-/** Opens the desk of a registrar, with the files that the commands have made. Only the first registrar has the voting codes. */
+/**
+ * Opens the desk of a registrar, with the files that the commands have made. Only the first registrar has the
+ * voting codes.
+ */
 async function aDesk(town: PagesTown, registrar: 0 | 1, { uuid, letters }: Prepared): Promise<RunningDesk> {
   const folder = join(town.directory, `desk-${registrar + 1}`)
   mkdirSync(join(folder, 'keys/registrar'), { recursive: true })

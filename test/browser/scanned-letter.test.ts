@@ -1,4 +1,7 @@
-/** From a printed letter to the questions: the QR code opens the page of a real node, which finds the voter on the roll. */
+/**
+ * From a printed letter to the questions: the QR code opens the page of a real node, which finds the voter on
+ * the roll.
+ */
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'

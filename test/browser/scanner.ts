@@ -2,7 +2,10 @@
 import type { Page } from 'playwright-core'
 import decodeQR from 'qr/decode.js'
 
-/** What a camera reads in printed letters: in each picture (`svg`) or each letter (`section`). The second page turns pictures into pixels. */
+/**
+ * What a camera reads in printed letters: in each picture (`svg`) or each letter (`section`). The second page
+ * turns pictures into pixels.
+ */
 export async function codesOf(
   letters: Page,
   part: 'svg' | 'section',

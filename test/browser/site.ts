@@ -1,4 +1,7 @@
-/** A site of static files on the loopback, with a content security policy as strict as a voters' page can have. */
+/**
+ * A site of static files on the loopback, with a content security policy as strict as a voters' page can
+ * have.
+ */
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 
@@ -17,8 +20,8 @@ export function pageOf(script: string): string {
 }
 
 /**
- * Nothing but files of the site itself, no text as code, no frames, no forms; connections to the site and these peers alone. `wasm-unsafe-eval`
- * allows WebAssembly, and nothing else that is unsafe.
+ * Nothing but files of the site itself, no text as code, no frames, no forms; connections to the site and
+ * these peers alone. `wasm-unsafe-eval` allows WebAssembly, and nothing else that is unsafe.
  */
 export function policyOf(peers: readonly string[]): string {
   return [

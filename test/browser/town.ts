@@ -9,8 +9,11 @@ export interface PagesTown extends Town {
   readonly pages: readonly string[]
 }
 
-/** Makes a network, gives each node the setting `pages`, and starts all of them. `seen` can put other addresses in the place of the other nodes'. The pages name
- * these enrolment desks. The last argument has more options of `psephos testnet`. */
+/**
+ * Makes a network, gives each node the setting `pages`, and starts all of them. `seen` can put other
+ * addresses in the place of the other nodes'. The pages name these enrolment desks. The last argument has
+ * more options of `psephos testnet`.
+ */
 export async function aTownWithPages(
   directory: string,
   validators = 4,

@@ -1,4 +1,7 @@
-/** The voters' page of a draft at the clerk's desk: the preview that follows the form, and the trial run. The network is in memory, and no request reaches it. */
+/**
+ * The voters' page of a draft at the clerk's desk: the preview that follows the form, and the trial run. The
+ * network is in memory, and no request reaches it.
+ */
 import assert from 'node:assert/strict'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { requireBuild } from '../e2e/processes.ts'
@@ -9,7 +12,10 @@ import { atHeading, faultsOf } from './vote/screen.ts'
 
 const MARK = 'Trial. Nothing here counts.'
 
-/** A window in which a clerk has opened the desk. `complaints` has what the browser refused or could not run, `hosts` all servers that it asked. */
+/**
+ * A window in which a clerk has opened the desk. `complaints` has what the browser refused or could not run,
+ * `hosts` all servers that it asked.
+ */
 interface Window {
   readonly context: BrowserContext
   readonly page: Page

@@ -1,4 +1,7 @@
-/** A voter's page as somebody might write it, without its looks: the test presses its buttons by calling these functions. */
+/**
+ * A voter's page as somebody might write it, without its looks: the test presses its buttons by calling these
+ * functions.
+ */
 import { PsephosError, Voter } from '../../client/pages.ts'
 
 let voter: Voter | undefined
@@ -6,7 +9,10 @@ const warnings: string[] = []
 
 /** What the test may call; arguments and answers are plain data. */
 export interface VotingPage {
-  /** Fetches the genesis file from the page's own site, and holds it against the network id that the voter has read elsewhere. */
+  /**
+   * Fetches the genesis file from the page's own site, and holds it against the network id that the voter has
+   * read elsewhere.
+   */
   open(network: string, peers: readonly string[]): Promise<string>
   head: () => ReturnType<Voter['light']['head']>
   sync: () => ReturnType<Voter['light']['sync']>

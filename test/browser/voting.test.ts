@@ -1,4 +1,7 @@
-/** A voter in a browser: headless Chromium, a page under a strict policy, real daemons that it dials over WebSockets. */
+/**
+ * A voter in a browser: headless Chromium, a page under a strict policy, real daemons that it dials over
+ * WebSockets.
+ */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import type { Browser, Page } from 'playwright-core'

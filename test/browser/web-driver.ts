@@ -1,6 +1,6 @@
 /**
- * A page in Firefox or WebKit, by the commands of WebDriver (https://www.w3.org/TR/webdriver2/). Elements are found as people find them: by the role and the name
- * that the browser also tells to screen readers.
+ * A page in Firefox or WebKit, by the commands of WebDriver (https://www.w3.org/TR/webdriver2/). Elements are
+ * found as people find them: by the role and the name that the browser also tells to screen readers.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 
@@ -45,7 +45,10 @@ const ROLES = {
 /** The role of an element that a test can name. */
 export type Role = keyof typeof ROLES
 
-/** What a person does with a page. Each act waits until the page shows what it needs. A text must be the whole name of an element. */
+/**
+ * What a person does with a page. Each act waits until the page shows what it needs. A text must be the whole
+ * name of an element.
+ */
 export interface Visitor {
   open(address: string): Promise<void>
   reload(): Promise<void>
@@ -86,7 +89,10 @@ export function createVisitor(send: Send): Visitor {
       await wait(PAUSE_MS)
     }
   }
-  /** Returns the name of an element; an empty one if it is gone, or if nobody can see it, which WebKit calls an unknown error. */
+  /**
+   * Returns the name of an element; an empty one if it is gone, or if nobody can see it, which WebKit calls
+   * an unknown error.
+   */
   const labelOf = async (id: string): Promise<string> => {
     try {
       return String(await send('GetComputedLabel', { id })).trim()

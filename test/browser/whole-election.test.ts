@@ -1,6 +1,6 @@
 /**
- * A whole election in the pages, on four real nodes of which one lies and one dies: from the letter's address to the recounted result. What the page stores and
- * sends is watched all the time.
+ * A whole election in the pages, on four real nodes of which one lies and one dies: from the letter's address
+ * to the recounted result. What the page stores and sends is watched all the time.
  */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'

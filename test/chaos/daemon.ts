@@ -1,6 +1,7 @@
 /**
- * A daemon as an operating-system process: started, killed, stopped, frozen from outside; what it says is read as it says it
- * and kept in a file. It ends with this process, whatever happens to that (`--stop-with-stdin`).
+ * A daemon as an operating-system process: started, killed, stopped, frozen from outside; what it says is
+ * read as it says it and kept in a file. It ends with this process, whatever happens to that
+ * (`--stop-with-stdin`).
  */
 import { strict as assert } from 'node:assert'
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'

@@ -1,6 +1,7 @@
 /**
- * What a run leaves behind, as plain values: collectors gather them from outside (the wire, databases, journals, logs), judges
- * read them and call nothing of the product. Ids, keys and roots are hexadecimal, trackers base64, times milliseconds since 1970.
+ * What a run leaves behind, as plain values: collectors gather them from outside (the wire, databases,
+ * journals, logs), judges read them and call nothing of the product. Ids, keys and roots are hexadecimal,
+ * trackers base64, times milliseconds since 1970.
  */
 
 /** A block as a node served or stored it. */
@@ -45,7 +46,10 @@ export interface StatementFact {
   readonly source: string
 }
 
-/** What was seen of a daemon. `ready`: says that it serves, or goes on after it was frozen; `gone`: dead, stopped or frozen. */
+/**
+ * What was seen of a daemon. `ready`: says that it serves, or goes on after it was frozen; `gone`: dead,
+ * stopped or frozen.
+ */
 export type Sighting = { readonly at: number; readonly place: number } & (
   | { readonly type: 'ready' }
   | { readonly type: 'gone' }

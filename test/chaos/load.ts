@@ -1,6 +1,7 @@
 /**
- * A steady load of ballots: several clients, each with voters, peers and a connection of its own, that cast one ballot after the
- * other and wait for the receipt. Some voters cast two at once. Every ballot made is remembered, reported final or not.
+ * A steady load of ballots: several clients, each with voters, peers and a connection of its own, that cast
+ * one ballot after the other and wait for the receipt. Some voters cast two at once. Every ballot made is
+ * remembered, reported final or not.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import { toHex, unwrap } from '../../core/base/index.ts'
@@ -18,7 +19,10 @@ import type { Dice } from '../simulator/types.ts'
 import { createClient } from '../support/client/client.ts'
 import type { CastFact } from './facts.ts'
 
-/** How long a client waits for a receipt: longer than most losses of the quorum, so that ballots survive them in the pools. */
+/**
+ * How long a client waits for a receipt: longer than most losses of the quorum, so that ballots survive them
+ * in the pools.
+ */
 const RECEIPT_MS = 45_000
 /** Between two ballots of a client: four clients then bring about three ballots a second. */
 const PAUSE_MS = [300, 1200] as const

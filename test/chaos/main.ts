@@ -1,6 +1,7 @@
 /**
- * `npm run test:chaos [-- --kills 50 --seed S --only NAME,... --json]`: real daemons of the build, on this machine, under everything that
- * befalls processes; see README.md beside this file. stdout gets the report, stderr the progress. Exit 0: no promise was broken.
+ * `npm run test:chaos [-- --kills 50 --seed S --only NAME,... --json]`: real daemons of the build, on this
+ * machine, under everything that befalls processes; see README.md beside this file. stdout gets the report,
+ * stderr the progress. Exit 0: no promise was broken.
  */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

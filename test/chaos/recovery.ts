@@ -1,4 +1,7 @@
-/** How long a network takes to go on: from the moment at which enough daemons are ready again to the next new finalised height. */
+/**
+ * How long a network takes to go on: from the moment at which enough daemons are ready again to the next new
+ * finalised height.
+ */
 import { START_WAIT_MS } from '../../node/limits.ts'
 import type { Sighting } from './facts.ts'
 
@@ -12,7 +15,10 @@ export interface Recovery {
   readonly round?: number
 }
 
-/** The recoveries in sightings, which are in order of time; `quorum` daemons have to be ready. Nobody is ready at first. */
+/**
+ * The recoveries in sightings, which are in order of time; `quorum` daemons have to be ready. Nobody is ready
+ * at first.
+ */
 export function recoveries(sightings: readonly Sighting[], quorum: number): readonly Recovery[] {
   const found: Recovery[] = []
   const ready = new Set<number>()
@@ -41,7 +47,10 @@ export function recoveries(sightings: readonly Sighting[], quorum: number): read
   return found
 }
 
-/** Within which an idle machine recovers when the height is decided in that round; README.md beside this file says why. */
+/**
+ * Within which an idle machine recovers when the height is decided in that round; README.md beside this file
+ * says why.
+ */
 export function boundMs(
   round: number,
   timing: {

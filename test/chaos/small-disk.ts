@@ -1,6 +1,7 @@
 /**
- * A disk that can be full, for one daemon's data and nobody else's, without being root: a tmpfs in a user namespace of its own
- * (real ENOSPC), or where the system grants none, a limit on the size of files (EFBIG, which a program meets at the same calls).
+ * A disk that can be full, for one daemon's data and nobody else's, without being root: a tmpfs in a user
+ * namespace of its own (real ENOSPC), or where the system grants none, a limit on the size of files (EFBIG,
+ * which a program meets at the same calls).
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { readdir, stat } from 'node:fs/promises'
@@ -28,7 +29,9 @@ export interface SmallDisk {
   close(): Promise<void>
 }
 
-/** A small disk under the data of a daemon that does not run; undefined where this system grants neither kind. */
+/**
+ * A small disk under the data of a daemon that does not run; undefined where this system grants neither kind.
+ */
 export async function smallDisk(daemon: Daemon): Promise<SmallDisk | undefined> {
   return (await tmpfsDisk(daemon.home)) ?? (await limitedFiles(daemon.home))
 }

@@ -1,4 +1,7 @@
-/** Collects what validators signed, once a slot and content: off the wire, out of journals, out of certificates. */
+/**
+ * Collects what validators signed, once a slot and content: off the wire, out of journals, out of
+ * certificates.
+ */
 
 import type { Trust } from '../../client/index.ts'
 import {

@@ -1,6 +1,6 @@
 /**
- * The end of a run: the election is tallied, exported and audited, the daemons are stopped in order, their databases read, and the
- * judges called.
+ * The end of a run: the election is tallied, exported and audited, the daemons are stopped in order, their
+ * databases read, and the judges called.
  */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -16,7 +16,10 @@ import { judgeTimes } from './judges/times.ts'
 import { readChain, readJournal } from './records.ts'
 import type { World } from './world.ts'
 
-/** What the design allows a block's time to be ahead of a correct clock, and the same for a log line that took its time. */
+/**
+ * What the design allows a block's time to be ahead of a correct clock, and the same for a log line that took
+ * its time.
+ */
 const MAX_LEAD_MS = 2000
 const COMMAND_LIMIT_MS = 300_000
 
@@ -80,7 +83,10 @@ export async function reachVerdict(world: World): Promise<Verdict> {
   }
 }
 
-/** Exports through each daemon with `psephos export`, audits with `psephos audit`; what each archive holds, by hash. */
+/**
+ * Exports through each daemon with `psephos export`, audits with `psephos audit`; what each archive holds, by
+ * hash.
+ */
 async function audited(world: World, uuid: string): Promise<readonly ReadonlySet<string>[]> {
   const held: ReadonlySet<string>[] = []
   const files: Uint8Array[] = []

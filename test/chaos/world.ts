@@ -1,6 +1,7 @@
 /**
- * The ground that all scenarios share: four daemons, one open election under a steady load of ballots, and everybody who looks on from
- * outside (who is ready, what is final, what is said over the wire). A scenario does something to the daemons; the world goes on.
+ * The ground that all scenarios share: four daemons, one open election under a steady load of ballots, and
+ * everybody who looks on from outside (who is ready, what is final, what is said over the wire). A scenario
+ * does something to the daemons; the world goes on.
  */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
@@ -21,7 +22,10 @@ import { Watcher } from './watcher.ts'
 export const VALIDATORS = 4
 export const QUORUM: number = quorum(VALIDATORS)
 const VOTERS = 60
-/** Whoever has to wait longer than this waits for ever. No judgement about speed: machines are slow, and shared. */
+/**
+ * Whoever has to wait longer than this waits for ever. No judgement about speed: machines are slow, and
+ * shared.
+ */
 export const PATIENCE_MS = 180_000
 /** A daemon start takes so long on an idle machine with two cores, four at once. */
 const IDLE_START_MS = 4000
@@ -180,7 +184,10 @@ export interface Ballots {
   readonly eavesdropper: Transport
 }
 
-/** Makes the network, starts the daemons, opens the election, and lets voters vote. Whatever was begun is on `onWorld`'s world. */
+/**
+ * Makes the network, starts the daemons, opens the election, and lets voters vote. Whatever was begun is on
+ * `onWorld`'s world.
+ */
 export async function openWorld(options: WorldOptions, onWorld: (world: World) => void): Promise<World> {
   const { directory, dice, say } = options
   const offices = await someOffices(join(directory, 'network'), VALIDATORS)
@@ -194,7 +201,8 @@ export async function openWorld(options: WorldOptions, onWorld: (world: World) =
   const tookMs = Date.now() - startedAt
   say(`four daemons run after ${(tookMs / 1000).toFixed(1)} s`)
   const eavesdropper = await startEavesdropper(offices.trust, offices.addresses, world.statements)
-  // The times of an election are fixed beforehand: a slow machine gets more of it. Scenarios wait more than they compute.
+  // The times of an election are fixed beforehand: a slow machine gets more of it. Scenarios wait more than
+  // they compute.
   const slowness = Math.min(MAX_SLOWNESS, Math.max(1, tookMs / IDLE_START_MS))
   const opensInMs = Math.max(OPENS_IN_MS, OPENS_IN_STARTS * tookMs)
   const at = (ms: number): string => new Date(Date.now() + ms).toISOString()

@@ -88,7 +88,10 @@ const anyEncoding = fc.oneof(
   fc.uint8Array({ minLength: 32, maxLength: 32 }),
 )
 
-/** Declares the suite for one adapter; `create` is called when its tests run. A property has so many runs, times `share`. */
+/**
+ * Declares the suite for one adapter; `create` is called when its tests run. A property has so many runs,
+ * times `share`.
+ */
 export function arithmeticSuite(name: string, create: () => Arithmetic, share = 1): void {
   const runs = (count: number) => ({ numRuns: Math.ceil(count * share) })
   describe(`the arithmetic ${name}`, () => {

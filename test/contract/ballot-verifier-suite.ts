@@ -13,7 +13,8 @@ export function testBallotVerifier(name: string, create: (maxJobs: number) => Ba
     const verify = (from: number, to: number, urgency: Urgency): ReturnType<BallotVerifier['verify']> =>
       verifier.verify(jobsOf(election, all.slice(from, to)), urgency)
 
-    // One for all, because a thread takes half a second of a processor to start. Each test waits for its own ballots.
+    // One for all, because a thread takes half a second of a processor to start. Each test waits for its own
+    // ballots.
     before(() => {
       verifier = create(16)
     })

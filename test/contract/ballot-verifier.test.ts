@@ -132,7 +132,12 @@ describe('threads that verify ballots', () => {
     assert.deepEqual(
       [...outcomes, ...others].map(({ verdict, accelerator }) => `${verdict.ok} ${accelerator}`),
       [
-        ...['true right', 'true right', 'true none', 'true right', 'true right', 'true none'],
+        'true right',
+        'true right',
+        'true none',
+        'true right',
+        'true right',
+        'true none',
         ...Array<string>(6).fill('false none'),
       ],
     )

@@ -1,4 +1,7 @@
-/** What every `Database` does. An adapter runs this with a way to open it; a durable one also with a way to open it again. */
+/**
+ * What every `Database` does. An adapter runs this with a way to open it; a durable one also with a way to
+ * open it again.
+ */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { AssertionFailure, compareBytes, equalBytes } from '../../core/base/index.ts'
@@ -8,7 +11,9 @@ import { type Database, MAX_KEY_BYTES, type Operation, type Range } from '../../
 export interface DatabaseHarness {
   /** Whether it outlives its closing, so that `reopen` may be called. */
   readonly isDurable: boolean
-  /** Runs `use` with an empty database and cleans up. `reopen` closes it and opens it again with what it kept. */
+  /**
+   * Runs `use` with an empty database and cleans up. `reopen` closes it and opens it again with what it kept.
+   */
   with(use: (database: Database, reopen: () => Promise<Database>) => Promise<void>): Promise<void>
 }
 

@@ -1,4 +1,6 @@
-/** Requests over HTTP, against a real server: what a client asks, what it gets, and how a broken answer ends. */
+/**
+ * Requests over HTTP, against a real server: what a client asks, what it gets, and how a broken answer ends.
+ */
 import assert from 'node:assert/strict'
 import { createServer, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'

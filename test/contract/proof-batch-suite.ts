@@ -34,8 +34,9 @@ const EIGHTH = invert(8n, ORDER)
 const RANDOM = seeded('proof batches')
 
 /**
- * A record has the points P and alpha, the challenges c and d, the responses r and s and a number; beside it come P, C = [r]g + [c]P, the ciphertexts
- * (alpha, beta) and (gamma, delta), and the commitments with s of their sum, for d, and of the second one, for c.
+ * A record has the points P and alpha, the challenges c and d, the responses r and s and a number; beside it
+ * come P, C = [r]g + [c]P, the ciphertexts (alpha, beta) and (gamma, delta), and the commitments with s of
+ * their sum, for d, and of the second one, for c.
  */
 function planOf(value: number): BatchPlan {
   return {
@@ -73,7 +74,10 @@ interface Numbers {
   readonly number: bigint
 }
 
-/** The record of these numbers; its points have known logarithms. What is added to the response of its equations is wrong. */
+/**
+ * The record of these numbers; its points have known logarithms. What is added to the response of its
+ * equations is wrong.
+ */
 function recordOf(
   { a, b, w, d, number }: Numbers,
   value: number,
@@ -89,7 +93,10 @@ function recordOf(
   const places = [
     a,
     w,
-    ...[alpha, beta, gamma, delta],
+    alpha,
+    beta,
+    gamma,
+    delta,
     s + d * (alpha + gamma),
     s * key + d * (beta + delta - BigInt(value)),
     s + c * gamma,
@@ -330,7 +337,8 @@ function summing(about: About): void {
       return source(length)
     }
     const weight = (index: number): bigint => weightAt(weights, index)
-    // A response that is wrong by e is wrong by [e (v + w)]g in one sum and [e (v + w)]y in the other, for the weights v and w of two equations.
+    // A response that is wrong by e is wrong by [e (v + w)]g in one sum and [e (v + w)]y in the other, for
+    // the weights v and w of two equations.
     const error = (record: number): bigint => weight(1 + EQUATIONS * record) + weight(2 + EQUATIONS * record)
     const shift = modOrder(-5n * error(0) * invert(error(1), ORDER))
     const records = [recordOf(someNumbers(1), 2, 5n), recordOf(someNumbers(2), 2, shift)]

@@ -14,8 +14,24 @@ import type { SecretSum, SecretSums } from '../../core/crypto/plain-secrets.ts'
 
 /** Scalars whose digits are all 0, the largest, the smallest, or carry to the end. */
 const EXTREMES: readonly bigint[] = [
-  ...[0n, 1n, 2n, 7n, 8n, 15n, 16n, 17n, 31n, 32n, 2n ** 128n, 2n ** 252n - 1n, 2n ** 252n],
-  ...[ORDER - 1n, ORDER - 2n, ORDER - 16n, ORDER / 2n, ORDER / 2n + 1n],
+  0n,
+  1n,
+  2n,
+  7n,
+  8n,
+  15n,
+  16n,
+  17n,
+  31n,
+  32n,
+  2n ** 128n,
+  2n ** 252n - 1n,
+  2n ** 252n,
+  ORDER - 1n,
+  ORDER - 2n,
+  ORDER - 16n,
+  ORDER / 2n,
+  ORDER / 2n + 1n,
   // Every digit of 4 or 5 bits is half of its base, one less, or full.
   ...['8', '7', 'f'].map((digit) => BigInt(`0x0${digit.repeat(63)}`)),
   ...['10000', '01111', '11111'].map((digit) => BigInt(`0b${digit.repeat(50)}`)),

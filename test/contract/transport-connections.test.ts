@@ -1,6 +1,10 @@
-/** Which connections of libp2p hosts last, and who gets one: silent peers, wrong clocks, crowds, dead addresses, broken WebSockets. */
+/**
+ * Which connections of libp2p hosts last, and who gets one: silent peers, wrong clocks, crowds, dead
+ * addresses, broken WebSockets.
+ */
 import assert from 'node:assert/strict'
-// This loads Node.js' HTTP before timers are mocked. Otherwise it keeps the mocked ones, also for the next test files in the same process.
+// This loads Node.js' HTTP before timers are mocked. Otherwise it keeps the mocked ones, also for the next
+// test files in the same process.
 import 'node:http'
 import { connect, createServer, type Server, type Socket } from 'node:net'
 import { mock } from 'node:test'
@@ -48,7 +52,10 @@ describe('connections of a libp2p host', () => {
     await node.libp2p.start()
     return node
   }
-  /** Lets a host believe that so much time has passed since it last looked at its connections, ten seconds at a time. */
+  /**
+   * Lets a host believe that so much time has passed since it last looked at its connections, ten seconds at
+   * a time.
+   */
   const pass = async (seconds: number): Promise<void> => {
     for (let passed = 0; passed < seconds; passed += 10) {
       mock.timers.tick(10 * SECOND_MS)
@@ -242,7 +249,8 @@ describe('connections of a libp2p host', () => {
       await eventually('both are connected', () => node.libp2p.getConnections().length > 0)
       await node.identify.identify(node.libp2p.getConnections()[0]!)
       const stream = await connection.newStream('/meshsub/1.2.0')
-      // Protobuf: field 3 of a frame is for control; of that, 3 asks to join and 4 takes out; 1 is the topic, 3 the seconds to wait.
+      // Protobuf: field 3 of a frame is for control; of that, 3 asks to join and 4 takes out; 1 is the topic,
+      // 3 the seconds to wait.
       const field = (number: number, bytes: readonly number[]): number[] => [
         number * 8 + 2,
         ...varint(bytes.length),

@@ -225,7 +225,8 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     })
     const node = await raw()
     const topic = new TextEncoder().encode(topicName(NETWORK_ID, 'consensus'))
-    // Fields of the protobuf message: 2 of the frame is a message; 1 of a message its author, 2 its data, 4 its topic.
+    // Fields of the protobuf message: 2 of the frame is a message; 1 of a message its author, 2 its data, 4
+    // its topic.
     const field = (number: number, bytes: Uint8Array): number[] => [number * 8 + 2, ...frame(...bytes)]
     const message = (data: number, ...author: readonly number[]): Uint8Array =>
       frame(...field(2, Uint8Array.from([...author, ...field(2, Uint8Array.of(data)), ...field(4, topic)])))

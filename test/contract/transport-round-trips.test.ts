@@ -1,4 +1,7 @@
-/** How often a question crosses the distance to a peer over libp2p. With TCP's own round trip, a voter waits for one more. */
+/**
+ * How often a question crosses the distance to a peer over libp2p. With TCP's own round trip, a voter waits
+ * for one more.
+ */
 import assert from 'node:assert/strict'
 import { createLibp2pTransport, type Transport } from '../../network/index.ts'
 import { type Distance, fewestTrips } from '../support/network/far-away.ts'

@@ -331,7 +331,8 @@ function requests(harness: TransportHarness): void {
     const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 20))
     serving.handle('archive', async function* () {
       for (let i = 0; i < count; i++) {
-        // The reader has read these before more arrives, so that its buffer fills up soon after it has allowed the sender more.
+        // The reader has read these before more arrives, so that its buffer fills up soon after it has
+        // allowed the sender more.
         if (i === 5) await pause()
         yield bytes(128 * 1024, i)
       }

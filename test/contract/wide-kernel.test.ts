@@ -1,4 +1,7 @@
-/** What is the wide kernel's alone. `arithmetic.test.ts` and `proof-batch.test.ts` run the suites of the ports on it. */
+/**
+ * What is the wide kernel's alone. `arithmetic.test.ts` and `proof-batch.test.ts` run the suites of the ports
+ * on it.
+ */
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -31,7 +34,10 @@ const EXTREME: readonly Uint8Array[] = Array.from({ length: 3 ** 5 }, (_, number
   return Uint8Array.from(Buffer.from(y.toString(16).padStart(64, '0'), 'hex'))
 })
 
-/** For each function, operands that end exactly at the end of the memory, and the indexes of those that are addresses. */
+/**
+ * For each function, operands that end exactly at the end of the memory, and the indexes of those that are
+ * addresses.
+ */
 const FITTING: readonly (readonly [keyof WideFunctions, readonly number[], readonly number[]])[] = [
   ['decode', [BYTES - 2 * POINT, BYTES - 3, BYTES - 96, 3], [0, 1, 2]],
   ['readEighths', [BYTES - 6 * POINT, BYTES - 2, BYTES - 512, 2, 2, 3], [0, 1, 2]],

@@ -1,4 +1,7 @@
-/** A validator that is backed up while ballots come in, lost for good, and restored in another home, as real processes. */
+/**
+ * A validator that is backed up while ballots come in, lost for good, and restored in another home, as real
+ * processes.
+ */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { judgeStatements } from '../chaos/judges/statements.ts'

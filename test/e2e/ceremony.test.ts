@@ -1,6 +1,7 @@
 /**
- * T23 Processes that are killed by SIGKILL at each step of a key ceremony, and started again at once: a validator's daemon, a trustee
- * that runs alone, and a mandatory one. What comes out is compared with what their seeds determine.
+ * T23 Processes that are killed by SIGKILL at each step of a key ceremony, and started again at once: a
+ * validator's daemon, a trustee that runs alone, and a mandatory one. What comes out is compared with what
+ * their seeds determine.
  */
 import { strict as assert } from 'node:assert'
 import { randomInt } from 'node:crypto'
@@ -39,8 +40,8 @@ describe('a key ceremony whose daemons are killed', function () {
 async function holdElection(directory: string, patience: number): Promise<boolean> {
   const start = Date.now()
   const town = await aTown(directory, VALIDATORS)
-  // The times of an election are fixed beforehand: a machine that starts slowly gets more of it. The last step may take a third
-  // of what is left then, and a round whose proposer was killed takes three seconds.
+  // The times of an election are fixed beforehand: a machine that starts slowly gets more of it. The last
+  // step may take a third of what is left then, and a round whose proposer was killed takes three seconds.
   const opensIn = patience * Math.max(30, Math.ceil((8 * (Date.now() - start)) / 1000))
   const notary = await aTrusteeHome(town, 'Notary')
   const court = await aTrusteeHome(town, 'Court')
@@ -118,8 +119,9 @@ async function compareWithSeeds(
 }
 
 /**
- * Kills those who run alone and a random daemon at the first sight of each step, and starts it again at once. Never two are away at a time, for then nothing
- * is finalised; and never the one through which the registrars work.
+ * Kills those who run alone and a random daemon at the first sight of each step, and starts it again at once.
+ * Never two are away at a time, for then nothing is finalised; and never the one through which the registrars
+ * work.
  */
 async function killAtEachStep(town: Town, uuid: string, alone: readonly Alone[]): Promise<readonly Kill[]> {
   const kills: Kill[] = []
@@ -168,7 +170,10 @@ async function hasCaughtUp(town: Town, place: number): Promise<void> {
   await until(`node ${place + 1} catches up`, ask, 60_000)
 }
 
-/** All have a share though they were killed at several steps, or whoever has none was killed in the step that it missed. */
+/**
+ * All have a share though they were killed at several steps, or whoever has none was killed in the step that
+ * it missed.
+ */
 async function check(town: Town, uuid: string, kills: readonly Kill[]): Promise<void> {
   const isReady = ({ phase }: { readonly phase: string }): boolean => phase !== 'draft'
   const { record, ceremony } = unwrap(await town.client.waitFor(uuid, isReady, 90_000))

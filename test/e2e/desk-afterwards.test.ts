@@ -1,4 +1,7 @@
-/** A real election up to the town's archive, at the desk of a registrar: votes at home and on paper, the result, the recount, and what is destroyed. */
+/**
+ * A real election up to the town's archive, at the desk of a registrar: votes at home and on paper, the
+ * result, the recount, and what is destroyed.
+ */
 import { strict as assert } from 'node:assert'
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -13,7 +16,10 @@ import { anOpenElection, aTown, DRAFT, type Prepared, type Town } from './town.t
 /** Seconds for a vote and two lists of voters on paper, tried one after the other. */
 const OPEN_FOR: readonly number[] = [30, 120]
 
-/** Two of three voters vote at home. The second one then votes on paper, so that the electronic ballot does not count. */
+/**
+ * Two of three voters vote at home. The second one then votes on paper, so that the electronic ballot does
+ * not count.
+ */
 async function hold(town: Town): Promise<Prepared> {
   for (const seconds of OPEN_FOR) {
     const election = await anOpenElection(town, 3, DRAFT, seconds)
@@ -27,8 +33,17 @@ async function hold(town: Town): Promise<Prepared> {
     const register = join(town.directory, `letters-${uuid}`, 'register.csv')
     const strike = (key: string): Promise<unknown> =>
       psephosJson([
-        ...['roll', 'strike', uuid, list, '--register', register, '--yes'],
-        ...['--key', key, '--home', town.homes[0]!],
+        'roll',
+        'strike',
+        uuid,
+        list,
+        '--register',
+        register,
+        '--yes',
+        '--key',
+        key,
+        '--home',
+        town.homes[0]!,
       ])
     const struck = await Promise.all(town.registrarKeys.map(strike)).catch(() => undefined)
     if (struck !== undefined && votes.every(({ ok }) => ok)) return election

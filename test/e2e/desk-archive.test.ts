@@ -1,4 +1,7 @@
-/** The archives of the clerk's desk for people without Node.js. The starter of the one for Linux runs, without Node.js on the path. */
+/**
+ * The archives of the clerk's desk for people without Node.js. The starter of the one for Linux runs, without
+ * Node.js on the path.
+ */
 import { strict as assert } from 'node:assert'
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
@@ -67,9 +70,17 @@ describe("the archive of the clerk's desk", function () {
 
   it('needs no package with a binary, because the desk uses none', async () => {
     const { metafile } = await build({
-      ...{ absWorkingDir: ROOT, entryPoints: ['apps/cli/desk/desk.ts'], outdir: 'dist', write: false },
-      ...{ bundle: true, splitting: true, format: 'esm', platform: 'node', external: EXTERNAL },
-      ...{ metafile: true, logLevel: 'error' },
+      absWorkingDir: ROOT,
+      entryPoints: ['apps/cli/desk/desk.ts'],
+      outdir: 'dist',
+      write: false,
+      bundle: true,
+      splitting: true,
+      format: 'esm',
+      platform: 'node',
+      external: EXTERNAL,
+      metafile: true,
+      logLevel: 'error',
     })
     const imported = Object.values(metafile.inputs).flatMap(({ imports }) => imports.map(({ path }) => path))
     assert.ok(imported.includes('apps/desk/server.ts'))

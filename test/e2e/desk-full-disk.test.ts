@@ -1,4 +1,7 @@
-/** A desk whose disk is full in each step: it says so in words, leaves nothing half written, and goes on when there is room. */
+/**
+ * A desk whose disk is full in each step: it says so in words, leaves nothing half written, and goes on when
+ * there is room.
+ */
 import { strict as assert } from 'node:assert'
 import { readdir } from 'node:fs/promises'
 import { atADesk, type Browser, type Reply } from '../support/desk/desk.ts'

@@ -1,4 +1,7 @@
-/** A desk that is killed in the middle of each step: before every change of a file in turn, and when the network has taken what it sent. */
+/**
+ * A desk that is killed in the middle of each step: before every change of a file in turn, and when the
+ * network has taken what it sent.
+ */
 import { strict as assert } from 'node:assert'
 import { atADesk } from '../support/desk/desk.ts'
 import { aMortalDesk } from '../support/desk/mortal-desk.ts'

@@ -1,4 +1,7 @@
-/** How `npm run package:desk` gets Node.js: a server on this machine has small files with the same folders as those at nodejs.org. */
+/**
+ * How `npm run package:desk` gets Node.js: a server on this machine has small files with the same folders as
+ * those at nodejs.org.
+ */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'

@@ -1,4 +1,7 @@
-/** Each step at the desk that changes something, for tests in which something goes wrong meanwhile. The network is in memory. */
+/**
+ * Each step at the desk that changes something, for tests in which something goes wrong meanwhile. The
+ * network is in memory.
+ */
 import { strict as assert } from 'node:assert'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -52,7 +55,9 @@ const LIST = Buffer.from('Name\nAda\nBen\nCy\n')
 const dates = { opensAt: Date.now() + 1e9, closesAt: Date.now() + 2e9 }
 const COMMON: Partial<ElectionDraft> = {
   registrars: [keyOf('registrar 1'), keyOf('registrar 2')],
-  ...{ mandatoryTrustees: [], trustees: [aTrustee('trustee 1')], trusteeThreshold: 1 },
+  mandatoryTrustees: [],
+  trustees: [aTrustee('trustee 1')],
+  trusteeThreshold: 1,
 }
 const drafted = (name: string): ElectionDraft =>
   aDraft({ ...COMMON, ...dates, name, uuid: createUuid(seededRandom(name)) })
@@ -104,7 +109,10 @@ export const STEPS: readonly Step[] = [
     name: 'an election for several groups is published',
     act: (browser, { written }) =>
       browser.send('publish', {
-        ...{ election: written, name: WRITTEN.name, passphrase: PASSPHRASE, proofreader: 'Ben' },
+        election: written,
+        name: WRITTEN.name,
+        passphrase: PASSPHRASE,
+        proofreader: 'Ben',
       }),
     page: ({ written }) => `election?election=${written}`,
     check: async ({ chain }, { text }) => {

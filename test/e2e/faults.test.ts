@@ -93,7 +93,9 @@ async function catchUp(town: Town, victim: number): Promise<void> {
   )
 }
 
-/** T29 Without a quorum nothing is finalised; when one daemon returns it goes on, with the ballot that waited. */
+/**
+ * T29 Without a quorum nothing is finalised; when one daemon returns it goes on, with the ballot that waited.
+ */
 async function loseTwo(town: Town, election: Prepared, reported: Reported): Promise<void> {
   await Promise.all([town.kill(0), town.kill(2)])
   const survivor = town.homes[1] ?? ''

@@ -1,4 +1,7 @@
-/** Founding a network as operators do: docs/operating.md as written, but for the ports, and the script of the containers. */
+/**
+ * Founding a network as operators do: docs/operating.md as written, but for the ports, and the script of the
+ * containers.
+ */
 import { strict as assert } from 'node:assert'
 import { spawn } from 'node:child_process'
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -53,7 +56,10 @@ async function followManual(directory: string, patience: number): Promise<boolea
   return true
 }
 
-/** Runs a script with the built `psephos` on its path; it and all it started end with the time limit, or when it is too late. */
+/**
+ * Runs a script with the built `psephos` on its path; it and all it started end with the time limit, or when
+ * it is too late.
+ */
 function runScript(script: string, directory: string): Promise<CommandRun> {
   const bin = join(directory, 'bin')
   mkdirSync(bin)

@@ -1,4 +1,7 @@
-/** What operators are told, by the daemons and by the alerts in a real Prometheus, when one of four daemons dies, then a second one, and when both return. */
+/**
+ * What operators are told, by the daemons and by the alerts in a real Prometheus, when one of four daemons
+ * dies, then a second one, and when both return.
+ */
 import { strict as assert } from 'node:assert'
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'

@@ -1,10 +1,16 @@
-/** Elections in which offices and voters must be in time. On a busy machine, such an election can be abandoned before its roll is signed. */
+/**
+ * Elections in which offices and voters must be in time. On a busy machine, such an election can be abandoned
+ * before its roll is signed.
+ */
 import { strict as assert } from 'node:assert'
 
 /** Errors of commands that ran too late. */
 const LATE = /too late|not ready at its opening|not-open|not-enrolling|not-final-in-time|wrong-phase/
 
-/** Holds an election with each of these schedules, until one gives everybody enough time. `hold` returns false if somebody was too late, or throws what a command said. */
+/**
+ * Holds an election with each of these schedules, until one gives everybody enough time. `hold` returns false
+ * if somebody was too late, or throws what a command said.
+ */
 export async function inTime<T>(
   schedules: readonly T[],
   hold: (schedule: T) => Promise<boolean>,

@@ -1,4 +1,7 @@
-/** Keys at rest, with real processes: encrypted homes, a trustee's home and its backup, kills while keys are rewritten. */
+/**
+ * Keys at rest, with real processes: encrypted homes, a trustee's home and its backup, kills while keys are
+ * rewritten.
+ */
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'

@@ -1,4 +1,7 @@
-/** The programs in docs/library.md, as somebody would use them: a package, its types, and a network of real processes. */
+/**
+ * The programs in docs/library.md, as somebody would use them: a package, its types, and a network of real
+ * processes.
+ */
 import { strict as assert } from 'node:assert'
 import { execFile } from 'node:child_process'
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'

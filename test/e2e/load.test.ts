@@ -1,4 +1,7 @@
-/** A rehearsal on real processes: ballots prepared and cast at a rate, each of them final, counted and audited. */
+/**
+ * A rehearsal on real processes: ballots prepared and cast at a rate, each of them final, counted and
+ * audited.
+ */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'

@@ -1,4 +1,7 @@
-/** The offices of an election whose voters log in: a town with three registrars, an enrolment desk of each, and a real identity provider. */
+/**
+ * The offices of an election whose voters log in: a town with three registrars, an enrolment desk of each,
+ * and a real identity provider.
+ */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -58,7 +61,10 @@ export interface OpenDesk {
 export const desksFrom = (port: number): readonly string[] =>
   DESKS.map((desk) => `http://127.0.0.1:${port + desk - 1}/`)
 
-/** Writes the list of voters, and starts the provider. The network must have three registrars. `others` can log in, and are not on the list; `twins` are on two lines. */
+/**
+ * Writes the list of voters, and starts the provider. The network must have three registrars. `others` can
+ * log in, and are not on the list; `twins` are on two lines.
+ */
 export async function aLogInOffice(
   town: Town,
   {
@@ -83,7 +89,10 @@ export async function aLogInOffice(
   return { ...more, town, provider, voters, registrars, home: ['--home', town.homes[0] ?? ''] }
 }
 
-/** Drafts an election with an exchange, and waits until the trustees have made the key of the exchange. `file` has other questions than {@link DRAFT}. */
+/**
+ * Drafts an election with an exchange, and waits until the trustees have made the key of the exchange. `file`
+ * has other questions than {@link DRAFT}.
+ */
 export async function draftExchanged(
   { town, home, path, voters }: LogInOffice,
   times: LogInTimes,
@@ -121,18 +130,27 @@ export async function openDesks(
       const address = addresses[desk - 1]!
       const settings = {
         election: uuid,
-        ...{ genesis: town.genesis, peers: town.addresses, key, data: path(`desk-${desk}-${uuid}`) },
+        genesis: town.genesis,
+        peers: town.addresses,
+        key,
+        data: path(`desk-${desk}-${uuid}`),
         opens: new Date(startedAt - 1000).toISOString(),
         closes: new Date(startedAt + times.enrolled * 1000).toISOString(),
-        ...{ listen: new URL(address).host, address, pages },
-        ...{ contact: 'the town hall', voters: { file: path('voters.csv') }, person: { email: 'email' } },
+        listen: new URL(address).host,
+        address,
+        pages,
+        contact: 'the town hall',
+        voters: { file: path('voters.csv') },
+        person: { email: 'email' },
         provider: {
           issuer: provider.issuer,
           name: 'The town account',
-          ...{ clientId: clientOf(desk), secretFile: path('secret.txt') },
+          clientId: clientOf(desk),
+          secretFile: path('secret.txt'),
         },
         desks: DESKS.filter((other) => other !== desk).map((other) => ({
-          ...{ address: addresses[other - 1]!, clientId: clientOf(other) },
+          address: addresses[other - 1]!,
+          clientId: clientOf(other),
         })),
         confirmation: 'post',
       }
@@ -174,7 +192,10 @@ async function browse(door: string, name: string): Promise<void> {
   assert.ok((await fetch(origin + pathname, { method: 'POST', body: hash })).ok)
 }
 
-/** After the end of enrolment, every registrar makes the exchange's roll from the evidence of these desks, and all get the same. */
+/**
+ * After the end of enrolment, every registrar makes the exchange's roll from the evidence of these desks, and
+ * all get the same.
+ */
 export async function rollOfTickets(
   { path, voters }: LogInOffice,
   { uuid, exchange, startedAt, times }: Enrolling,
@@ -226,7 +247,10 @@ export async function settled({ town }: LogInOffice, uuid: string, phase: Phase)
   return read.ok ? phase : 'abandoned'
 }
 
-/** The official tool accepts both archives, half of the voters said yes, and the exchange's has no public credential with which somebody votes. */
+/**
+ * The official tool accepts both archives, half of the voters said yes, and the exchange's has no public
+ * credential with which somebody votes.
+ */
 export async function checkArchives(
   { town, voters }: LogInOffice,
   { uuid, exchange }: Enrolling,

@@ -1,6 +1,7 @@
 /**
- * An election whose voters log in at a real identity provider. It has three enrolment desks and two daemons. An exchange hides which credential belongs to which
- * voter. The voters use the command. Requests do what their browser would do: they fill in the provider's form, and open the page to which it leads back.
+ * An election whose voters log in at a real identity provider. It has three enrolment desks and two daemons.
+ * An exchange hides which credential belongs to which voter. The voters use the command. Requests do what
+ * their browser would do: they fill in the provider's form, and open the page to which it leads back.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
@@ -31,7 +32,10 @@ import { type CommandRun, psephos, psephosJson, requireBuild } from './processes
 import { aTown } from './town.ts'
 
 const VOTERS: readonly string[] = ['ada', 'ben', 'cleo', 'dora']
-/** How much longer everything takes than on a quiet machine, tried one after the other: if the roll is late, an election is abandoned. */
+/**
+ * How much longer everything takes than on a quiet machine, tried one after the other: if the roll is late,
+ * an election is abandoned.
+ */
 const PATIENCE: readonly number[] = [1, 3, 9]
 
 const timesFor = (patience: number): LogInTimes => ({
@@ -131,7 +135,10 @@ async function checkRoll({ home, path }: LogInOffice, uuid: string, files: reado
   for (const run of await Promise.all(files.map(check))) assert.equal(run.exitCode, 0, run.stderr)
 }
 
-/** Everybody votes: the first half yes, the others no. Returns false if the vote was over before, because this machine is too busy. */
+/**
+ * Everybody votes: the first half yes, the others no. Returns false if the vote was over before, because this
+ * machine is too busy.
+ */
 async function voteAll({ home }: LogInOffice, uuid: string, files: readonly string[]): Promise<boolean> {
   const runs = await Promise.all(
     files.map((file, i) => {

@@ -1,4 +1,7 @@
-/** An institution joins a running network and another one leaves it, with nothing but the commands, while ballots are cast. */
+/**
+ * An institution joins a running network and another one leaves it, with nothing but the commands, while
+ * ballots are cast.
+ */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -6,7 +9,10 @@ import { reservePorts } from './ports.ts'
 import { type NodeProcess, psephosJson, requireBuild, startNode, until } from './processes.ts'
 import { anOpenElection, aTown, DRAFT, statusOf } from './town.ts'
 
-/** Blocks between a proposal and its effect, tried one after the other: ten of them are the notice, in the others everybody has to approve. */
+/**
+ * Blocks between a proposal and its effect, tried one after the other: ten of them are the notice, in the
+ * others everybody has to approve.
+ */
 const AHEAD: readonly number[] = [18, 60, 120]
 const CHANGED_MS = 90_000
 
@@ -15,7 +21,9 @@ interface Motion {
   readonly decided: boolean
 }
 
-/** One validator proposes, others approve it at the same time, and it is decided; the height of the effect. */
+/**
+ * One validator proposes, others approve it at the same time, and it is decided; the height of the effect.
+ */
 async function decide(homes: readonly string[], proposal: readonly string[]): Promise<number> {
   const [first = '', ...others] = homes
   for (const ahead of AHEAD) {

@@ -1,4 +1,7 @@
-/** Those who follow a network without a vote, by a genesis file and addresses: `psephos light`, which trusts nobody, and `psephos start --observe`. */
+/**
+ * Those who follow a network without a vote, by a genesis file and addresses: `psephos light`, which trusts
+ * nobody, and `psephos start --observe`.
+ */
 import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'

@@ -1,6 +1,7 @@
 /**
- * What the official tool says of an archive. `election verify` of its releases drops the outcome of the ballots' verification,
- * so each ballot is verified on its own, against a copy of the archive that ends at the Setup event.
+ * What the official tool says of an archive. `election verify` of its releases drops the outcome of the
+ * ballots' verification, so each ballot is verified on its own, against a copy of the archive that ends at
+ * the Setup event.
  */
 import { createHash } from 'node:crypto'
 import { mkdirSync } from 'node:fs'
@@ -8,8 +9,8 @@ import { pack, unpack } from '../support/election/archive-files.ts'
 import { inToolDirectory } from '../support/programs/belenios-tool.ts'
 
 /**
- * Everything that the tool refuses, a line each; empty when it accepts the whole archive and every ballot. Of a large archive, it verifies at most so many ballots
- * one by one, spread over all of them.
+ * Everything that the tool refuses, a line each; empty when it accepts the whole archive and every ballot. Of
+ * a large archive, it verifies at most so many ballots one by one, spread over all of them.
  */
 export function officialRefusals(archive: Uint8Array, uuid: string, ballotsMax?: number): readonly string[] {
   return inToolDirectory((directory) => {

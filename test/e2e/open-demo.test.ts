@@ -1,4 +1,6 @@
-/** `psephos demo --open`: a visitor votes through the web page's address, and Ctrl+C leaves nothing behind. */
+/**
+ * `psephos demo --open`: a visitor votes through the web page's address, and Ctrl+C leaves nothing behind.
+ */
 import { strict as assert } from 'node:assert'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'

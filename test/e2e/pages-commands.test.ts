@@ -45,8 +45,10 @@ describe('psephos pages', function () {
   let town = ''
   let folder = ''
   const networkOptions = (network: string): readonly string[] => [
-    ...['--genesis', join(town, network, 'genesis.json')],
-    ...['--host', ...HOSTS],
+    '--genesis',
+    join(town, network, 'genesis.json'),
+    '--host',
+    ...HOSTS,
   ]
   const exportTo = (to: string, ...more: readonly string[]): Promise<Exported> =>
     psephosJson<Exported>(['pages', 'export', to, ...networkOptions('one'), ...more])

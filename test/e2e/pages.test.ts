@@ -1,4 +1,7 @@
-/** The web pages of a running node: its files, its answers for software, and the program of docs/pages.md that verifies them. */
+/**
+ * The web pages of a running node: its files, its answers for software, and the program of docs/pages.md that
+ * verifies them.
+ */
 import { strict as assert } from 'node:assert'
 import { execFile } from 'node:child_process'
 import { appendFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'

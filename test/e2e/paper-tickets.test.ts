@@ -1,4 +1,7 @@
-/** Paper beside electronic ballots, if nobody knows whose credential is whose: letters are exchanged, and a voter without a telephone is struck off. Real processes. */
+/**
+ * Paper beside electronic ballots, if nobody knows whose credential is whose: letters are exchanged, and a
+ * voter without a telephone is struck off. Real processes.
+ */
 import { strict as assert } from 'node:assert'
 import { readdirSync, writeFileSync } from 'node:fs'
 import { mkdtemp } from 'node:fs/promises'
@@ -11,7 +14,10 @@ import { inTime } from './in-time.ts'
 import { psephos, psephosJson, requireBuild } from './processes.ts'
 import { aTown, DRAFT, draft, publish, type Town } from './town.ts'
 
-/** How much longer everything takes than on a quiet machine, tried one after the other: if a roll is late, an election is abandoned. */
+/**
+ * How much longer everything takes than on a quiet machine, tried one after the other: if a roll is late, an
+ * election is abandoned.
+ */
 const PATIENCE: readonly number[] = [1, 3, 9]
 
 /** Waits until voting begins, or for the result. Fails if the election was abandoned, or is already over. */

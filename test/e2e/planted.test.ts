@@ -1,6 +1,7 @@
 /**
- * Bugs that are planted into copies of the sources are convicted. All of them: `npm run simulate -- --planted`; here one of
- * them, which needs an adversary, so that the way from the list to a conviction is walked in every test run.
+ * Bugs that are planted into copies of the sources are convicted. All of them:
+ * `npm run simulate -- --planted`; here one of them, which needs an adversary, so that the way from the list
+ * to a conviction is walked in every test run.
  */
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'

@@ -1,7 +1,8 @@
 /**
- * Ports for the processes of tests. Test files run at the same time, and a node that restarts leaves its ports for a moment, so each test process
- * reserves blocks of ports: it listens on the first port of a block as long as it lives. All blocks are below the ports that `psephos` picks
- * (`apps/cli/limits.ts`) and below those that systems give to outgoing connections.
+ * Ports for the processes of tests. Test files run at the same time, and a node that restarts leaves its
+ * ports for a moment, so each test process reserves blocks of ports: it listens on the first port of a block
+ * as long as it lives. All blocks are below the ports that `psephos` picks (`apps/cli/limits.ts`) and below
+ * those that systems give to outgoing connections.
  */
 import { strict as assert } from 'node:assert'
 import { createServer, type Server } from 'node:net'

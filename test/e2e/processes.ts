@@ -1,6 +1,7 @@
 /**
- * Real processes for end-to-end tests: the built `psephos` and its nodes, with a limit on every wait. Most commands run in the process of the tests,
- * because each process takes a second of processor time to start. The tests of `demo`, `founding`, `voter`, `released` and `package` run the build's.
+ * Real processes for end-to-end tests: the built `psephos` and its nodes, with a limit on every wait. Most
+ * commands run in the process of the tests, because each process takes a second of processor time to start.
+ * The tests of `demo`, `founding`, `voter`, `released` and `package` run the build's.
  */
 import { strict as assert } from 'node:assert'
 import { type ChildProcess, spawn } from 'node:child_process'
@@ -127,7 +128,10 @@ process.on('exit', () => {
   for (const child of running) child.kill('SIGKILL')
 })
 
-/** Starts the node of a home, with more options where it needs them, and resolves when it says that it is ready. */
+/**
+ * Starts the node of a home, with more options where it needs them, and resolves when it says that it is
+ * ready.
+ */
 export function startNode(
   home: string,
   options: readonly string[] = [],

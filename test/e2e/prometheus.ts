@@ -15,7 +15,10 @@ export interface Prometheus {
   stop(): Promise<void>
 }
 
-/** Starts it in a directory; resolves when it answers. Rules are as they are, but do not wait for a minute before they fire. */
+/**
+ * Starts it in a directory; resolves when it answers. Rules are as they are, but do not wait for a minute
+ * before they fire.
+ */
 export async function startPrometheus(directory: string, nodes: readonly string[]): Promise<Prometheus> {
   const rules = join(directory, 'alerts.yml')
   writeFileSync(rules, readFileSync(ALERTS, 'utf8').replace(/^( +for:) \w+$/gm, '$1 1s'))

@@ -1,6 +1,6 @@
 /**
- * A daemon that goes on to the next protocol version, and one after it that its release does not know: real processes, and nothing
- * lost.
+ * A daemon that goes on to the next protocol version, and one after it that its release does not know: real
+ * processes, and nothing lost.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -11,8 +11,8 @@ import { expectRefusal, psephos, psephosJson, requireBuild, until } from './proc
 import { someOffices, statusOf } from './town.ts'
 
 /**
- * How far ahead an upgrade is decided. A block comes each second, and two of them must lie between the decision and its effect: the commands have
- * the others. On a slow machine the first attempts are refused.
+ * How far ahead an upgrade is decided. A block comes each second, and two of them must lie between the
+ * decision and its effect: the commands have the others. On a slow machine the first attempts are refused.
  */
 const BLOCKS_AHEAD = [6, 20, 60]
 /** Enough for two more commands before the effect. */

@@ -1,6 +1,7 @@
 /**
- * A validator's home that loses its files one after the other: refused, repaired, and back at work without a contradiction. Then it is copied: the copy is
- * refused beside the original and without it, and votes again after a repair. The unit tests of `psephos repair` have more kinds of damage.
+ * A validator's home that loses its files one after the other: refused, repaired, and back at work without a
+ * contradiction. Then it is copied: the copy is refused beside the original and without it, and votes again
+ * after a repair. The unit tests of `psephos repair` have more kinds of damage.
  */
 import { strict as assert } from 'node:assert'
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

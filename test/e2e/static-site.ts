@@ -1,4 +1,7 @@
-/** A web server for exported pages: it sends a folder with the headers of its `_headers` file, as some hosts do, or with what a test changes. */
+/**
+ * A web server for exported pages: it sends a folder with the headers of its `_headers` file, as some hosts
+ * do, or with what a test changes.
+ */
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -62,7 +65,10 @@ function read(folder: string, url: string, name: string): Sent {
   }
 }
 
-/** Finds the headers of all rules for a path. A rule is a line with a path, which may end with `*`, and indented lines with headers. */
+/**
+ * Finds the headers of all rules for a path. A rule is a line with a path, which may end with `*`, and
+ * indented lines with headers.
+ */
 function headersFor(folder: string, url: string): Readonly<Record<string, string>> {
   const headers: Record<string, string> = {}
   let applies = false

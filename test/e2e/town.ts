@@ -1,4 +1,7 @@
-/** A network of real processes for end-to-end tests, and its offices: administrator, registrar, voters, a client. */
+/**
+ * A network of real processes for end-to-end tests, and its offices: administrator, registrar, voters, a
+ * client.
+ */
 import { strict as assert } from 'node:assert'
 import { randomBytes } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -48,8 +51,8 @@ export async function testnet(directory: string, validators: number): Promise<re
 }
 
 /**
- * Makes a network with `psephos testnet` (with more options where it needs them, or with another release's program) and a client of it;
- * nothing runs yet.
+ * Makes a network with `psephos testnet` (with more options where it needs them, or with another release's
+ * program) and a client of it; nothing runs yet.
  */
 export async function someOffices(
   directory: string,
@@ -96,7 +99,10 @@ export async function someOffices(
   }
 }
 
-/** Makes a network (with options of `psephos testnet`), starts its nodes and waits until all have finalised a block. */
+/**
+ * Makes a network (with options of `psephos testnet`), starts its nodes and waits until all have finalised a
+ * block.
+ */
 export async function aTown(
   directory: string,
   validators: number,
@@ -105,7 +111,10 @@ export async function aTown(
   return aStartedTown(await someOffices(directory, validators, options))
 }
 
-/** Starts the nodes of a network, each with the program of its place if it has one there, and waits until all have finalised a block. */
+/**
+ * Starts the nodes of a network, each with the program of its place if it has one there, and waits until all
+ * have finalised a block.
+ */
 export async function aStartedTown(offices: Offices, programs: readonly string[] = []): Promise<Town> {
   const { homes, transport } = offices
   const nodes = new Map<number, NodeProcess>()
@@ -139,7 +148,10 @@ export async function aStartedTown(offices: Offices, programs: readonly string[]
   return town
 }
 
-/** What a node says of itself: over HTTP where it serves that, since a process each time takes a second of a core; else by the command. */
+/**
+ * What a node says of itself: over HTTP where it serves that, since a process each time takes a second of a
+ * core; else by the command.
+ */
 export async function statusOf(home: string): Promise<Diagnostics> {
   const { settings } = await readHome(home)
   if (settings.httpListen === undefined) return psephosJson<Diagnostics>(['status', '--home', home])
@@ -198,12 +210,16 @@ export async function draft(town: Offices, file: object = DRAFT): Promise<string
   return (await psephosJson<{ election: string }>(args)).election
 }
 
-/** Seconds until an election opens, tried one after the other: on a busy machine ceremony and roll take longer, and it is abandoned. */
+/**
+ * Seconds until an election opens, tried one after the other: on a busy machine ceremony and roll take
+ * longer, and it is abandoned.
+ */
 const OPENS_IN: readonly number[] = [10, 40, 120]
 
 /**
- * Drafts an election, makes credentials, publishes the roll with the commands, and waits until it is open: as soon as this machine can have
- * it so, whatever the file says. It closes when the file says, or `openFor` seconds after the opening.
+ * Drafts an election, makes credentials, publishes the roll with the commands, and waits until it is open: as
+ * soon as this machine can have it so, whatever the file says. It closes when the file says, or `openFor`
+ * seconds after the opening.
  */
 export async function anOpenElection(
   town: Offices,
@@ -224,7 +240,9 @@ export async function anOpenElection(
   return assert.fail('this machine is too busy for an election')
 }
 
-/** Makes credentials and publishes the roll of a drafted election with the commands; both registrars sign it. */
+/**
+ * Makes credentials and publishes the roll of a drafted election with the commands; both registrars sign it.
+ */
 export async function aRoll(town: Offices, uuid: string, voters: number): Promise<Prepared> {
   const list = join(town.directory, 'voters.csv')
   const out = join(town.directory, `letters-${uuid}`)

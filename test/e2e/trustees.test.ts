@@ -1,4 +1,7 @@
-/** Trustees that are processes of their own, without validators, and die: an election needs a threshold of them, and its mandatory one. */
+/**
+ * Trustees that are processes of their own, without validators, and die: an election needs a threshold of
+ * them, and its mandatory one.
+ */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -32,7 +35,9 @@ import {
 } from './town.ts'
 
 const LIMIT_MS = 900_000
-/** Seconds until the election opens, tried one after the other: on a busy machine its ceremony takes longer. */
+/**
+ * Seconds until the election opens, tried one after the other: on a busy machine its ceremony takes longer.
+ */
 const OPENS_IN: readonly number[] = [16, 80, 240]
 const NAMES = ['City', 'Bar', 'Paper', 'Notary'] as const
 type Name = (typeof NAMES)[number]
@@ -168,7 +173,10 @@ async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> 
   for (const cast of await Promise.all(casts)) unwrap(cast)
 }
 
-/** Two of three partial decryptions and the mandatory one are there: the election waits, and everybody can see for whom. */
+/**
+ * Two of three partial decryptions and the mandatory one are there: the election waits, and everybody can see
+ * for whom.
+ */
 async function waitForThreshold(town: Town, { homes }: Trustees, uuid: string): Promise<void> {
   const home = town.homes[0] ?? ''
   unwrap(await town.client.waitFor(uuid, ({ decryptions }) => decryptions.length === 3, 60_000))

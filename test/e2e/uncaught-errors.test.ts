@@ -1,4 +1,7 @@
-/** Daemons that die of an error that nothing caught: a supervisor has to see that starting them again may help. */
+/**
+ * Daemons that die of an error that nothing caught: a supervisor has to see that starting them again may
+ * help.
+ */
 import { strict as assert } from 'node:assert'
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'

@@ -9,7 +9,10 @@ import { ROOT } from '../support/source/source-files.ts'
 import { type CommandRun, psephos, psephosJson, requireBuild } from './processes.ts'
 import { aTown, DRAFT, draft, publish, type Town } from './town.ts'
 
-/** Ways to get a credential that need an enrolment desk or an exchange: `log-in.test.ts` and `paper-tickets.test.ts` have them. */
+/**
+ * Ways to get a credential that need an enrolment desk or an exchange: `log-in.test.ts` and
+ * `paper-tickets.test.ts` have them.
+ */
 const OTHER_WAYS = / --log-in | credentials exchange /
 
 describe('a voter who follows the document', function () {

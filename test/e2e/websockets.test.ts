@@ -1,6 +1,6 @@
 /**
- * The suite of transports over WebSockets. Node.js 20 listens on them but can dial them only if it is started with a flag, so the suite runs in a
- * process of its own.
+ * The suite of transports over WebSockets. Node.js 20 listens on them but can dial them only if it is started
+ * with a flag, so the suite runs in a process of its own.
  */
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'

@@ -1,6 +1,6 @@
 /**
- * Inputs by number: the same target, seed and number always give the same bytes, so that a fault is a number that anyone can
- * replay. Most are mutations of samples, some are whatever fast-check makes up.
+ * Inputs by number: the same target, seed and number always give the same bytes, so that a fault is a number
+ * that anyone can replay. Most are mutations of samples, some are whatever fast-check makes up.
  */
 import fc from 'fast-check'
 import { fromUtf8, utf8 } from '../../core/base/index.ts'
@@ -39,7 +39,9 @@ function anything({ form }: Target, chance: Dice): Uint8Array {
   return fc.sample(arbitrary, { numRuns: 1, seed: chance.between(0, 0x7fff_ffff) })[0]!
 }
 
-/** A text as input; one that has no UTF-8 is marked by a first byte that has none either, and read as UTF-16. */
+/**
+ * A text as input; one that has no UTF-8 is marked by a first byte that has none either, and read as UTF-16.
+ */
 export function textBytes(text: string): Uint8Array {
   if (isWellFormed(text)) return utf8(text)
   const bytes = new Uint8Array(1 + 2 * text.length)

@@ -3,12 +3,15 @@ import { equalBytes, fromUtf8, toHex, utf8 } from '../../core/base/index.ts'
 import { inputOf } from './inputs.ts'
 import type { Fault, Plan, Said, Target, Verdict } from './types.ts'
 
-/** An input that takes longer is a hang, unless a plan says otherwise: on a machine that does something else it gets two more chances. */
+/**
+ * An input that takes longer is a hang, unless a plan says otherwise: on a machine that does something else
+ * it gets two more chances.
+ */
 const SLOW_MS = 1000
 const CHANCES = 3
 /**
- * What the heap may have grown by after all inputs: caches with a bound, above all. A hundred bytes an input, kept 100,000 times
- * over, is as much.
+ * What the heap may have grown by after all inputs: caches with a bound, above all. A hundred bytes an input,
+ * kept 100,000 times over, is as much.
  */
 const MAX_GROWTH_BYTES = 10 * 1024 * 1024
 /** Faults that are kept of one target; more say the same. */
@@ -84,7 +87,10 @@ export async function judgeOne(target: Target, seed: number, number: number): Pr
   return tally.faults
 }
 
-/** Samples are real: one that is refused is a mistake of whoever gave it, and fuzzing with it would show nothing. */
+/**
+ * Samples are real: one that is refused is a mistake of whoever gave it, and fuzzing with it would show
+ * nothing.
+ */
 async function judgeSamples(target: Target): Promise<void> {
   if (target.samples.length === 0) throw new Error(`${target.name}: no samples`)
   for (const [index, sample] of target.samples.entries()) {
@@ -160,7 +166,10 @@ async function judgeTime(
 /** A refusal without what it quotes; a copy, because a part of a text keeps all of it in memory. */
 const kindOf = (why: string): string => fromUtf8(utf8(why.replace(/[\d"'`].*/s, '').slice(0, 200))) ?? ''
 
-/** Milliseconds of the processor where it cannot wait for anything: what others do on the machine is not its doing. */
+/**
+ * Milliseconds of the processor where it cannot wait for anything: what others do on the machine is not its
+ * doing.
+ */
 async function timeOf(target: Target, input: Uint8Array): Promise<number> {
   const [start, before] = [performance.now(), process.cpuUsage()]
   const answer = target.take(input)
@@ -173,7 +182,8 @@ async function timeOf(target: Target, input: Uint8Array): Promise<number> {
 /** Bytes in use, when the collector can be called (`node --expose-gc`). */
 async function heapBytes(): Promise<number | undefined> {
   if (globalThis.gc === undefined) return undefined
-  // What a WeakRef was made of stays until the turn of the event loop ends (ECMA-262, section 9.9): that is no growth.
+  // What a WeakRef was made of stays until the turn of the event loop ends (ECMA-262, section 9.9): that is
+  // no growth.
   await new Promise((resolve) => setImmediate(resolve))
   // What the first collection releases may hold on to more.
   for (let i = 0; i < 3; i++) globalThis.gc()

@@ -1,7 +1,8 @@
 /**
- * `npm run fuzz -- [--inputs N] [--only NAME]... [--seed S] [--input I] [--jobs N] [--json]`: feeds every decoder with N inputs (100,000
- * unless said otherwise), in as many processes as there are jobs (2), and reports what came out. Exit 0: no promise was broken; 1: one
- * was; 2: wrong usage. With `--input` that one input is made and taken again.
+ * `npm run fuzz -- [--inputs N] [--only NAME]... [--seed S] [--input I] [--jobs N] [--json]`: feeds every
+ * decoder with N inputs (100,000 unless said otherwise), in as many processes as there are jobs (2), and
+ * reports what came out. Exit 0: no promise was broken; 1: one was; 2: wrong usage. With `--input` that one
+ * input is made and taken again.
  */
 import { parseArgs } from 'node:util'
 import { toHex } from '../../core/base/index.ts'
@@ -74,7 +75,10 @@ async function replay(target: Target, seed: number, number: number): Promise<voi
   else process.stderr.write('no promise is broken\n')
 }
 
-/** Each job takes the next few decoders when it is done with some, because a few cost as much as all the others; in their order. */
+/**
+ * Each job takes the next few decoders when it is done with some, because a few cost as much as all the
+ * others; in their order.
+ */
 async function inJobs(
   jobs: number,
   names: readonly string[],

@@ -1,7 +1,7 @@
 /**
- * Mutations of bytes: flip, cut, splice, repeat, insert, swap, extreme numbers, extreme lengths, and games with SSZ's offsets. Each
- * is a function of the dice. What they aim at: a length or offset that is believed before it is compared, a loop without an end,
- * memory that is asked for in advance, a second encoding.
+ * Mutations of bytes: flip, cut, splice, repeat, insert, swap, extreme numbers, extreme lengths, and games
+ * with SSZ's offsets. Each is a function of the dice. What they aim at: a length or offset that is believed
+ * before it is compared, a loop without an end, memory that is asked for in advance, a second encoding.
  */
 import type { Dice } from '../support/consensus/random.ts'
 
@@ -128,7 +128,10 @@ const PLAIN: readonly Mutation[] = [
   swap,
 ]
 
-/** A number of 4 bytes, little-endian and mostly aligned, becomes another one: where SSZ has its offsets and tar and journal have lengths. */
+/**
+ * A number of 4 bytes, little-endian and mostly aligned, becomes another one: where SSZ has its offsets and
+ * tar and journal have lengths.
+ */
 const number: Mutation = (bytes, dice) => {
   if (bytes.length < 4) return bytes
   const copy = bytes.slice()

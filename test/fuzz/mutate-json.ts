@@ -1,6 +1,7 @@
 /**
- * Mutations of JSON: a node is replaced, removed, repeated or moved; keys are added, doubled, reordered, named like what objects
- * inherit; numbers get huge or another writing; strings get long, or characters that have no UTF-8; arrays and objects get deep.
+ * Mutations of JSON: a node is replaced, removed, repeated or moved; keys are added, doubled, reordered,
+ * named like what objects inherit; numbers get huge or another writing; strings get long, or characters that
+ * have no UTF-8; arrays and objects get deep.
  */
 import type { Dice } from '../support/consensus/random.ts'
 
@@ -102,7 +103,10 @@ function* pathsIn(json: Json, path: Path): Iterable<Path> {
     yield* pathsIn(value, [...path, Array.isArray(json) ? Number(key) : key])
 }
 
-/** A copy in which the node at the path is another one; a path that an earlier mutation has broken changes nothing. */
+/**
+ * A copy in which the node at the path is another one; a path that an earlier mutation has broken changes
+ * nothing.
+ */
 function changedAt(json: Json, path: Path, depth: number, change: (node: Json) => Json): Json {
   const step = path[depth]
   if (step === undefined) return change(json)

@@ -1,6 +1,6 @@
 /**
- * Real values to mutate: what a whole election on a chain and one on a Belenios board put into blocks, answers, files and states,
- * and the pinned vectors. Made once a process, from fixed seeds.
+ * Real values to mutate: what a whole election on a chain and one on a Belenios board put into blocks,
+ * answers, files and states, and the pinned vectors. Made once a process, from fixed seeds.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

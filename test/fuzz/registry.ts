@@ -1,6 +1,7 @@
 /**
- * Every decoder of the product that takes foreign bytes or text. `test/decoders.test.ts` looks for exported functions whose
- * names say that they decode, and fails for one that is neither here nor among the exceptions.
+ * Every decoder of the product that takes foreign bytes or text. `test/decoders.test.ts` looks for exported
+ * functions whose names say that they decode, and fails for one that is neither here nor among the
+ * exceptions.
  */
 import { accelerators } from './targets/accelerators.ts'
 import { archives } from './targets/boards.ts'
@@ -38,8 +39,8 @@ export const EXCEPTIONS: Readonly<Record<string, string>> = {
 }
 
 /**
- * Functions whose names begin as those of readers do, and that read nothing foreign themselves: they ask a peer or open a file and
- * hand the bytes to a decoder that is a target.
+ * Functions whose names begin as those of readers do, and that read nothing foreign themselves: they ask a
+ * peer or open a file and hand the bytes to a decoder that is a target.
  */
 export const READERS: Readonly<Record<string, string>> = {
   'core/election/ceremony/share.ts openShare': 'shareWithin',

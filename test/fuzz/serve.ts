@@ -1,6 +1,7 @@
 /**
- * A process in which decoders are fed: `PROGRESS SEED INPUTS NAME...`. Before each input it writes into a file which one it is about to
- * take, so that its parent knows on which one it hung or died. One verdict a line on standard output.
+ * A process in which decoders are fed: `PROGRESS SEED INPUTS NAME...`. Before each input it writes into a
+ * file which one it is about to take, so that its parent knows on which one it hung or died. One verdict a
+ * line on standard output.
  */
 import { openSync, writeSync } from 'node:fs'
 import { judge } from './judge.ts'

@@ -1,6 +1,6 @@
 /**
- * The nouns of fuzzing. A target is one decoder of the product with real samples of what it reads; an input is a mutation of a
- * sample, or anything; a fault is a broken promise. The promises, for every input:
+ * The nouns of fuzzing. A target is one decoder of the product with real samples of what it reads; an input
+ * is a mutation of a sample, or anything; a fault is a broken promise. The promises, for every input:
  *
  * - no exception, but for the one error class that a decoder at the edge declares;
  * - no input takes longer than a second, and none stops the process;
@@ -14,7 +14,9 @@ export type Said =
   | { readonly isTaken: true; readonly again?: Uint8Array }
   | { readonly isTaken: false; readonly why: string }
 
-/** What inputs are made of: `ssz` has offsets to play with, `json` a tree, `text` characters, `bytes` neither. */
+/**
+ * What inputs are made of: `ssz` has offsets to play with, `json` a tree, `text` characters, `bytes` neither.
+ */
 export type Form = 'ssz' | 'bytes' | 'text' | 'json'
 
 /** One decoder. */
@@ -27,8 +29,8 @@ export interface Target {
   /** Real values, all of which must be taken: mutations of them get past the first checks. */
   readonly samples: readonly Uint8Array[]
   /**
-   * The share of a plan's inputs that it gets, and why not all of them: each costs many milliseconds whatever is in it, and what it
-   * decodes is a target of its own that gets all.
+   * The share of a plan's inputs that it gets, and why not all of them: each costs many milliseconds whatever
+   * is in it, and what it decodes is a target of its own that gets all.
    */
   readonly share?: { readonly of: number; readonly why: string }
   /** Feeds the decoder. Throws where the decoder does. */

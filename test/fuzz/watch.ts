@@ -1,6 +1,6 @@
 /**
- * Runs decoders in a process of their own under a watchdog. A process that stays on one input for too long, or dies of one, has
- * convicted that decoder; the next process goes on with the decoders after it.
+ * Runs decoders in a process of their own under a watchdog. A process that stays on one input for too long,
+ * or dies of one, has convicted that decoder; the next process goes on with the decoders after it.
  */
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
@@ -9,7 +9,10 @@ import { createInterface } from 'node:readline'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import type { Fault, Plan, Verdict } from './types.ts'
 
-/** How long an input may hold the process up. Well above the second that it may take, because others share the machine. */
+/**
+ * How long an input may hold the process up. Well above the second that it may take, because others share the
+ * machine.
+ */
 const HANG_MS = 20_000
 const LOOK_MS = 500
 /** Making the recordings, on a busy machine. */

@@ -36,7 +36,10 @@ import {
   type ToolDirectory,
 } from '../support/programs/belenios-tool.ts'
 
-/** Every shape of question that the protocol has: single and many answers, exact numbers, blank, all or nothing. */
+/**
+ * Every shape of question that the protocol has: single and many answers, exact numbers, blank, all or
+ * nothing.
+ */
 const QUESTIONS: readonly Question[] = [
   aQuestion({ question: 'One?', answers: ['Yes'], min: 0, max: 1 }),
   aQuestion({ question: 'One that must be?', answers: ['Yes'], min: 1, max: 1 }),

@@ -1,6 +1,7 @@
 /**
- * Archives as other people's elections leave them, written by the official tool and audited by us: the elections of its own
- * demonstration scripts with homomorphic questions, and what the official server writes beyond the specification.
+ * Archives as other people's elections leave them, written by the official tool and audited by us: the
+ * elections of its own demonstration scripts with homomorphic questions, and what the official server writes
+ * beyond the specification.
  */
 import { strict as assert } from 'node:assert'
 import { auditArchive, resultJson } from '../../core/election/index.ts'
@@ -71,7 +72,8 @@ describe('the audit accepts', function () {
     requireBeleniosTool(this)
   })
 
-  // The demonstration's own weights are a thousand times as large, and take the tool a minute: test/vectors has its archive.
+  // The demonstration's own weights are a thousand times as large, and take the tool a minute: test/vectors
+  // has its archive.
   it('the election of the tool’s demonstration with weights', () => {
     const weights = [1, 2, 3, 4, 90].map((millions) => BigInt(millions) * 10n ** 6n)
     const { result } = audited({ questions: QUESTIONS, weights, votes: VOTES, singles: 3 })

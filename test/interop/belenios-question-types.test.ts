@@ -1,6 +1,7 @@
 /**
- * Lists, rankings and grades in both directions: the audit accepts the elections of the official tool's demonstration scripts for them (demo-l, demo-nh, demo-stv
- * and demo-mj, with smaller weights), and the tool accepts an archive of ours with questions of all types.
+ * Lists, rankings and grades in both directions: the audit accepts the elections of the official tool's
+ * demonstration scripts for them (demo-l, demo-nh, demo-stv and demo-mj, with smaller weights), and the tool
+ * accepts an archive of ours with questions of all types.
  */
 import { strict as assert } from 'node:assert'
 import { countNumbers } from '../../client/counting/index.ts'

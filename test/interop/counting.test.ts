@@ -1,4 +1,7 @@
-/** Counts of rankings and grades: ours and those of the official tool. PSEPHOS_ELECTIONS sets how many random elections are compared for each method. */
+/**
+ * Counts of rankings and grades: ours and those of the official tool. PSEPHOS_ELECTIONS sets how many random
+ * elections are compared for each method.
+ */
 import { strict as assert } from 'node:assert'
 import { type Agreement, COMPARISONS } from '../support/counting/tool-counts.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'

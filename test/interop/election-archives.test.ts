@@ -94,7 +94,8 @@ describe('archives of the official tool', function () {
   })
 
   it('pass the audit with weights on both sides of 2^30', () => {
-    // The tool takes many seconds for a result with such weights: in the first election only the other voter votes.
+    // The tool takes many seconds for a result with such weights: in the first election only the other voter
+    // votes.
     run({ questions: QUESTIONS, weights: [2n ** 30n, 1n], votes: VOTES.slice(1, 2), singles: 1 })
     run({ questions: QUESTIONS, weights: [2n ** 30n - 1n, 1n], votes: VOTES, singles: 1 })
   })

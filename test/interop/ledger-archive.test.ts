@@ -144,7 +144,8 @@ describe('an election that the ledger ran, before the official tool', () => {
           if (i > 0) directory.must(['election', 'verify-diff', '--dir1', names[i - 1]!, '--dir2', name])
           directory.must(['election', 'verify-diff', '--dir1', name, '--dir2', names.at(-1)!])
         }
-        // `election verify` drops what it finds about ballots: each of them again, against the election as opened.
+        // `election verify` drops what it finds about ballots: each of them again, against the election as
+        // opened.
         for (const [id, ballot] of chain.ballots) {
           const file = directory.write(`${id}.json`, ballotJson(ballot))
           directory.must(['election', 'verify-ballot', '--dir', names[0]!, '--ballot', file])
@@ -220,7 +221,10 @@ describe('an election that the ledger ran, before the official tool', () => {
   })
 })
 
-/** The archive of an election with two ballots, whose key a ceremony made and which these trustees decrypted, in this order. */
+/**
+ * The archive of an election with two ballots, whose key a ceremony made and which these trustees decrypted,
+ * in this order.
+ */
 async function thresholdArchive(
   trustees: ReturnType<typeof thresholdTrustees>,
   decrypting: readonly string[],

@@ -1,4 +1,7 @@
-/** Results of rankings and grades on the ledger: counted by the method of their question, and by the official tool. */
+/**
+ * Results of rankings and grades on the ledger: counted by the method of their question, and by the official
+ * tool.
+ */
 import { strict as assert } from 'node:assert'
 import { countNumbers } from '../../client/counting/index.ts'
 import { recordFigures } from '../../client/index.ts'

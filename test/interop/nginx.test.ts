@@ -25,7 +25,9 @@ describe('nginx with the configuration of the manual', () => {
       const [port = 0] = await freePorts(1)
       const nginx = await startNginx(join(directory, 'nginx'), block, port)
       const desk = await anEnrolmentDesk({
-        ...{ provider, port, voters: 'name,email\nAda,ada@athens.example\n' },
+        provider,
+        port,
+        voters: 'name,email\nAda,ada@athens.example\n',
         settings: { address: nginx.address },
       })
       try {

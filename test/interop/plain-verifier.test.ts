@@ -94,7 +94,10 @@ function withActs<Kind extends Transaction['kind']>(
   return { ...evidence, blocks: blocks.map((block) => encodeCertifiedBlock(aCertifiedBlock(chain, block))) }
 }
 
-/** Trustee 2 sends false factors with proofs that Belenios accepts, and the best factor proof that it can make. */
+/**
+ * Trustee 2 sends false factors with proofs that Belenios accepts, and the best factor proof that it can
+ * make.
+ */
 function withFalseFactors(held: Held): Evidence {
   const { chain, uuid } = held
   const { draft, safeguards } = recordIn(held)

@@ -1,6 +1,7 @@
 /**
- * The bounds that make the kernel's limb operations safe (`core/crypto/kernel/assembly/field.ts`), checked at every operation: a build of the
- * kernel that stops where one is passed runs all that is promised of the arithmetic.
+ * The bounds that make the kernel's limb operations safe (`core/crypto/kernel/assembly/field.ts`), checked at
+ * every operation: a build of the kernel that stops where one is passed runs all that is promised of the
+ * arithmetic.
  */
 import { createKernelArithmetic } from '../../core/crypto/kernel/kernel-arithmetic.ts'
 import { KernelMemory } from '../../core/crypto/kernel/memory.ts'

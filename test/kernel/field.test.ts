@@ -1,6 +1,7 @@
 /**
- * The field arithmetic of each build of the kernel against BigInt, at the edges of what its limbs may hold (`core/crypto/kernel/assembly/field.ts`):
- * the source is compiled with that file as its entry, so that limbs can be written as they are, and with all bounds checked.
+ * The field arithmetic of each build of the kernel against BigInt, at the edges of what its limbs may hold
+ * (`core/crypto/kernel/assembly/field.ts`): the source is compiled with that file as its entry, so that limbs
+ * can be written as they are, and with all bounds checked.
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'

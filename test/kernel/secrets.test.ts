@@ -1,6 +1,8 @@
 /**
- * The kernel for secrets runs the same steps for every scalar and leaves nothing behind. A build of it reports each loop, call and return, and each address that it
- * reads or writes. So the test would also see a table that is read at a secret index. What these reports lack is a `select`, so the code must not contain any.
+ * The kernel for secrets runs the same steps for every scalar and leaves nothing behind. A build of it
+ * reports each loop, call and return, and each address that it reads or writes. So the test would also see a
+ * table that is read at a secret index. What these reports lack is a `select`, so the code must not contain
+ * any.
  */
 import { strict as assert } from 'node:assert'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'

@@ -1,4 +1,7 @@
-/** All tests of this folder as one, for `npm run test:slow`: in one process, they share a compiler, whose first compilation takes longest. */
+/**
+ * All tests of this folder as one, for `npm run test:slow`: in one process, they share a compiler, whose
+ * first compilation takes longest.
+ */
 import { readdirSync } from 'node:fs'
 
 for (const name of readdirSync(import.meta.dirname).sort())

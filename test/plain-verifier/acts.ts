@@ -1,4 +1,7 @@
-/** What the signed transactions of an election add up to ("Steps", "A roll", "Paper beside electronic ballots"). */
+/**
+ * What the signed transactions of an election add up to ("Steps", "A roll", "Paper beside electronic
+ * ballots").
+ */
 import { demand, demandSame, type Hex } from './basics.ts'
 import { DRAFT, type ElectionRecord, type PaperTotals } from './record.ts'
 import type { Election } from './setup.ts'
@@ -8,7 +11,10 @@ const WRONG_STEP = 'a transaction is signed for another step'
 
 const ofKind = (acts: readonly Act[], kind: number): Act[] => acts.filter((act) => act.kind === kind)
 
-/** Checks that the administrator signed the draft, and that enough registrars signed the roll, each in its step. */
+/**
+ * Checks that the administrator signed the draft, and that enough registrars signed the roll, each in its
+ * step.
+ */
 export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]): void {
   const drafts = ofKind(acts, 1).map(({ draft }) => DRAFT.root(draft!))
   demandSame(drafts, [DRAFT.root(record.draft)], 'the administrator did not sign the draft')
@@ -43,7 +49,9 @@ export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]):
   demandSame([kept.rollSteps, kept.signatureSteps], [rollSteps, signatureSteps], 'the record has other steps')
 }
 
-/** Checks that the trustees signed their shuffles and factor proofs, and that the steps of their parts rise. */
+/**
+ * Checks that the trustees signed their shuffles and factor proofs, and that the steps of their parts rise.
+ */
 export function checkTrusteesActs(record: ElectionRecord, { owners }: Election, acts: readonly Act[]): void {
   const steps = new Map<Hex, number>()
   for (const { author, index, step } of ofKind(acts, 18)) {
@@ -75,7 +83,9 @@ export function struckOff({ draft }: ElectionRecord, acts: readonly Act[]): Read
   )
 }
 
-/** Returns the totals on paper that the registrars' statements agree on, which must be those of the record. */
+/**
+ * Returns the totals on paper that the registrars' statements agree on, which must be those of the record.
+ */
 export function agreedTotals(record: ElectionRecord, acts: readonly Act[]): PaperTotals | undefined {
   const isSame = (one?: PaperTotals, other?: PaperTotals) => JSON.stringify(one) === JSON.stringify(other)
   const last = new Map<Hex, Act>()

@@ -137,7 +137,9 @@ function checkShuffled({ y, s0 }: Context, answer: ShuffledAnswer) {
   return [value]
 }
 
-/** Verifies the ballot with this id, and returns its ciphertexts by question, with the rows of lists joined. */
+/**
+ * Verifies the ballot with this id, and returns its ciphertexts by question, with the rows of lists joined.
+ */
 export function checkBallot(election: Election, id: Hex, ballot: Ballot): List<List<Ciphertext>> {
   const { election_uuid, election_hash, credential, answers, signature } = ballot
   const unsigned = { election_uuid, election_hash, credential, answers }

@@ -1,4 +1,6 @@
-/** Refusals, hashes and texts. Hashes, keys and signatures are hexadecimal strings, so `===` compares them. */
+/**
+ * Refusals, hashes and texts. Hashes, keys and signatures are hexadecimal strings, so `===` compares them.
+ */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js'
 

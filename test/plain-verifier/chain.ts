@@ -44,7 +44,10 @@ const ELECTION_PROOF = container({
   absence: list(byteList(2 ** 16), 1),
 })
 
-/** Verifies an Ed25519 signature. With the key and R in the subgroup, noble's equation with the cofactor is ours. */
+/**
+ * Verifies an Ed25519 signature. With the key and R in the subgroup, noble's equation with the cofactor is
+ * ours.
+ */
 export function isSigned(signature: Hex, message: Hex, key: Hex): boolean {
   const points = [key, signature.slice(0, 64)].map((digits) => onCurve(reversed(digits)))
   return (

@@ -1,4 +1,7 @@
-/** Belenios' group Ed25519 (specification 5.2.1), and its proofs of a logarithm. The group is written additively. */
+/**
+ * Belenios' group Ed25519 (specification 5.2.1), and its proofs of a logarithm. The group is written
+ * additively.
+ */
 import type { EdwardsPoint } from '@noble/curves/abstract/edwards.js'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { bigEndian, demand, type Hex, hash, numberOf, reversed } from './basics.ts'
@@ -69,7 +72,9 @@ export const proofBytes = ({ challenge, response }: Proof): Hex => bigEndian(cha
 /** Claims that each second point is the same multiple of its first one. */
 export type Claim = readonly (readonly [base: Point, multiple: Point])[]
 
-/** Verifies that one of the claims holds. The challenges add up to the hash of `prefix|` and the commitments. */
+/**
+ * Verifies that one of the claims holds. The challenges add up to the hash of `prefix|` and the commitments.
+ */
 export function provesOneOf(prefix: string, claims: readonly Claim[], proofs: readonly Proof[]): boolean {
   if (proofs.length !== claims.length) return false
   const commitments = proofs.flatMap(({ challenge, response }, index) =>

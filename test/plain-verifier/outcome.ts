@@ -1,4 +1,7 @@
-/** From the ballots that count to the result (specification 4.18 to 4.21; "Rankings and grades", "Factor proofs"). */
+/**
+ * From the ballots that count to the result (specification 4.18 to 4.21; "Rankings and grades", "Factor
+ * proofs").
+ */
 import { hexToBytes } from '@noble/hashes/utils.js'
 import type { Archive } from './archive.ts'
 import {
@@ -97,7 +100,10 @@ function checkTally({ election, record, archive }: Inputs, counted: List<Counted
   return tally
 }
 
-/** Tells whether the owners are distinct, with every mandatory trustee and just as many members as the threshold. */
+/**
+ * Tells whether the owners are distinct, with every mandatory trustee and just as many members as the
+ * threshold.
+ */
 function canDecrypt({ owners, threshold }: Election, acts: List<Owned>): boolean {
   const present = owners.filter((_, place) => acts.some(({ owner }) => owner === place + 1))
   const needed = owners.filter(({ index }) => index === 0).length + threshold

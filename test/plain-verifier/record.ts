@@ -1,4 +1,7 @@
-/** An election's record and ceremony ("State root and proofs"). The interfaces name only the fields that are read. */
+/**
+ * An election's record and ceremony ("State root and proofs"). The interfaces name only the fields that are
+ * read.
+ */
 import { demand, type Hex } from './basics.ts'
 import {
   boolean,
@@ -181,7 +184,8 @@ const recordFields = {
   reason: optional(text(2048)),
   paper: optional(paper),
   mixing: optional(mixing),
-  // Not decoded, because only the empty list is accepted. Its root does not depend on the type of its element.
+  // Not decoded, because only the empty list is accepted. Its root does not depend on the type of its
+  // element.
   tickets: optional(byteList(2 ** 25)),
   safeguards: optional(safeguards),
 }

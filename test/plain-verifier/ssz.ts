@@ -113,7 +113,9 @@ export const text = (limit: number): Type<string> => ({
 
 const offsetAt = (encoded: Uint8Array, at: number): number => uint(4).decode(encoded.subarray(at, at + 4))
 
-/** Returns the length of the part of a container that has its values of fixed size and the offsets of others. */
+/**
+ * Returns the length of the part of a container that has its values of fixed size and the offsets of others.
+ */
 export const fixedLength = (types: readonly Type<unknown>[]): number =>
   types.reduce((sum, type) => sum + (type.size ?? 4), 0)
 

@@ -12,7 +12,10 @@ import {
 } from './record.ts'
 import { boolean, byteList, bytes, container, decimal, list, pair, type Type, text, uint } from './ssz.ts'
 
-/** A signed transaction. A longer form has the `kind` of its older form. Each kind has only some of the fields. */
+/**
+ * A signed transaction. A longer form has the `kind` of its older form. Each kind has only some of the
+ * fields.
+ */
 export interface Act {
   readonly kind: number
   readonly signature: Hex

@@ -1,18 +1,21 @@
 /**
  * A second verifier: from the bytes of a genesis file to the certified result of one election.
  *
- * It was written from docs/protocol.md and the text of the Belenios specification 3.1, without the product's source,
- * and imports only `@noble/*`. It shows that the page is enough for another implementation. Change it only after the
- * page, and from the page. It is slow, and has no limits on the size of its input.
+ * It was written from docs/protocol.md and the text of the Belenios specification 3.1, without the product's
+ * source, and imports only `@noble/*`. It shows that the page is enough for another implementation. Change it
+ * only after the page, and from the page. It is slow, and has no limits on the size of its input.
  *
- * It refuses elections that were drafted before protocol version 4, and those with tickets. It does not check:
+ * It refuses elections that were drafted before protocol version 4, and those with tickets. It does not
+ * check:
  * - the execution of blocks: times, phases, deadlines, turns, limits on parties, evidence and governance. The
  *   certificates vouch for these, and for the changes of validators, however old the validators' keys are;
- * - that the head is recent, or that it got every block of the election. A missing block shows only if the record
- *   needs one of its transactions;
+ * - that the head is recent, or that it got every block of the election. A missing block shows only if the
+ *   record needs one of its transactions;
  * - that the administrator, registrars and trustees hold their offices in the network;
- * - the encrypted shares and complaints of the ceremony, and that its transactions have the certified messages;
- * - the proofs of ballots that were left out, the record's counters, and its roots of ids, strikes and rankings;
+ * - the encrypted shares and complaints of the ceremony, and that its transactions have the certified
+ *   messages;
+ * - the proofs of ballots that were left out, the record's counters, and its roots of ids, strikes and
+ *   rankings;
  * - that paper totals fit the questions and the roll;
  * - exchanges of credentials, polls, receipts, the file of factor proofs, and counting methods for rankings.
  */
@@ -52,7 +55,10 @@ const TALLIED = 4
 const STRUCK_OFF = 'ff'.repeat(32)
 const LEFT_OUT = container({ position: uint(8), transaction: byteList(2 ** 18) })
 
-/** Checks that the board has every certified ballot except those of struck-off voters, and returns those that count. */
+/**
+ * Checks that the board has every certified ballot except those of struck-off voters, and returns those that
+ * count.
+ */
 function checkBoard(inputs: Inputs, struck: ReadonlySet<Hex>, chunks: readonly Uint8Array[]): Counted[] {
   const { election, record, archive } = inputs
   const weights = new Map(election.roll.map(({ credential, weight }) => [credential, weight]))
@@ -88,7 +94,9 @@ function checkBoard(inputs: Inputs, struck: ReadonlySet<Hex>, chunks: readonly U
     .map(({ credential, ciphertexts }) => ({ weight: weights.get(credential)!, ciphertexts }))
 }
 
-/** Returns the result that the evidence proves. Throws a `Refusal`, or any error for JSON of another shape. */
+/**
+ * Returns the result that the evidence proves. Throws a `Refusal`, or any error for JSON of another shape.
+ */
 export function verify(evidence: Evidence): Verdict {
   const chain = followChain(evidence.genesis, evidence.light)
   const { networkId } = chain

@@ -1,4 +1,7 @@
-/** What a program can rely on in an answer of a command or a route: fields of JSON, columns of CSV, and metrics. */
+/**
+ * What a program can rely on in an answer of a command or a route: fields of JSON, columns of CSV, and
+ * metrics.
+ */
 import { isThere } from './json-fields.ts'
 
 /** Fields that depend on the moment, and keys that are data. */
@@ -35,7 +38,9 @@ function pathsOf(value: unknown, path: string): readonly string[] {
   })
 }
 
-/** `name kind` for each metric of psephos, and `name{label}` for the labels of gauges, which need no event. */
+/**
+ * `name kind` for each metric of psephos, and `name{label}` for the labels of gauges, which need no event.
+ */
 function metricsOf(text: string): readonly string[] {
   const types = [...text.matchAll(/^# TYPE (psephos_.*)$/gm)].map(([, type = '']) => type)
   const labels = [...text.matchAll(/^(\w+)\{(.*)\}/gm)]

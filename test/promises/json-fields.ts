@@ -1,6 +1,6 @@
 /**
- * The fields that each command of 105071f printed with `--json` in every successful run of its own tests, without those that may be missing. Every
- * test that runs a command checks that they are still there.
+ * The fields that each command of 105071f printed with `--json` in every successful run of its own tests,
+ * without those that may be missing. Every test that runs a command checks that they are still there.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
@@ -24,7 +24,8 @@ export function isThere(value: unknown, [step, ...rest]: readonly string[]): boo
   const name = step.replace('[]', '')
   const next =
     typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[name] : undefined
-  // What the items of a list have says nothing about an answer without the list: those of one election have no electorates.
+  // What the items of a list have says nothing about an answer without the list: those of one election have
+  // no electorates.
   if (next === undefined) return [step, ...rest].some((one) => one.endsWith('[]'))
   if (!step.endsWith('[]')) return isThere(next, rest)
   // Lists and rankings came later than the fields of a choice. Only their questions have a type.

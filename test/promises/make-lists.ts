@@ -1,7 +1,7 @@
 /**
- * Writes the commands, exports and settings of a release into its file in this folder, and adds its types to the files
- * of types: `npx tsx test/promises/make-lists.ts 30508cf`. What only a running network shows (routes, metrics and
- * fields) comes from `test/fixtures/make-30508cf.ts`.
+ * Writes the commands, exports and settings of a release into its file in this folder, and adds its types to
+ * the files of types: `npx tsx test/promises/make-lists.ts 30508cf`. What only a running network shows
+ * (routes, metrics and fields) comes from `test/fixtures/make-30508cf.ts`.
  */
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'

@@ -1,7 +1,7 @@
 /**
- * What each release offered to people and programs, as lists that were made from it (`make-lists.ts`): commands,
- * exports, settings, routes and metrics. Later releases may add to it, and take nothing away. The exported types are
- * in the files beside this one.
+ * What each release offered to people and programs, as lists that were made from it (`make-lists.ts`):
+ * commands, exports, settings, routes and metrics. Later releases may add to it, and take nothing away. The
+ * exported types are in the files beside this one.
  */
 import { readFileSync } from 'node:fs'
 import type { ReleaseName } from '../support/releases/released.ts'
@@ -39,7 +39,10 @@ export const RELEASES: Readonly<Record<ReleaseName, Released>> = {
 /** The first release. Every node serves its routes and metrics. */
 export const RELEASED: Released = RELEASES['105071f']
 
-/** Metrics and labels that the text of `/metrics` lacks. Series that come only with certain events are not missed. */
+/**
+ * Metrics and labels that the text of `/metrics` lacks. Series that come only with certain events are not
+ * missed.
+ */
 export function missingMetrics(text: string, released: Released = RELEASED): readonly string[] {
   const lines = text.split('\n')
   const types = new Set(lines.filter((line) => line.startsWith('# TYPE ')).map((line) => line.slice(7)))

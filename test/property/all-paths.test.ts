@@ -1,4 +1,7 @@
-/** Every fast path gets the same hostile elections and ballots, and must decide like plain arithmetic on one ballot. */
+/**
+ * Every fast path gets the same hostile elections and ballots, and must decide like plain arithmetic on one
+ * ballot.
+ */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { fromUtf8, toHex, utf8 } from '../../core/base/index.ts'

@@ -1,6 +1,6 @@
 /**
- * The proofs that answer a client's questions, as they travel: each convinces of what the state holds, also that something is not there,
- * and none of anything else, wherever a bit of it was flipped (T26).
+ * The proofs that answer a client's questions, as they travel: each convinces of what the state holds, also
+ * that something is not there, and none of anything else, wherever a bit of it was flipped (T26).
  */
 import { strict as assert } from 'node:assert'
 import { randomInt } from 'node:crypto'
@@ -49,7 +49,10 @@ const STEP = 7
 const { uuid } = aDraft()
 const OTHER = 'Second1Bridge2'
 
-/** Voters 1, 3 and 5 are on the roll, which has voters before, between and behind them; 1 has voted twice, 3 once. */
+/**
+ * Voters 1, 3 and 5 are on the roll, which has voters before, between and behind them; 1 has voted twice, 3
+ * once.
+ */
 const everybody: readonly RollEntry[] = [...aRoll(VOTERS)].sort((a, b) =>
   compareCredentials(a.credential, b.credential),
 )

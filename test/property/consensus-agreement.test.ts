@@ -39,7 +39,10 @@ function heightOf(network: Network): number {
   return Math.min(...[...network.validators.values()].map(({ height }) => height))
 }
 
-/** Faults, then quiet: the checker watches agreement throughout; after the faults three more heights must be finalised. */
+/**
+ * Faults, then quiet: the checker watches agreement throughout; after the faults three more heights must be
+ * finalised.
+ */
 function agreesAndProceeds(options: NetworkOptions): void {
   const replay = `seed ${options.seed}, n ${options.n}`
   try {

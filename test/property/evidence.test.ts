@@ -1,6 +1,6 @@
 /**
- * Evidence, searched: whatever two statements agreement can hand out, the ledger convicts by them exactly where agreement does;
- * and evidence that was tampered with convicts nobody.
+ * Evidence, searched: whatever two statements agreement can hand out, the ledger convicts by them exactly
+ * where agreement does; and evidence that was tampered with convicts nobody.
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'

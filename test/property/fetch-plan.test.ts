@@ -1,4 +1,7 @@
-/** Which blocks are asked of whom: what holds of every plan, and a race of made-up peers that follows the plans to the head. */
+/**
+ * Which blocks are asked of whom: what holds of every plan, and a race of made-up peers that follows the
+ * plans to the head.
+ */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import {
@@ -131,7 +134,10 @@ interface Race {
 
 const TICK_MS = 100
 
-/** Follows the plans in ticks, with peers that all claim the target; a silent peer is given up after 10 s and rests for 2 s. Whoever was asked longest ago is asked first. */
+/**
+ * Follows the plans in ticks, with peers that all claim the target; a silent peer is given up after 10 s and
+ * rests for 2 s. Whoever was asked longest ago is asked first.
+ */
 function race(target: number, runners: readonly Runner[], limitMs: number): Race {
   const arrived = new Set<number>()
   const underWay: {

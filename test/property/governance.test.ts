@@ -1,6 +1,7 @@
 /**
- * Governance, searched: whatever four validators move, approve and replay, one of them perhaps convicted, nothing is decided without a
- * quorum that approved this very measure since the last decision, and a version holds from exactly the height that was decided last.
+ * Governance, searched: whatever four validators move, approve and replay, one of them perhaps convicted,
+ * nothing is decided without a quorum that approved this very measure since the last decision, and a version
+ * holds from exactly the height that was decided last.
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'

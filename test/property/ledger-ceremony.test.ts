@@ -1,7 +1,7 @@
 /**
- * Random key ceremonies: members who fall silent, deal bad shares, complain falsely or publish what does not verify, from a random
- * attempt on, in random order and random blocks. Whatever they do, exactly they are left out, the others never, and the key is made
- * if and only if enough of the others remain.
+ * Random key ceremonies: members who fall silent, deal bad shares, complain falsely or publish what does not
+ * verify, from a random attempt on, in random order and random blocks. Whatever they do, exactly they are
+ * left out, the others never, and the key is made if and only if enough of the others remain.
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
@@ -70,7 +70,10 @@ interface Plan {
   readonly from: number
 }
 
-/** Something that a member publishes; a complaint that counts names who will be convicted, as `faultsOf` writes it. */
+/**
+ * Something that a member publishes; a complaint that counts names who will be convicted, as `faultsOf`
+ * writes it.
+ */
 interface Act {
   readonly transaction: Transaction
   readonly conviction?: string
@@ -83,7 +86,10 @@ interface Play {
   readonly pick: (count: number) => number
 }
 
-/** What a member does in this attempt; undefined for honest ones, and for those who are alone and can wrong nobody. */
+/**
+ * What a member does in this attempt; undefined for honest ones, and for those who are alone and can wrong
+ * nobody.
+ */
 function misdeedOf({ plans }: Play, at: Attempt, name: string): Misdeed | undefined {
   const plan = plans.get(name)
   if (plan === undefined || plan.from > at.attempt) return undefined
@@ -176,7 +182,10 @@ function shuffled<T>(list: readonly T[], pick: Play['pick']): readonly T[] {
   return list.map(() => rest.splice(pick(rest.length), 1)[0]!)
 }
 
-/** Everybody does what it does in the present step, in some order and some blocks; who must be left out after it. */
+/**
+ * Everybody does what it does in the present step, in some order and some blocks; who must be left out after
+ * it.
+ */
 function playOneStep(play: Play, step: Step): readonly string[] {
   const { stage, pick } = play
   const at = presentAttempt(stage)
@@ -210,7 +219,10 @@ function playOneStep(play: Play, step: Step): readonly string[] {
   })
 }
 
-/** Plays a ceremony to its end. Each attempt has fewer members than the one before, and who is left out is who was at fault. */
+/**
+ * Plays a ceremony to its end. Each attempt has fewer members than the one before, and who is left out is who
+ * was at fault.
+ */
 function playAll(play: Play): void {
   const { stage, plans } = play
   const expected: string[] = []

@@ -1,6 +1,7 @@
 /**
- * Random histories of a network: whatever happens in whatever order, the durable image gives the state back, a block executes
- * to what it was built to, versions of the state do not touch each other, and the result is what the voters chose who did not vote on paper.
+ * Random histories of a network: whatever happens in whatever order, the durable image gives the state back,
+ * a block executes to what it was built to, versions of the state do not touch each other, and the result is
+ * what the voters chose who did not vote on paper.
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
@@ -110,7 +111,10 @@ function assertLoads(chain: TestChain): void {
   assert.deepEqual(loaded.head, chain.state.head)
 }
 
-/** What should count, by the model: the last ballot of each voter who is not struck off, in the order of the chain. */
+/**
+ * What should count, by the model: the last ballot of each voter who is not struck off, in the order of the
+ * chain.
+ */
 function assertCounted(chain: TestChain, last: ReadonlyMap<number, string>): void {
   const { uuid } = aDraft()
   const record = recordOf(chain, uuid)
@@ -146,7 +150,9 @@ const WHOLE = [
   { ...STILL, ballots: [0, 1, 5], wait: 1 },
   { ...STILL, ballots: [2, 8], strikes: [[1, [0, 3]]] as Strikes, wait: 900 },
   { ...STILL, strikes: [[3, [0]]] as Strikes, wait: 900 },
-  ...[STILL, STILL, STILL],
+  STILL,
+  STILL,
+  STILL,
   { ...STILL, trustees: ['validator 1', 'validator 2'], wait: 1 },
 ]
 

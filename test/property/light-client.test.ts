@@ -1,4 +1,7 @@
-/** Steps and ways of a light client, over random chains and against everything that faulty validators can sign. */
+/**
+ * Steps and ways of a light client, over random chains and against everything that faulty validators can
+ * sign.
+ */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { genesisTrusted, sentLightBlock, trustedFrom } from '../../client/light/block.ts'

@@ -1,4 +1,7 @@
-/** Persistent lists against plain arrays: whatever is changed together, the values and the SSZ root are right, and older versions stay as they were. */
+/**
+ * Persistent lists against plain arrays: whatever is changed together, the values and the SSZ root are right,
+ * and older versions stay as they were.
+ */
 import { strict as assert } from 'node:assert'
 import { ByteVectorType, ListCompositeType } from '@chainsafe/ssz'
 import fc from 'fast-check'

@@ -1,4 +1,7 @@
-/** Outlines of records: whatever fields are asked for in whatever phase, those are proved, and nothing that was changed is taken. */
+/**
+ * Outlines of records: whatever fields are asked for in whatever phase, those are proved, and nothing that
+ * was changed is taken.
+ */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { toHex, unwrap } from '../../core/base/index.ts'

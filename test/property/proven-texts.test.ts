@@ -169,7 +169,10 @@ describe('the exact verification of texts, on every kernel', () => {
   })
 })
 
-/** A ballot with a component of order 2 in one of its points: even challenges make that vanish from every equation. */
+/**
+ * A ballot with a component of order 2 in one of its points: even challenges make that vanish from every
+ * equation.
+ */
 function ballotWithComponent(election: Election, twisted: string): Ballot {
   const random = seeded(twisted)
   const { secret, publicCredential } = aVoter(election)

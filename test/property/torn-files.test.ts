@@ -1,6 +1,6 @@
 /**
- * What a power cut leaves of the last write, and what a sick disk makes of the rest: the journal opens with exactly the synced records,
- * or says that it is damaged.
+ * What a power cut leaves of the last write, and what a sick disk makes of the rest: the journal opens with
+ * exactly the synced records, or says that it is damaged.
  */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'

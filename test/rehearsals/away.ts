@@ -1,6 +1,7 @@
 /**
- * The network goes away while a town votes, and comes back: all nodes lose their power just after a registrar begins to strike off voters, with e-mails under way and the list
- * of a second election unsigned. The clerk's desk and its pages stay open all the time.
+ * The network goes away while a town votes, and comes back: all nodes lose their power just after a registrar
+ * begins to strike off voters, with e-mails under way and the list of a second election unsigned. The clerk's
+ * desk and its pages stay open all the time.
  */
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
@@ -130,7 +131,10 @@ async function beginEmails({ clerk, mails }: Scene): Promise<void> {
   say('e-mails are under way')
 }
 
-/** Two nodes lose their power before the voters are struck off, and the others just afterwards: the network has the list of voters, but has decided nothing. */
+/**
+ * Two nodes lose their power before the voters are struck off, and the others just afterwards: the network
+ * has the list of voters, but has decided nothing.
+ */
 async function cut({ clerk, network }: Scene): Promise<void> {
   await toTasks(clerk, BRIDGE)
   await clerk.click(/^Strike off voters who vote on paper/)
@@ -182,7 +186,9 @@ async function duringSilence({ clerk, mails, minutes }: Scene, open: Page): Prom
   )
 }
 
-/** The page that stayed open says that the network is back, and the clerk strikes off the same voters again. */
+/**
+ * The page that stayed open says that the network is back, and the clerk strikes off the same voters again.
+ */
 async function afterReturn({ clerk, network }: Scene, open: Page, uuid: string): Promise<void> {
   await open.getByText('The network answers again.').waitFor()
   await open.getByRole('link', { name: 'Look again' }).click()

@@ -1,6 +1,7 @@
 /**
- * Three days of a network, as fast as this machine can make the blocks, with one election after the other. Except for the chain on disk, nothing may grow: neither the
- * memory of the daemons nor the number of files that they have open. The chain and the log may grow with the blocks, but not faster.
+ * Three days of a network, as fast as this machine can make the blocks, with one election after the other.
+ * Except for the chain on disk, nothing may grow: neither the memory of the daemons nor the number of files
+ * that they have open. The chain and the log may grow with the blocks, but not faster.
  */
 import { readdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -23,13 +24,18 @@ const VOTERS = 200
 /** Seconds from a draft to the opening, and in which people vote. */
 const OPENS_S = 15
 const VOTING_S = 15
-/** In the whole run, these times are so much longer. That gives about one election for each hour of the three days. */
+/**
+ * In the whole run, these times are so much longer. That gives about one election for each hour of the three
+ * days.
+ */
 const WHOLE_PATIENCE = 3
 /** Seconds until the network runs on a quiet machine. */
 const READY_S = 12
 /** Memory and the growth of files for each block may vary by this much between two parts of the time. */
 const VARIATION = 1.3
-/** Files that a daemon may have open for a moment, such as tables of the database while they are written anew. */
+/**
+ * Files that a daemon may have open for a moment, such as tables of the database while they are written anew.
+ */
 const MORE_FILES = 16
 
 interface Reading {
@@ -122,7 +128,10 @@ async function read(daemons: Daemons): Promise<Reading> {
   }
 }
 
-/** Holds an election from the draft to the result. A slow machine gets more time. Returns whether the result is right. */
+/**
+ * Holds an election from the draft to the result. A slow machine gets more time. Returns whether the result
+ * is right.
+ */
 async function holdOne(daemons: Daemons, slow: number): Promise<boolean> {
   const opensAt = Math.ceil(Date.now() + 1000 * slow * OPENS_S)
   const draft = draftFor(daemons, { opensAt, closesAt: Math.ceil(opensAt + 1000 * slow * VOTING_S) })

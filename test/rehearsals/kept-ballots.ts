@@ -1,6 +1,7 @@
 /**
- * Makes the ballots of scenarios, and keeps them in a directory for the next run. They fit again if the network has the same genesis file and the election the same id,
- * because the trustees then make the same key.
+ * Makes the ballots of scenarios, and keeps them in a directory for the next run. They fit again if the
+ * network has the same genesis file and the election the same id, because the trustees then make the same
+ * key.
  */
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -37,7 +38,10 @@ export function hasBallots(folder: string, uuid: string): Promise<boolean> {
   )
 }
 
-/** Reads the ballots of an election from the directory, or makes them if it has none for the key that the trustees have made. */
+/**
+ * Reads the ballots of an election from the directory, or makes them if it has none for the key that the
+ * trustees have made.
+ */
 export async function ballotsOf(
   { client, trust }: Pick<Daemons, 'client' | 'trust'>,
   { uuid, voters }: { readonly uuid: string; readonly voters: readonly QuickVoter[] },

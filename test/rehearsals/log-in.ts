@@ -1,6 +1,7 @@
 /**
- * Voters log in on the voters' page and by command, and an exchange hides who of them votes: four daemons, an enrolment desk of each of three registrars, and a real
- * identity provider. A telephone is lost, and a desk dies. At the end, the official tool accepts both archives, and no log says who did what.
+ * Voters log in on the voters' page and by command, and an exchange hides who of them votes: four daemons, an
+ * enrolment desk of each of three registrars, and a real identity provider. A telephone is lost, and a desk
+ * dies. At the end, the official tool accepts both archives, and no log says who did what.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
@@ -60,7 +61,10 @@ interface Scene {
   readonly out?: string | undefined
 }
 
-/** Holds the election with a part of the voters. Every second one uses a browser. Pictures of what the first one sees go to `out`. */
+/**
+ * Holds the election with a part of the voters. Every second one uses a browser. Pictures of what the first
+ * one sees go to `out`.
+ */
 export function logIn({
   scale,
   out,
@@ -182,7 +186,9 @@ async function inBrowser(
   await keep('enrolled')
   const key = await page.evaluate(() => JSON.parse(localStorage.getItem('psephos-keys') ?? '[]')[0])
   return {
-    ...{ name, credential: key.code, logged: loggedAs(name, key) },
+    name,
+    credential: key.code,
+    logged: loggedAs(name, key),
     vote: async (answer) => {
       await page.goto('about:blank')
       await page.goto(address)
@@ -218,7 +224,8 @@ async function byCommand(
   ])
   assert.equal(run.exitCode, 0, run.stderr)
   return {
-    ...{ name, credential: readFileSync(file, 'utf8').trim() },
+    name,
+    credential: readFileSync(file, 'utf8').trim(),
     logged: loggedAs(name, JSON.parse(readFileSync(`${file}.enrolment.json`, 'utf8'))),
     vote: async (answer) => {
       const answers = ['--answers', answer === 'Yes' ? '[[1,0]]' : '[[0,1]]']

@@ -1,4 +1,7 @@
-/** A mail server on this machine that takes e-mails to voters, refuses some addresses, and lets the scenario return others. */
+/**
+ * A mail server on this machine that takes e-mails to voters, refuses some addresses, and lets the scenario
+ * return others.
+ */
 import type { AddressInfo } from 'node:net'
 import { SMTPServer } from 'smtp-server'
 

@@ -1,4 +1,7 @@
-/** `npm run scenario -- NAME`: holds whole elections on daemons of its own, through the pages and commands that people use, and prints how they go. */
+/**
+ * `npm run scenario -- NAME`: holds whole elections on daemons of its own, through the pages and commands
+ * that people use, and prints how they go.
+ */
 import { mkdirSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'

@@ -1,6 +1,7 @@
 /**
- * A party convention in Michigan: 2,092 delegates rank the candidates, nine in ten of them by telephone. Afterwards three records are compared in public, which come about
- * in different ways: the receipts of the delegates, the board of the network, and the mixed ballots, printed one a page and counted by hand.
+ * A party convention in Michigan: 2,092 delegates rank the candidates, nine in ten of them by telephone.
+ * Afterwards three records are compared in public, which come about in different ways: the receipts of the
+ * delegates, the board of the network, and the mixed ballots, printed one a page and counted by hand.
  */
 import { strict as assert } from 'node:assert'
 import { copyFileSync, readFileSync } from 'node:fs'
@@ -207,7 +208,10 @@ function compare(
   checks.equal('the printed ballots are those that the delegates cast', sorted(papers), sorted(cast))
 }
 
-/** Counts as the first page says: piles by the first name, of which the smallest moves on, until one has more than half. Returns the piles of each round, largest first. */
+/**
+ * Counts as the first page says: piles by the first name, of which the smallest moves on, until one has more
+ * than half. Returns the piles of each round, largest first.
+ */
 function countByHand(
   papers: readonly (readonly string[])[],
 ): readonly (readonly (readonly [name: string, votes: number])[])[] {

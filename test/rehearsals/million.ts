@@ -1,6 +1,7 @@
 /**
- * An election with a million voters. Half of them vote within an hour. A registrar publishes the roll, and an observer exports and audits the record. Both use the commands
- * of psephos. Then a fifth node joins with the genesis file and one address.
+ * An election with a million voters. Half of them vote within an hour. A registrar publishes the roll, and an
+ * observer exports and audits the record. Both use the commands of psephos. Then a fifth node joins with the
+ * genesis file and one address.
  */
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -29,11 +30,19 @@ const TITLE = 'A million voters'
 const VOTERS = 1_000_000
 /** One of so many voters votes. */
 const VOTES = 2
-/** Time in which the daemons start on a quiet machine. On a busy one, everything gets longer in proportion. */
+/**
+ * Time in which the daemons start on a quiet machine. On a busy one, everything gets longer in proportion.
+ */
 const START_MS = 4000
-/** Time from the draft to the opening: for the key, for each chunk of the roll, and for each ballot that must be made. */
+/**
+ * Time from the draft to the opening: for the key, for each chunk of the roll, and for each ballot that must
+ * be made.
+ */
 const PREPARE_MS = { key: 20_000, chunk: 300, ballot: 2 }
-/** Time after the last ballot is due, in which all become final. Before the first one, this process computes the ids of all. */
+/**
+ * Time after the last ballot is due, in which all become final. Before the first one, this process computes
+ * the ids of all.
+ */
 const SETTLE_MS = { base: 10_000, ballot: 0.05 }
 /** How long after the closing the last blocks with ballots can be read. */
 const LATE_MS = 5000
@@ -86,7 +95,10 @@ export async function million({ scale, minutes, cache, prepare = false }: Millio
 
 const isForIt = (place: number): boolean => place % 3 !== 2
 
-/** Makes the ballots for the next run. They depend on the key of the election, but not on its roll, so one voter is enough here. */
+/**
+ * Makes the ballots for the next run. They depend on the key of the election, but not on its roll, so one
+ * voter is enough here.
+ */
 async function makeBallots(scene: Scene): Promise<void> {
   await publish({ ...scene, credentials: scene.credentials.slice(0, 1) }, scene.voting.length)
   const { length } = await ballots(scene)
@@ -121,7 +133,10 @@ const isIn =
   ({ phase }: ElectionRecord): boolean =>
     phases.includes(phase)
 
-/** Drafts the election and has a registrar publish the roll, while the trustees make the key. Returns when both are there. */
+/**
+ * Drafts the election and has a registrar publish the roll, while the trustees make the key. Returns when
+ * both are there.
+ */
 async function publish(
   { daemons, uuid, credentials, voting, seconds }: Scene,
   unmade: number,
@@ -146,7 +161,16 @@ async function publish(
   orFail(await client.waitFor(uuid, () => true, TIMEOUT_MS))
   const peers = nodes.slice(0, 2).map(({ address }) => address)
   const published = await measured([
-    ...['roll', 'publish', uuid, roll, '--key', key, '--genesis', genesisPath, '--peer', ...peers],
+    'roll',
+    'publish',
+    uuid,
+    roll,
+    '--key',
+    key,
+    '--genesis',
+    genesisPath,
+    '--peer',
+    ...peers,
   ])
   say(`the roll is published: ${costText(published)}`)
   orFail(await client.waitFor(uuid, isIn('frozen', 'open'), TIMEOUT_MS))
@@ -233,11 +257,20 @@ async function recount({ daemons, checks, uuid, voting }: Scene, yes: number): P
     checks.equal(`the ${what} finds every vote and the same result`, found, [voting.length, [[yes]]])
   }
   const { bytes } = await run<{ readonly bytes: number }>('export', [
-    ...['export', uuid, '--out', archive, ...network],
+    'export',
+    uuid,
+    '--out',
+    archive,
+    ...network,
   ])
   await audit('audit')
   const { hints } = await run<{ readonly hints: string }>('export with hints', [
-    ...['export', uuid, '--out', archive, '--hints', ...network],
+    'export',
+    uuid,
+    '--out',
+    archive,
+    '--hints',
+    ...network,
   ])
   await audit('audit with hints', '--hints', hints)
   return [['the record', megabytes(bytes / 1e6)], ...facts]

@@ -1,9 +1,15 @@
-/** What a newspaper would print after an election: who could vote, who did, the result, the times, and whether every check passed. */
+/**
+ * What a newspaper would print after an election: who could vote, who did, the result, the times, and whether
+ * every check passed.
+ */
 import { pairs } from '../../apps/office/text.ts'
 import { officialRefusals } from '../e2e/official-tool.ts'
 import { beleniosTool } from '../support/programs/belenios-tool.ts'
 
-/** Ballots of an election that the official tool verifies one by one. It needs a process for each; the archive as a whole it verifies anyway. */
+/**
+ * Ballots of an election that the official tool verifies one by one. It needs a process for each; the archive
+ * as a whole it verifies anyway.
+ */
 const OFFICIAL_BALLOTS = 40
 
 /** The checks of a scenario. A failed one does not end it, so that all of them are printed. */

@@ -1,6 +1,8 @@
 /**
- * 1,700 elections at once, each with its own roll and key, as Russian regions held them on one platform: 500 ballots a second over ten minutes. Most ballots of that size are
- * made beforehand. A cache keeps them with the genesis file of their network: its trustees make the same key for an election with the same id, so the ballots fit again.
+ * 1,700 elections at once, each with its own roll and key, as Russian regions held them on one platform: 500
+ * ballots a second over ten minutes. Most ballots of that size are made beforehand. A cache keeps them with
+ * the genesis file of their network: its trustees make the same key for an election with the same id, so the
+ * ballots fit again.
  */
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'

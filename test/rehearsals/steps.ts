@@ -9,7 +9,10 @@ export const PAGE_MS = 120_000
 
 const started = Date.now()
 
-/** How many times longer this machine has needed until now than a quiet one, at least 1. The dates of an election must allow for that. */
+/**
+ * How many times longer this machine has needed until now than a quiet one, at least 1. The dates of an
+ * election must allow for that.
+ */
 export function slowness(quietS: number): number {
   return Math.max(1, (Date.now() - started) / 1000 / quietS)
 }
@@ -129,7 +132,10 @@ export async function strikeTicked(clerk: Clerk, paper: number): Promise<void> {
   await clerk.sees(`You have struck off ${paper} voters`)
 }
 
-/** Two people type the same totals of the paper ballots, and the registrar signs them. `votes` has the numbers by the labels of their fields. */
+/**
+ * Two people type the same totals of the paper ballots, and the registrar signs them. `votes` has the numbers
+ * by the labels of their fields.
+ */
 export async function countPaper(
   clerk: Clerk,
   ballots: number,

@@ -1,6 +1,7 @@
 /**
- * A town asks its voters a question, by clicks and typing alone: two registrars at two desks, a list from a spreadsheet, letters, e-mails, votes in the voters' page,
- * voters on paper, totals and the report. At the end it prints the result, and how much there was to do until the letters were ready.
+ * A town asks its voters a question, by clicks and typing alone: two registrars at two desks, a list from a
+ * spreadsheet, letters, e-mails, votes in the voters' page, voters on paper, totals and the report. At the
+ * end it prints the result, and how much there was to do until the letters were ready.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'

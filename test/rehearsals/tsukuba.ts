@@ -1,6 +1,7 @@
 /**
- * A city like Tsukuba asks 14,000 people which of three projects it shall pay for. They log in with the number of their card. Each device makes its own credential, and an
- * exchange hides who votes. 1,506 people vote, and a tenth of them vote again.
+ * A city like Tsukuba asks 14,000 people which of three projects it shall pay for. They log in with the
+ * number of their card. Each device makes its own credential, and an exchange hides who votes. 1,506 people
+ * vote, and a tenth of them vote again.
  */
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
@@ -122,7 +123,9 @@ async function hold(scene: Scene, eligible: number): Promise<void> {
   }
 }
 
-/** The times of the election in seconds: the steps of trustees, registrars and desks, and what people need. */
+/**
+ * The times of the election in seconds: the steps of trustees, registrars and desks, and what people need.
+ */
 function timesFor(voters: number, telephones: number, patience: number): LogInTimes {
   const enrolled = 30 + 0.12 * voters + 3 * telephones
   const opens = enrolled + 20 + 0.02 * voters

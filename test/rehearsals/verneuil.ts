@@ -1,6 +1,7 @@
 /**
- * Three communes ask one question, as Verneuil-sur-Seine, Vernouillet and Chapet did in October 2020: people vote at home first, and then at the polling stations, 4,097 in
- * all. The counts are theirs; how many came by which way is not known, so here it is half of each. Each commune has a registrar and a desk of its own.
+ * Three communes ask one question, as Verneuil-sur-Seine, Vernouillet and Chapet did in October 2020: people
+ * vote at home first, and then at the polling stations, 4,097 in all. The counts are theirs; how many came by
+ * which way is not known, so here it is half of each. Each commune has a registrar and a desk of its own.
  */
 import { strict as assert } from 'node:assert'
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -42,7 +43,10 @@ const BLANK = 0
 const TWICE = 10
 /** Voters of each commune who use the voters' page; all others cast their ballots with the client. */
 const TELEPHONES = 2
-/** Receipts of each commune that are checked in the page, and as many of voters who came to the polling station afterwards. All are verified. */
+/**
+ * Receipts of each commune that are checked in the page, and as many of voters who came to the polling
+ * station afterwards. All are verified.
+ */
 const CHECKED = 20
 /** Seconds until voting begins, and how long it goes on: a base, and what all 4,097 voters add. */
 const BEGINS = { base: 45, voters: 75 }
@@ -171,7 +175,10 @@ async function draft({ size, directory, network }: Scene): Promise<{ poll: strin
   return { poll: drafted.poll, elections: drafted.electorates.map(({ election }) => election) }
 }
 
-/** The choices of a commune, half of each by either way. The counts of 2020 have expressed votes only; in a rehearsal, somebody on paper leaves the question blank. */
+/**
+ * The choices of a commune, half of each by either way. The counts of 2020 have expressed votes only; in a
+ * rehearsal, somebody on paper leaves the question blank.
+ */
 function choicesOf(counts: readonly number[], scale: number): Pick<Commune, 'atHome' | 'onPaper'> {
   const all = counts.flatMap((count, choice) =>
     Array.from({ length: Math.ceil(count * scale) }, () => choice + 1),
@@ -186,7 +193,10 @@ const countOf = (choices: readonly number[]): readonly number[] =>
 const added = (counts: readonly (readonly number[])[]): readonly number[] =>
   CHOICES.map((_, place) => counts.reduce((sum, count) => sum + (count[place] ?? 0), 0))
 
-/** The commune brings its list from Excel, makes the codes and prints the letters. Returns the codes in the order of the list. */
+/**
+ * The commune brings its list from Excel, makes the codes and prints the letters. Returns the codes in the
+ * order of the list.
+ */
 async function prepare(
   { directory }: Scene,
   { clerk, name, atHome, onPaper }: Commune,
@@ -211,7 +221,10 @@ async function prepare(
 
 const voterName = (i: number): string => `Voter ${i + 1}`
 
-/** People vote at home, also some who come to the polling station afterwards. Returns the receipts, those of the latter at the end. */
+/**
+ * People vote at home, also some who come to the polling station afterwards. Returns the receipts, those of
+ * the latter at the end.
+ */
 async function vote(
   { network, browser }: Scene,
   { name, uuid, atHome, onPaper }: Commune,
@@ -240,7 +253,10 @@ async function vote(
   return receipts
 }
 
-/** Voters check their receipts after the vote: all offline, and some in the voters' page. Those who came to the polling station are told that their ballot does not count. */
+/**
+ * Voters check their receipts after the vote: all offline, and some in the voters' page. Those who came to
+ * the polling station are told that their ballot does not count.
+ */
 async function check(
   { network, browser, checks }: Scene,
   { name, uuid, atHome }: Commune,
@@ -265,7 +281,10 @@ async function check(
   })
 }
 
-/** On Sunday, the polling station lists who votes on paper, and the registrar strikes them off. One of them tries to vote at home afterwards. */
+/**
+ * On Sunday, the polling station lists who votes on paper, and the registrar strikes them off. One of them
+ * tries to vote at home afterwards.
+ */
 async function strike(
   { network, checks }: Scene,
   { clerk, name, uuid, atHome, onPaper }: Commune,
@@ -288,7 +307,10 @@ async function strike(
   )
 }
 
-/** Compares the sum that everybody can read with the votes, and has the official tool verify the record of each commune. */
+/**
+ * Compares the sum that everybody can read with the votes, and has the official tool verify the record of
+ * each commune.
+ */
 async function judge(
   { directory, network, checks, size }: Scene,
   poll: string,

@@ -1,4 +1,7 @@
-/** Voters: some with a telephone of their own in the pages, the others as many ballots at once. All of them get a receipt. */
+/**
+ * Voters: some with a telephone of their own in the pages, the others as many ballots at once. All of them
+ * get a receipt.
+ */
 import { strict as assert } from 'node:assert'
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
@@ -16,7 +19,9 @@ import type { Offices } from '../e2e/town.ts'
 
 export const random = (length: number): Uint8Array => new Uint8Array(randomBytes(length))
 
-/** Does some work for each number below `count`, some of it at the same time. Returns the results in order. */
+/**
+ * Does some work for each number below `count`, some of it at the same time. Returns the results in order.
+ */
 export async function together<T>(
   count: number,
   atOnce: number,
@@ -44,7 +49,10 @@ export async function aTelephone(browser: Browser, address: string): Promise<Pag
 
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click()
 
-/** Votes as somebody who scans a letter, and presses one answer, or several in the order of a ranking. Returns the page that says so. */
+/**
+ * Votes as somebody who scans a letter, and presses one answer, or several in the order of a ranking. Returns
+ * the page that says so.
+ */
 export async function voteByTelephone(
   browser: Browser,
   link: string,
@@ -66,7 +74,10 @@ export async function saveReceipt(page: Page): Promise<string> {
   return readFileSync(await file.path(), 'utf8')
 }
 
-/** Checks receipts one after the other in the voters' page, and counts its answers, such as "Your ballot counts". */
+/**
+ * Checks receipts one after the other in the voters' page, and counts its answers, such as "Your ballot
+ * counts".
+ */
 export async function checkReceipts(
   browser: Browser,
   address: string,
@@ -95,7 +106,10 @@ const AT_ONCE = { ballots: 200, receipts: 4 }
 const PAUSE_MS = 200
 const PATIENCE_MS = 300_000
 
-/** Casts ballots through all nodes, and returns the receipt of each one. Fails with the code of a refusal, such as `not-open`. */
+/**
+ * Casts ballots through all nodes, and returns the receipt of each one. Fails with the code of a refusal,
+ * such as `not-open`.
+ */
 export async function castAll(
   { trust, addresses, transport }: Pick<Offices, 'trust' | 'addresses' | 'transport'>,
   ballots: readonly AnyBallot[],

@@ -1,4 +1,7 @@
-/** The package that `npm pack` makes of a built checkout, as somebody with Node.js and npm alone installs and uses it. */
+/**
+ * The package that `npm pack` makes of a built checkout, as somebody with Node.js and npm alone installs and
+ * uses it.
+ */
 import { strict as assert } from 'node:assert'
 import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
@@ -43,7 +46,8 @@ describe('the package', function () {
   before('npm packs the build', async () => {
     requireBuild()
     directory = await mkdtemp(join(tmpdir(), 'psephos-package-'))
-    // Without scripts, of which `prepack` would build everything again. CI installs the package from git, which runs them.
+    // Without scripts, of which `prepack` would build everything again. CI installs the package from git,
+    // which runs them.
     await run(ROOT, 'npm', 'pack', '--ignore-scripts', '--silent', '--pack-destination', directory)
     packed = join(directory, (await readdir(directory)).find((name) => name.endsWith('.tgz')) ?? '')
   })

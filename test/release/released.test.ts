@@ -1,4 +1,7 @@
-/** This release beside the released one, as real processes: both in one network, and one after the other in one home. */
+/**
+ * This release beside the released one, as real processes: both in one network, and one after the other in
+ * one home.
+ */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,7 +11,10 @@ import { anOpenElection, aStartedTown, DRAFT, type Prepared, someOffices, type T
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { requireReleased } from '../support/releases/released.ts'
 
-/** An election is open so long, in seconds: for a few ballots, each from a process that takes a second or two to start. */
+/**
+ * An election is open so long, in seconds: for a few ballots, each from a process that takes a second or two
+ * to start.
+ */
 const OPEN_FOR = 30
 
 /** A client's program, and the only peers that it asks. */

@@ -1,6 +1,6 @@
 /**
- * One wall clock for a test and all processes that it starts, which the test can put forward. So elections last for
- * hours, no command is late on a slow machine, and the test never waits for a time.
+ * One wall clock for a test and all processes that it starts, which the test can put forward. So elections
+ * last for hours, no command is late on a slow machine, and the test never waits for a time.
  */
 import { renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

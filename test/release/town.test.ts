@@ -1,6 +1,7 @@
 /**
- * This release in the town of `town/plan.ts`. It goes on with all files that 30508cf left there, and every command and
- * route answers with the fields, columns and metrics that it had in 30508cf (`test/fixtures/make-30508cf.ts`).
+ * This release in the town of `town/plan.ts`. It goes on with all files that 30508cf left there, and every
+ * command and route answers with the fields, columns and metrics that it had in 30508cf
+ * (`test/fixtures/make-30508cf.ts`).
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'

@@ -1,4 +1,7 @@
-/** Daemons of 30508cf and of this release in one network, and its upgrade to protocol version 4 during elections. */
+/**
+ * Daemons of 30508cf and of this release in one network, and its upgrade to protocol version 4 during
+ * elections.
+ */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { officialRefusals } from '../e2e/official-tool.ts'
@@ -12,7 +15,10 @@ import { DRAFTS, HOME, letterOf, REGISTRAR, voting } from './town/plan.ts'
 import { type Drafted, Stage, WAIT_MS } from './town/stage.ts'
 
 const SECOND = '--home ./town/node-2'
-/** How far ahead the upgrade is proposed. Ten blocks must remain after the approval, so a slow machine needs more. */
+/**
+ * How far ahead the upgrade is proposed. Ten blocks must remain after the approval, so a slow machine needs
+ * more.
+ */
 const BLOCKS_AHEAD = [16, 40, 120]
 
 /** Both releases in one directory. */
@@ -140,7 +146,8 @@ async function assertOldClientStops(old: Stage, { ranked }: Ids): Promise<void> 
   }
   const upgradeNeeded = /^error: upgrade-needed: .* protocol version 4.*install a newer one/m
   assert.match(await errorOf(`light sync ${HOME} --store ./old-store`), upgradeNeeded)
-  // It asks two questions at once, and reports the first failure. It cannot decode the answer with the record.
+  // It asks two questions at once, and reports the first failure. It cannot decode the answer with the
+  // record.
   const undecodable = /^error: untrusted-answer: .*Invalid list length/m
   const error = await errorOf(voting(ranked, letterOf('ranked', 1), '[[1,2,3]]'))
   assert.ok(upgradeNeeded.test(error) || undecodable.test(error), error)

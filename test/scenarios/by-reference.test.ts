@@ -1,4 +1,6 @@
-/** Blocks travel by reference: what a validator lacks it fetches, and what nobody has does not become final. */
+/**
+ * Blocks travel by reference: what a validator lacks it fetches, and what nobody has does not become final.
+ */
 import { strict as assert } from 'node:assert'
 import { decodeMessage, encodeMessage, proposerOf, statementBytes } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
@@ -21,7 +23,10 @@ import {
 const WITHHOLDER = 3
 const N = 4
 
-/** An open election, then three of the four validators: a quorum needs all of them. From then on one of them may be deaf to ballots. */
+/**
+ * An open election, then three of the four validators: a quorum needs all of them. From then on one of them
+ * may be deaf to ballots.
+ */
 async function threeOfFour(
   voters: number,
   deaf?: number,

@@ -1,6 +1,7 @@
 /**
- * T30: every kind of adversary of the simulator as validator 4 of four whole nodes, one scenario each. What all of them must leave
- * alone: one block a height, one state, no correct validator that contradicts itself, and a chain that goes on.
+ * T30: every kind of adversary of the simulator as validator 4 of four whole nodes, one scenario each. What
+ * all of them must leave alone: one block a height, one state, no correct validator that contradicts itself,
+ * and a chain that goes on.
  */
 import { strict as assert } from 'node:assert'
 import { decodeMessage, type StatementKind } from '../../consensus/index.ts'

@@ -32,7 +32,9 @@ function aSharedChain(genesis: Genesis, length: number): MadeChain {
   return made
 }
 
-/** A network of which only one validator is a node; its peers are made up, and so is the chain that they have. */
+/**
+ * A network of which only one validator is a node; its peers are made up, and so is the chain that they have.
+ */
 function aStage(length = LENGTH): { readonly network: NodeNetwork; readonly made: MadeChain } {
   const network = aNodeNetwork(4)
   return { network, made: aSharedChain(network.genesis, length) }
@@ -133,7 +135,9 @@ describe('a node far behind', function () {
   })
 })
 
-/** A way to answer requests for blocks, and whether a peer that does so breaks a rule for which it is cut off. */
+/**
+ * A way to answer requests for blocks, and whether a peer that does so breaks a rule for which it is cut off.
+ */
 interface Attack {
   readonly serve: (made: MadeChain, network: NodeNetwork) => RequestHandler
   readonly claimed?: number

@@ -1,4 +1,7 @@
-/** T24 Trustees whose daemons were away: they go on from what is finalised, and say nothing about what is past. */
+/**
+ * T24 Trustees whose daemons were away: they go on from what is finalised, and say nothing about what is
+ * past.
+ */
 import { strict as assert } from 'node:assert'
 import { decodeTransaction } from '../../core/ledger/index.ts'
 import { decodeTransactionBatch, type Transport } from '../../network/index.ts'

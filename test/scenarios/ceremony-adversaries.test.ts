@@ -1,4 +1,7 @@
-/** Dishonest trustees among honest ones (T17 to T20): in elections in which the others are enough, and in others in which they are not. */
+/**
+ * Dishonest trustees among honest ones (T17 to T20): in elections in which the others are enough, and in
+ * others in which they are not.
+ */
 
 import { strict as assert } from 'node:assert'
 import { createUuid } from '../../core/election/index.ts'

@@ -18,13 +18,19 @@ import {
 const STEPS = ['certificates', 'commitments', 'dealings', 'keys'] as const
 const ALL = [0, 1, 2, 3]
 
-/** When in a step: as soon as the node has the block that begins it, or when it has handed in its own part and told nobody. */
+/**
+ * When in a step: as soon as the node has the block that begins it, or when it has handed in its own part and
+ * told nobody.
+ */
 type Moment = 'begins' | 'handed in'
 
 /** Who is killed in a step, given the height of the next block. */
 type Victims = (height: number) => readonly number[]
 
-/** Drafts an election, kills the victims once in each step of its ceremony, and starts them again: at once, or long after the deadline. */
+/**
+ * Drafts an election, kills the victims once in each step of its ceremony, and starts them again: at once, or
+ * long after the deadline.
+ */
 async function killInEachStep(
   network: NodeNetwork,
   nodes: MortalNodes,

@@ -37,7 +37,8 @@ describe('the closing time', function () {
     stopsAt = draft.closesAt - 1
     await castThrough(network, 0, uuid, 0, [[1, 0]])
     await network.runUntil(() => network.record(0, uuid)?.ballots === 1, 20_000, 'the ballot in time')
-    // A quorum is missing while the election closes. Then a friend votes, and the faulty validator proposes first.
+    // A quorum is missing while the election closes. Then a friend votes, and the faulty validator proposes
+    // first.
     await network.run(draft.closesAt - 900 - clock.now())
     const away = [honest!, others[0]!]
     for (const index of away) await network.stop(index)

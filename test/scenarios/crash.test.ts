@@ -23,7 +23,9 @@ const VICTIM = 1
 /** With one more away nothing becomes final without the victim: at its return the height is still open. */
 const OTHERS = [0, 2]
 
-/** A transport of the victim that tells the checker everything sent, and sends nothing after the power cut. */
+/**
+ * A transport of the victim that tells the checker everything sent, and sends nothing after the power cut.
+ */
 function overheard(network: NodeNetwork, checker: ContradictionChecker, crash: CrashingDisk): Transport {
   return withFaults(network.hub.transport(nameOf(VICTIM)), {
     isAlone: () => crash.isDead(),
@@ -63,7 +65,8 @@ async function cutAt(moment: number, lost: Lost = 'nothing'): Promise<Outcome> {
     await network.run(250)
     const isLost = (part: Lost): boolean => lost === part || lost === 'both'
     const again = aCrashingDisk(
-      // It does not look out for its own key: what is judged are the guards. `own-key.test.ts` has what it would notice.
+      // It does not look out for its own key: what is judged are the guards. `own-key.test.ts` has what it
+      // would notice.
       isLost('last-signed record') ? { ...below, lastSigned: heedless(aDisk().lastSigned) } : below,
       isLost('journal') ? aVolatileJournal() : journal,
       Number.POSITIVE_INFINITY,

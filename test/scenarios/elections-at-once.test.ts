@@ -31,7 +31,9 @@ describe('elections at the same time', function () {
       aDraftFor(network, 20_000, {
         uuid: createUuid(seededRandom(`election ${number}`)),
         closesAt: network.clock.now() + 40_000,
-        ...{ mandatoryTrustees: [], trustees, trusteeThreshold: quorum(trustees.length) },
+        mandatoryTrustees: [],
+        trustees,
+        trusteeThreshold: quorum(trustees.length),
       }),
     )
     const rolls = ELECTIONS.map((number) => aRoll(number + VOTERS).slice(number))

@@ -1,4 +1,7 @@
-/** Validators that contradict themselves, among whole nodes: what the chain makes of them, and what it leaves alone. */
+/**
+ * Validators that contradict themselves, among whole nodes: what the chain makes of them, and what it leaves
+ * alone.
+ */
 import { strict as assert } from 'node:assert'
 import { readReport } from '../../apps/cli/operating/report.ts'
 import { reportText } from '../../apps/cli/operating/report-text.ts'
@@ -66,7 +69,9 @@ function nodesOf(network: NodeNetwork): readonly RunningNode[] {
   return [...network.running.values()].map(({ node }) => node)
 }
 
-/** Four validators, the last of which is the liar. Its messages are fastest, because nodes drop late commits. */
+/**
+ * Four validators, the last of which is the liar. Its messages are fastest, because nodes drop late commits.
+ */
 async function aNetworkWith(...kinds: Parameters<typeof twoTongued>[2]): Promise<NodeNetwork> {
   const network = aNodeNetwork(4, SILENT, ({ from }) => (from === nameOf(LIAR) ? 0 : 1))
   for (const index of HONEST) await network.start(index)
@@ -109,7 +114,10 @@ function hearPrepares(transport: Transport): Heard {
   return heard
 }
 
-/** The liar's payloads of two round changes for height 1, round 1: nothing was prepared; the block was prepared. */
+/**
+ * The liar's payloads of two round changes for height 1, round 1: nothing was prepared; the block was
+ * prepared.
+ */
 function twoRoundChanges(networkId: Uint8Array, { prepares, block }: Heard): readonly Uint8Array[] {
   assert.ok(block)
   const votes = [...prepares.values()].toSorted((a, b) => a.validator - b.validator)

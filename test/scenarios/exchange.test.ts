@@ -1,4 +1,7 @@
-/** Exchanges of tickets for credentials in whole networks, up to the result of the election: with trustees that die or cheat, and with an exchange that is abandoned. */
+/**
+ * Exchanges of tickets for credentials in whole networks, up to the result of the election: with trustees
+ * that die or cheat, and with an exchange that is abandoned.
+ */
 import { strict as assert } from 'node:assert'
 import { exchangeDrafts } from '../../apps/office/drafts/exchange-drafts.ts'
 import { toHex, unwrap } from '../../core/base/index.ts'
@@ -46,7 +49,9 @@ interface Drafted {
   readonly voters: readonly ExchangingVoter[]
 }
 
-/** Drafts an election with an exchange and its reserve. `threshold` of the four validators decrypt together. */
+/**
+ * Drafts an election with an exchange and its reserve. `threshold` of the four validators decrypt together.
+ */
 async function draftAll(network: NodeNetwork, threshold = 3): Promise<Drafted> {
   await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
   const now = network.clock.now()

@@ -28,7 +28,9 @@ async function aStranger(network: NodeNetwork): Promise<Transport> {
   return transport
 }
 
-/** A prepare for round `round` of a height, the first unless said otherwise, signed with the key of this name. */
+/**
+ * A prepare for round `round` of a height, the first unless said otherwise, signed with the key of this name.
+ */
 function aPrepare(
   network: NodeNetwork,
   validator: number,

@@ -7,7 +7,10 @@ import { decodeEnvelope, encodeEnvelope, type Transport } from '../../network/in
 import { SILENT } from '../../node/index.ts'
 import { aNodeNetwork, anOpenElection, castThrough, leastHeight } from '../support/node/node-network.ts'
 
-/** Answers the first prepare of each height with altered copies of the proposal that name an invented transaction. */
+/**
+ * Answers the first prepare of each height with altered copies of the proposal that name an invented
+ * transaction.
+ */
 function baitWith(strangers: readonly Transport[], copies: number): { sent: number } {
   const count = { sent: 0 }
   let proposal: { readonly message: Message & { kind: 'proposal' }; readonly block: Uint8Array } | undefined

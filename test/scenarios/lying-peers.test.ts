@@ -1,6 +1,7 @@
 /**
- * A client against peers that lie, each a file in test/support/liars: whatever is asked, no answer is ever a wrong one; where all lie, the
- * error says who and why; and one honest peer among those asked is enough for the right answer.
+ * A client against peers that lie, each a file in test/support/liars: whatever is asked, no answer is ever a
+ * wrong one; where all lie, the error says who and why; and one honest peer among those asked is enough for
+ * the right answer.
  */
 import { strict as assert } from 'node:assert'
 import { denier } from '../support/liars/denier.ts'

@@ -1,6 +1,6 @@
 /**
- * Validators that join, leave and rotate their keys while ballots flow: whole nodes on a virtual clock. No fork, no ballot lost, and clients
- * that know nothing but the genesis file follow across every change.
+ * Validators that join, leave and rotate their keys while ballots flow: whole nodes on a virtual clock. No
+ * fork, no ballot lost, and clients that know nothing but the genesis file follow across every change.
  */
 import { strict as assert } from 'node:assert'
 import { fromHex } from '../../core/base/index.ts'

@@ -1,4 +1,7 @@
-/** Elections with rankings in whole networks: trustees that die, cheat, or run alone while the ballots are shuffled. */
+/**
+ * Elections with rankings in whole networks: trustees that die, cheat, or run alone while the ballots are
+ * shuffled.
+ */
 import { strict as assert } from 'node:assert'
 import { createAnyBallot } from '../../core/election/any/index.ts'
 import { type ElectionDraft, electionOf, resultOf } from '../../core/ledger/index.ts'
@@ -45,7 +48,9 @@ async function vote(
   return draft
 }
 
-/** Waits for the result, which must have the rankings of both voters. Returns who shuffled, and the faults. */
+/**
+ * Waits for the result, which must have the rankings of both voters. Returns who shuffled, and the faults.
+ */
 async function outcome(network: NodeNetwork, draft: ElectionDraft): Promise<object> {
   await untilPhase(network, draft, 'tallied', 120_000)
   const record = network.record(anyNode(network), draft.uuid)!

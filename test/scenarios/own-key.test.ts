@@ -1,4 +1,7 @@
-/** One key on two machines, and homes out of backups (T31): whoever learns of it stops before it contradicts itself. */
+/**
+ * One key on two machines, and homes out of backups (T31): whoever learns of it stops before it contradicts
+ * itself.
+ */
 import { strict as assert } from 'node:assert'
 import { decodeMessage, encodeMessage, type Statement, statementBytes } from '../../consensus/index.ts'
 import { sign } from '../../core/crypto/index.ts'
@@ -205,7 +208,8 @@ describe('T31 a copied key', function () {
   it('T31 a validator that hears its own key above its record stops at once', async () => {
     const { network, home, original, transport, setDeaf } = await aStage()
     const copy = await home.copy()
-    // The copy does not look. The original does not hear the others for a while: the copy says first what it would say, too.
+    // The copy does not look. The original does not hear the others for a while: the copy says first what it
+    // would say, too.
     const opened = await copy.open()
     const disk = { ...opened, lastSigned: heedless(opened.lastSigned) }
     network.running.delete(VICTIM)

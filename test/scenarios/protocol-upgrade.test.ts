@@ -1,6 +1,7 @@
 /**
- * Old and new releases side by side in one network (T29): they change the protocol at the height that the validators agreed on, and those
- * that cannot go on stop there. In the version 2 of these tests blocks hold no evidence.
+ * Old and new releases side by side in one network (T29): they change the protocol at the height that the
+ * validators agreed on, and those that cannot go on stop there. In the version 2 of these tests blocks hold
+ * no evidence.
  */
 import { strict as assert } from 'node:assert'
 import type { Client } from '../../client/index.ts'

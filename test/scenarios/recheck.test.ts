@@ -21,7 +21,10 @@ interface Stage {
   readonly uuid: string
 }
 
-/** A certified chain with ballots of all voters, ten a block, which peers serve; `change` is what a quorum let pass. */
+/**
+ * A certified chain with ballots of all voters, ten a block, which peers serve; `change` is what a quorum let
+ * pass.
+ */
 async function aStage(change: (voter: number, ballot: Transaction) => Transaction = (_, ballot) => ballot) {
   const network = aNodeNetwork(4)
   const made = aChainWithElection(network.genesis, { voters: VOTERS })
@@ -33,7 +36,9 @@ async function aStage(change: (voter: number, ballot: Transaction) => Transactio
   return { ...stage, ballots }
 }
 
-/** A verifier that says which ballots it has verified, how urgent they were, and at which height the node was. */
+/**
+ * A verifier that says which ballots it has verified, how urgent they were, and at which height the node was.
+ */
 function aWatchedVerifier(
   network: NodeNetwork,
   height: () => number,

@@ -16,7 +16,10 @@ import {
 
 const REPAIRED = 3
 
-/** Stops a node, starts it on another disk, and gives the heights that it spoke at until it and the others have reached a height. */
+/**
+ * Stops a node, starts it on another disk, and gives the heights that it spoke at until it and the others
+ * have reached a height.
+ */
 async function spokenAt(network: NodeNetwork, disk: Disk, until: number): Promise<readonly number[]> {
   const heights: number[] = []
   const transport = withFaults(network.hub.transport(nameOf(REPAIRED)), {

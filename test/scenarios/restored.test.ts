@@ -1,4 +1,7 @@
-/** Validators whose homes were restored from a backup: what they signed after it is on no disk, and must not be contradicted. */
+/**
+ * Validators whose homes were restored from a backup: what they signed after it is on no disk, and must not
+ * be contradicted.
+ */
 
 import { strict as assert } from 'node:assert'
 import { SILENCE } from '../../node/agreement/journal-record.ts'
@@ -36,8 +39,9 @@ interface Outcome {
 type Restore = (database: Database) => Disk & { readonly locked?: LockedGuards }
 
 /**
- * Takes a backup of a running validator, cuts its power at a moment after that, restores the backup, and lets the network finalise
- * more. The height under way at the cut stays open until then: without the victim there is no quorum.
+ * Takes a backup of a running validator, cuts its power at a moment after that, restores the backup, and lets
+ * the network finalise more. The height under way at the cut stays open until then: without the victim there
+ * is no quorum.
  */
 async function restoredAfter(moment: number, restore: Restore): Promise<Outcome> {
   const network = aNodeNetwork(4)
@@ -125,8 +129,8 @@ interface BothOutcome {
 }
 
 /**
- * Takes backups of two running validators of four, cuts the power of both at one moment, restores both, and sees that they wait; then one of them goes
- * first.
+ * Takes backups of two running validators of four, cuts the power of both at one moment, restores both, and
+ * sees that they wait; then one of them goes first.
  */
 async function bothRestoredAfter(moment: number): Promise<BothOutcome> {
   const network = aNodeNetwork(4)

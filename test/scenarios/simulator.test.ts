@@ -1,4 +1,7 @@
-/** Twelve seeds of the simulator, which have every fault, that a seed is one run and no other, and what the command says. */
+/**
+ * Twelve seeds of the simulator, which have every fault, that a seed is one run and no other, and what the
+ * command says.
+ */
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'

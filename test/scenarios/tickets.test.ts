@@ -1,4 +1,7 @@
-/** Voters on paper who are struck off by their tickets, in networks of whole nodes: after an upgrade while people vote, and with a trustee that dies. */
+/**
+ * Voters on paper who are struck off by their tickets, in networks of whole nodes: after an upgrade while
+ * people vote, and with a trustee that dies.
+ */
 import { strict as assert } from 'node:assert'
 import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../core/election/any/index.ts'
 import { compareCredentials } from '../../core/election/index.ts'
@@ -39,7 +42,11 @@ async function open(
   const opensAt = network.clock.now() + 15_000
   const trustees = [0, 1, 2, 3].map(trusteeAt)
   const draft = aDraft({
-    ...{ mandatoryTrustees: [], trustees, trusteeThreshold: 2, opensAt, closesAt: opensAt + openMs },
+    mandatoryTrustees: [],
+    trustees,
+    trusteeThreshold: 2,
+    opensAt,
+    closesAt: opensAt + openMs,
     ...changes,
   })
   const { draft: first, chunks, signatures } = aPreparation(network.networkId, draft, roll)

@@ -1,4 +1,7 @@
-/** Trustees without validators: the code of `psephos trustee run` as clients of whole nodes, over a network and a clock in memory. */
+/**
+ * Trustees without validators: the code of `psephos trustee run` as clients of whole nodes, over a network
+ * and a clock in memory.
+ */
 import { strict as assert } from 'node:assert'
 import { createClientBoard } from '../../apps/office/trustee/client-board.ts'
 import { createRecount, trusteeViews } from '../../client/index.ts'

@@ -1,6 +1,6 @@
 /**
- * What trustees refuse to decrypt, whoever certified it (T22). A trustee's own chain, in the tests of `trustee-alone`, shows that it decrypts what it
- * should.
+ * What trustees refuse to decrypt, whoever certified it (T22). A trustee's own chain, in the tests of
+ * `trustee-alone`, shows that it decrypts what it should.
  */
 
 import { strict as assert } from 'node:assert'
@@ -25,7 +25,10 @@ import { aDraftOn, finaliseWaiting, passTo, recordOn, startTrusteeOn } from '../
 const NAMES = ['City', 'Bar', 'Paper']
 const HOUR_MS = 3_600_000
 
-/** An open election on two chains: the network's, and one that begins in the same way and goes on as faulty validators like. */
+/**
+ * An open election on two chains: the network's, and one that begins in the same way and goes on as faulty
+ * validators like.
+ */
 interface Stage {
   readonly network: NodeChain
   readonly other: NodeChain
@@ -35,7 +38,10 @@ interface Stage {
   readonly ballots: readonly [Ballot, Ballot, Ballot]
 }
 
-/** `signers`: the first validators, of four, that go on with the other chain; two of them show it as if nobody else were there. */
+/**
+ * `signers`: the first validators, of four, that go on with the other chain; two of them show it as if nobody
+ * else were there.
+ */
 async function aStage(signers: readonly number[]): Promise<Stage> {
   const genesis = aGenesis({ validators: 4 })
   const network = await aNodeChain({ genesis, signers: [0, 1, 2] })

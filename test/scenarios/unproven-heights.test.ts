@@ -1,4 +1,7 @@
-/** Strangers claim blocks that do not exist, or send real ones slowly. A validator must still catch up and vote. */
+/**
+ * Strangers claim blocks that do not exist, or send real ones slowly. A validator must still catch up and
+ * vote.
+ */
 import { encodeBlock } from '../../core/ledger/index.ts'
 import { encodeCertifiedBlock, encodeStatus } from '../../network/index.ts'
 import { sleep } from '../../node/clock.ts'

@@ -1,4 +1,7 @@
-/** Machines with the wrong time: a node learns so from the others, who do not doubt their own clocks, and a network goes on when all of them jump. */
+/**
+ * Machines with the wrong time: a node learns so from the others, who do not doubt their own clocks, and a
+ * network goes on when all of them jump.
+ */
 import { strict as assert } from 'node:assert'
 import type { Clock } from '../../node/index.ts'
 import { aNodeNetwork, leastHeight } from '../support/node/node-network.ts'

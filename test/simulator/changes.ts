@@ -1,7 +1,7 @@
 /**
- * How the validators of a run change: who takes a seat, who gives one up, and what keeps the adversaries few enough. A change is a wish of
- * the validators' operators. What comes of it depends on the run: nobody takes a seat who is not there in time. So each wish is looked at again
- * when its turn comes.
+ * How the validators of a run change: who takes a seat, who gives one up, and what keeps the adversaries few
+ * enough. A change is a wish of the validators' operators. What comes of it depends on the run: nobody takes
+ * a seat who is not there in time. So each wish is looked at again when its turn comes.
  */
 import { maxFaulty } from '../../consensus/index.ts'
 import type { Dice } from './types.ts'
@@ -12,7 +12,10 @@ export interface SeatChange {
   readonly joining?: string
 }
 
-/** A change, when it is agreed on, and how many blocks more than the notice there shall be until it is in force. */
+/**
+ * A change, when it is agreed on, and how many blocks more than the notice there shall be until it is in
+ * force.
+ */
 export interface Wish extends SeatChange {
   readonly atMs: number
   readonly blocks: number

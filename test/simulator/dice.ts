@@ -1,6 +1,6 @@
 /**
- * The only source of chance of a run. sfc32 (C. Doty-Humphrey, PractRand), keyed by SHA-256 of a name, so that dice of one name always
- * fall alike and a fork does not depend on how often its parent was thrown.
+ * The only source of chance of a run. sfc32 (C. Doty-Humphrey, PractRand), keyed by SHA-256 of a name, so
+ * that dice of one name always fall alike and a fork does not depend on how often its parent was thrown.
  */
 import { createHash } from 'node:crypto'
 import { assert } from '../../core/base/index.ts'

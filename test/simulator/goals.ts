@@ -1,6 +1,7 @@
 /**
- * When the liveness phase may end: everybody has new blocks, what correct nodes accepted is final, an election that is due to close in
- * the run is tallied. These are the run's own reasons to stop early; whether promises were kept is for the checkers to say.
+ * When the liveness phase may end: everybody has new blocks, what correct nodes accepted is final, an
+ * election that is due to close in the run is tallied. These are the run's own reasons to stop early; whether
+ * promises were kept is for the checkers to say.
  */
 
 import { toHex } from '../../core/base/index.ts'

@@ -1,4 +1,6 @@
-/** `npm run simulate`: see cli.ts. A process that was started to run seeds for another one does that instead. */
+/**
+ * `npm run simulate`: see cli.ts. A process that was started to run seeds for another one does that instead.
+ */
 import { main } from './cli.ts'
 import { ELECTIONS, NETWORKS } from './simulations.ts'
 import { beWorker, WORKER_ARGUMENT } from './workers.ts'

@@ -1,6 +1,7 @@
 /**
- * What happens in a run, out of its seed: how many validators, who of them is an adversary of which kind, what fails when, who casts
- * a ballot where. Everything is decided here, before the run, but for what the network does to each message.
+ * What happens in a run, out of its seed: how many validators, who of them is an adversary of which kind,
+ * what fails when, who casts a ballot where. Everything is decided here, before the run, but for what the
+ * network does to each message.
  */
 import { maxFaulty } from '../../consensus/index.ts'
 import { type Wish, wishes } from './changes.ts'
@@ -41,7 +42,10 @@ export type Event = { readonly atMs: number } & (
     }
   | { readonly type: 'cast'; readonly seat: string; readonly voter: number; readonly version: number }
   | { readonly type: 'arrive'; readonly seat: string }
-  /** The wall clocks of these seats are set ahead by so much, or back where it is negative, and set right again later. */
+  /**
+   * The wall clocks of these seats are set ahead by so much, or back where it is negative, and set right
+   * again later.
+   */
   | {
       readonly type: 'clocks'
       readonly seats: readonly string[]
@@ -95,7 +99,10 @@ export interface Plan {
 
 /** The most that correct clocks are wrong, unless they were set so. */
 export const MAX_SKEW_MS = 400
-/** Voters of the prepared roll, and how many of them ever vote in a run: ballots are costly to make and kept in the process. */
+/**
+ * Voters of the prepared roll, and how many of them ever vote in a run: ballots are costly to make and kept
+ * in the process.
+ */
 export const VOTERS = 24
 const VERSIONS = 2
 export const ACTIVE_VOTERS = 12
@@ -107,13 +114,19 @@ const LATE_MS = 600
 const REGISTRARS: readonly string[] = ['registrar 1', 'registrar 2', 'registrar 3']
 /** An election that closes outside the run. */
 const FAR_MS = 1_800_000
-/** Where validators change: how many have no seat at first, and how often such a one is an adversary if there may be any. */
+/**
+ * Where validators change: how many have no seat at first, and how often such a one is an adversary if there
+ * may be any.
+ */
 const NEWCOMERS: Range = [2, 3]
 const FAULTY_NEWCOMER = 0.3
 /** A newcomer begins with an empty disk, at most so late. */
 const LAST_ARRIVAL_MS = 9000
 
-/** How wrong clocks are set: a time server that corrects drift, one that was out of reach, a machine with another time zone. */
+/**
+ * How wrong clocks are set: a time server that corrects drift, one that was out of reach, a machine with
+ * another time zone.
+ */
 const WRONG_MS: readonly Range[] = [
   [1000, 10_000],
   [60_000, 600_000],
@@ -228,7 +241,10 @@ function lateBallots(dice: Dice, seats: readonly Seat[], closesAfterMs: number):
   }))
 }
 
-/** Groups of voters on paper. Mostly two registrars name them, which is enough, each some time before the closing. */
+/**
+ * Groups of voters on paper. Mostly two registrars name them, which is enough, each some time before the
+ * closing.
+ */
 function strikes(
   dice: Dice,
   seats: readonly Seat[],

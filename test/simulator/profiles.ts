@@ -1,6 +1,6 @@
 /**
- * Profiles: how much of which faults a run has. A profile gives ranges; the plan throws the dice. A run without a named profile
- * takes one by weight.
+ * Profiles: how much of which faults a run has. A profile gives ranges; the plan throws the dice. A run
+ * without a named profile takes one by weight.
  */
 
 import { assert } from '../../core/base/index.ts'
@@ -36,7 +36,10 @@ export interface Profile {
   /** In a hundred: an observer comes late; the election closes before the end. */
   readonly observer: number
   readonly closing: number
-  /** When it closes after the beginning of the run, if it does; and how long faults last, instead of the usual ranges. */
+  /**
+   * When it closes after the beginning of the run, if it does; and how long faults last, instead of the usual
+   * ranges.
+   */
   readonly closesAfterMs?: Range
   readonly safetySeconds?: Range
   /** How often wall clocks are set wrong. */
@@ -47,7 +50,10 @@ export interface Profile {
   readonly isUpgrading?: true
   /** How often validators join, leave or hand over their seats; their number stays without it. */
   readonly changes?: Range
-  /** How many groups of voters vote on paper. The roll then comes from an exchange, and registrars name tickets. */
+  /**
+   * How many groups of voters vote on paper. The roll then comes from an exchange, and registrars name
+   * tickets.
+   */
   readonly onPaper?: Range
 }
 
@@ -226,7 +232,9 @@ export function profileNames(kinds: Readonly<Record<string, AdversaryKind>>): re
   return [...Object.keys(PROFILES), ...Object.keys(kinds)]
 }
 
-/** A profile by name; the name of a kind of adversary is the profile in which there is that kind and no other. */
+/**
+ * A profile by name; the name of a kind of adversary is the profile in which there is that kind and no other.
+ */
 export function profileNamed(name: string, kinds: Readonly<Record<string, AdversaryKind>>): Profile {
   const profile = PROFILES[name] ?? (Object.hasOwn(kinds, name) ? { ...BYZANTINE, only: name } : undefined)
   assert(profile !== undefined, `there is a profile ${name}`)

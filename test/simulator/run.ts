@@ -1,10 +1,12 @@
 /**
- * One run: a seed becomes a plan, the plan a world, and checkers watch what happens. First the safety phase, with faults; then
- * `healed`, and within a stated time everything must become final. The first broken promise ends the run.
+ * One run: a seed becomes a plan, the plan a world, and checkers watch what happens. First the safety phase,
+ * with faults; then `healed`, and within a stated time everything must become final. The first broken promise
+ * ends the run.
  *
- * The bound of the liveness phase, `livenessMs`: how long a start waits for the others, and catching up; what was offered in vain is
- * offered again (gossip, then the trustees); then rounds of the longest timeout: two until all are in one round, and for each of
- * the heights that are needed in a row one round for each adversary and one more. It is a bound, not an expectation.
+ * The bound of the liveness phase, `livenessMs`: how long a start waits for the others, and catching up; what
+ * was offered in vain is offered again (gossip, then the trustees); then rounds of the longest timeout: two
+ * until all are in one round, and for each of the heights that are needed in a row one round for each
+ * adversary and one more. It is a bound, not an expectation.
  */
 import { maxDelayMs } from '../../node/agreement/block-times.ts'
 import {
@@ -56,19 +58,31 @@ export interface Outcome {
   readonly faults: Faults
   readonly rules: Readonly<Record<string, number>>
   readonly adversaries: readonly string[]
-  /** How long it took, after faults ended, until everything was final; undefined where it did not come to that. */
+  /**
+   * How long it took, after faults ended, until everything was final; undefined where it did not come to
+   * that.
+   */
   readonly livenessMs: number | undefined
   /** Whether the election was tallied in the run. */
   readonly isTallied: boolean
 }
 
-/** How long catching up takes at most when nothing is lost: a poll, requests for a few dozen blocks, a wait for a peer that gives nothing. */
+/**
+ * How long catching up takes at most when nothing is lost: a poll, requests for a few dozen blocks, a wait
+ * for a peer that gives nothing.
+ */
 const CATCH_UP_MS: number = 2 * STATUS_INTERVAL_MS
-/** Heights in a row that the slowest goal needs: the decryptions after the closing, and a block that shows them. */
+/**
+ * Heights in a row that the slowest goal needs: the decryptions after the closing, and a block that shows
+ * them.
+ */
 const NEEDED_HEIGHTS = 3
 /** Further heights with tickets: two shuffles, two decryptions, and a block that sorts the ballots. */
 const TICKET_HEIGHTS = 5
-/** The longest pause before a lost ballot is sent again: pauses double, and faults last for less than the first two. */
+/**
+ * The longest pause before a lost ballot is sent again: pauses double, and faults last for less than the
+ * first two.
+ */
 const LOST_BALLOT_MS: number = 4 * REPUBLISH_AFTER_MS
 /** How often it is looked whether the goals are reached. */
 const LOOK_EVERY_MS = 100

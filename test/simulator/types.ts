@@ -1,23 +1,30 @@
 /**
- * The nouns of the simulator. A run is a world (nodes, network, disks, clock) that a plan drives, and a stream of happenings that
- * checkers judge. The world tells what an outsider with a magnifying glass could see: bytes that leave, bytes that become durable,
- * blocks that are committed. Checkers get those and the facts below, and call none of the code that they judge.
+ * The nouns of the simulator. A run is a world (nodes, network, disks, clock) that a plan drives, and a
+ * stream of happenings that checkers judge. The world tells what an outsider with a magnifying glass could
+ * see: bytes that leave, bytes that become durable, blocks that are committed. Checkers get those and the
+ * facts below, and call none of the code that they judge.
  */
 import type { Timing } from '../../consensus/index.ts'
 
 /**
- * Who takes part. `index`: the number of the validator, by which its key is found; an observer has none. The first `n` are those of the genesis
- * file, the others may join.
+ * Who takes part. `index`: the number of the validator, by which its key is found; an observer has none. The
+ * first `n` are those of the genesis file, the others may join.
  */
 export interface Seat {
   /** The name of its transport: `validator 3`, `validator 3 twin`, `observer 1`. */
   readonly name: string
   readonly index: number | undefined
-  /** `puppet`: a node whose mouth and ears an adversary owns. A twin is a puppet that shares its index with another one. */
+  /**
+   * `puppet`: a node whose mouth and ears an adversary owns. A twin is a puppet that shares its index with
+   * another one.
+   */
   readonly role: 'correct' | 'puppet' | 'observer'
 }
 
-/** What is fixed before a run begins. Everything here is public in a real network, but for `voters` and `validBallots`. */
+/**
+ * What is fixed before a run begins. Everything here is public in a real network, but for `voters` and
+ * `validBallots`.
+ */
 export interface Facts {
   /** How many validators there are when the run begins. */
   readonly n: number
@@ -26,7 +33,10 @@ export interface Facts {
   readonly networkId: Uint8Array
   /** Ed25519 public keys by index, of all who ever may be validators. */
   readonly validatorKeys: readonly Uint8Array[]
-  /** How the validators change who they are: the notice they have to give, and how many decisions there were before the run. */
+  /**
+   * How the validators change who they are: the notice they have to give, and how many decisions there were
+   * before the run.
+   */
   readonly governance: { readonly noticeBlocks: number; readonly decisions: number }
   /** Every run begins on a chain of this height with the election open; checkers judge the heights above. */
   readonly startHeight: number
@@ -37,7 +47,10 @@ export interface Facts {
   readonly version: number
   /** The first height of protocol version 2; absent where the run stays with its version. */
   readonly upgradeFrom?: number
-  /** If the roll comes from an exchange: the credential of each ticket, which only voters know, and how many registrars must name one. Hexadecimal. */
+  /**
+   * If the roll comes from an exchange: the credential of each ticket, which only voters know, and how many
+   * registrars must name one. Hexadecimal.
+   */
   readonly tickets?: { readonly credentials: ReadonlyMap<string, string>; readonly threshold: number }
   readonly election: {
     readonly uuid: string
@@ -46,10 +59,15 @@ export interface Facts {
     /** Number of answers of its one question. */
     readonly answers: number
   }
-  /** How far a block's time may be ahead of a correct clock; how far correct clocks are wrong at most, unless they were set so. */
+  /**
+   * How far a block's time may be ahead of a correct clock; how far correct clocks are wrong at most, unless
+   * they were set so.
+   */
   readonly maxLeadMs: number
   readonly maxSkewMs: number
-  /** How old a new block may be when it arrives in a round, if the election was due to close since its time. */
+  /**
+   * How old a new block may be when it arrives in a round, if the election was due to close since its time.
+   */
   readonly maxDelayMs: (round: number) => number
   /** Milliseconds of virtual time after `heal` within which everything must have become final. */
   readonly livenessMs: number
@@ -76,12 +94,18 @@ export interface QueueFill {
   readonly limit: number
 }
 
-/** What happens, in order. `seat` is the name of a correct node or observer: what adversaries do is no happening. */
+/**
+ * What happens, in order. `seat` is the name of a correct node or observer: what adversaries do is no
+ * happening.
+ */
 export type Happening = { readonly atMs: number } & (
   | { readonly type: 'started'; readonly seat: string; readonly height: number }
   /** Killed, or its power cut. What was not durable is gone. */
   | { readonly type: 'killed'; readonly seat: string }
-  /** Stopped by itself: the code and text of its error. `isExpected`: its disk had been made to fail, or its release to be too old. */
+  /**
+   * Stopped by itself: the code and text of its error. `isExpected`: its disk had been made to fail, or its
+   * release to be too old.
+   */
   | {
       readonly type: 'failed'
       readonly seat: string
@@ -89,7 +113,10 @@ export type Happening = { readonly atMs: number } & (
       readonly detail: string
       readonly isExpected: boolean
     }
-  /** The private key is about to be used: the bytes, and how many journal records were not durable at that moment. */
+  /**
+   * The private key is about to be used: the bytes, and how many journal records were not durable at that
+   * moment.
+   */
   | {
       readonly type: 'signing'
       readonly seat: string
@@ -113,9 +140,15 @@ export type Happening = { readonly atMs: number } & (
       readonly stateRoot: string
       readonly undurable: number
     }
-  /** A validator's wall clock was set: it is ahead by so much beside its usual skew, or behind where that is negative. */
+  /**
+   * A validator's wall clock was set: it is ahead by so much beside its usual skew, or behind where that is
+   * negative.
+   */
   | { readonly type: 'clock'; readonly seat: string; readonly wrongMs: number }
-  /** A voter handed a ballot to a correct node; the pool's answer. Or a friend to an adversary, which tells nobody: `kept`. */
+  /**
+   * A voter handed a ballot to a correct node; the pool's answer. Or a friend to an adversary, which tells
+   * nobody: `kept`.
+   */
   | { readonly type: 'cast'; readonly seat: string; readonly ballot: MadeBallot; readonly outcome: string }
   /** Evidence of equivocation that a node produced: encoded. */
   | { readonly type: 'evidence'; readonly seat: string; readonly evidence: Uint8Array }
@@ -179,7 +212,10 @@ export interface Gossiped {
   readonly payload: Uint8Array
 }
 
-/** A message for some: `to` are names of seats; it leaves after `afterMs` (0 unless given) and meets the network's faults. */
+/**
+ * A message for some: `to` are names of seats; it leaves after `afterMs` (0 unless given) and meets the
+ * network's faults.
+ */
 export interface Sending extends Gossiped {
   readonly to: readonly string[]
   readonly afterMs?: number
@@ -188,8 +224,8 @@ export interface Sending extends Gossiped {
 /** What an adversary has beside the puppet. */
 export interface Hands {
   /**
-   * `index`: the place under which it votes at the next height. One that has no seat any more, or none yet, goes on under a place that it had or
-   * would have.
+   * `index`: the place under which it votes at the next height. One that has no seat any more, or none yet,
+   * goes on under a place that it had or would have.
    */
   readonly self: Seat
   /** Validators of the next height. */
@@ -207,11 +243,15 @@ export interface Hands {
   height(): number
   /** Signs anything with the validator's key: no guard is asked. */
   sign(bytes: Uint8Array): Uint8Array
-  /** Another valid block for the same height as this one, by another time: bytes. Undefined where the puppet's head has moved. */
+  /**
+   * Another valid block for the same height as this one, by another time: bytes. Undefined where the puppet's
+   * head has moved.
+   */
   otherBlock(block: Uint8Array): Promise<Uint8Array | undefined>
   /**
-   * A block on the puppet's head with these transactions and time, whose proofs nobody looked at, with the roots that follow if they
-   * hold: bytes. Undefined where the ledger's cheap rules refuse one of them, or the time is not above the head's.
+   * A block on the puppet's head with these transactions and time, whose proofs nobody looked at, with the
+   * roots that follow if they hold: bytes. Undefined where the ledger's cheap rules refuse one of them, or
+   * the time is not above the head's.
    */
   forgedBlock(transactions: readonly Uint8Array[], timeMs: number): Promise<Uint8Array | undefined>
   /** Ballots of a voter whose proofs do not hold. */
@@ -225,8 +265,9 @@ export interface Hands {
 }
 
 /**
- * A validator that may do anything but forge the signatures of others. It is a whole node, the puppet; what the puppet would
- * send passes through `say`, what it would hear through `hear`. The puppet never hears its own index from others.
+ * A validator that may do anything but forge the signatures of others. It is a whole node, the puppet; what
+ * the puppet would send passes through `say`, what it would hear through `hear`. The puppet never hears its
+ * own index from others.
  */
 export interface Adversary {
   /** What leaves instead of a message of the puppet. Without it: the message, to all. */
@@ -237,12 +278,16 @@ export interface Adversary {
   tick?(hands: Hands): Promise<readonly Sending[]> | readonly Sending[]
 }
 
-/** Whether a message from one seat to another arrives at that time, as far as a kind's own schedule of partitions says. */
+/**
+ * Whether a message from one seat to another arrives at that time, as far as a kind's own schedule of
+ * partitions says.
+ */
 export type Reaches = (from: string, to: string, atMs: number) => boolean
 
 /**
- * One life of an adversary; those of one kind in one run may conspire through what the factory closes over. `reaches`: partitions
- * that the attack needs; they hold for everything that travels between any two seats until `healed`.
+ * One life of an adversary; those of one kind in one run may conspire through what the factory closes over.
+ * `reaches`: partitions that the attack needs; they hold for everything that travels between any two seats
+ * until `healed`.
  */
 export type CreateAdversary = (() => Adversary) & { readonly reaches?: Reaches }
 

@@ -1,6 +1,6 @@
 /**
- * Runs on several processes: a process has one thread of its own, and remembers what it has prepared and verified. With one job
- * everything happens in this process.
+ * Runs on several processes: a process has one thread of its own, and remembers what it has prepared and
+ * verified. With one job everything happens in this process.
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import type { WriteLine } from './world/trace.ts'
@@ -35,7 +35,9 @@ export interface Work<O> {
 
 /** One seed takes a second or so; a process that is silent for so long hangs. */
 const MAX_SILENCE_MS = 300_000
-/** Room for what lives shortly: runs make much of it, and the collector copies what it finds alive each time. */
+/**
+ * Room for what lives shortly: runs make much of it, and the collector copies what it finds alive each time.
+ */
 const YOUNG_MIB = 64
 /** The argument of a process that runs seeds for another one. */
 export const WORKER_ARGUMENT = '--worker'
@@ -65,7 +67,10 @@ export async function work<O extends Judged>(
   await Promise.all(Array.from({ length: Math.min(jobs, count) }, () => serve(runner, take, give)))
 }
 
-/** Gives tasks to a process, one after the other. A process that dies over a seed has failed it, and another one goes on. */
+/**
+ * Gives tasks to a process, one after the other. A process that dies over a seed has failed it, and another
+ * one goes on.
+ */
 async function serve<O extends Judged>(
   runner: Runner<O>,
   take: () => Task | undefined,

@@ -1,4 +1,7 @@
-/** Runs at the start of every test process. Makes mocha load TypeScript files correctly, and property tests repeatable. */
+/**
+ * Runs at the start of every test process. Makes mocha load TypeScript files correctly, and property tests
+ * repeatable.
+ */
 import { rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
@@ -13,8 +16,9 @@ if (process.env.XDG_STATE_HOME === undefined) {
   process.on('exit', () => rmSync(state, { recursive: true, force: true }))
 }
 
-// mocha first tries `require`, which runs a TypeScript file without removing its types if it happens to be valid JavaScript: `f<{ a: boolean }>(b)`
-// is a comparison then. mocha imports the files that it cannot require.
+// mocha first tries `require`, which runs a TypeScript file without removing its types if it happens to be
+// valid JavaScript: `f<{ a: boolean }>(b)` is a comparison then. mocha imports the files that it cannot
+// require.
 createRequire(import.meta.url).extensions['.ts'] = (_module, file) => {
   throw new SyntaxError(`${file} is imported`)
 }

@@ -1,4 +1,7 @@
-/** Everything that the released version stored or handed out is read by this one: a file of each format, as its own program wrote it. */
+/**
+ * Everything that the released version stored or handed out is read by this one: a file of each format, as
+ * its own program wrote it.
+ */
 
 import { strict as assert } from 'node:assert'
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'

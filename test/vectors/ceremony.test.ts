@@ -1,7 +1,8 @@
 /**
  * The bytes of a threshold key ceremony, pinned in `ceremony/bytes.json` (write it again with
- * `PSEPHOS_WRITE_VECTORS=1 npx mocha test/vectors/ceremony.test.ts`), and a ceremony that the official tool ran, with the seeds of
- * its members, in `ceremony/tool.json`: what it encrypted is opened here without the tool.
+ * `PSEPHOS_WRITE_VECTORS=1 npx mocha test/vectors/ceremony.test.ts`), and a ceremony that the official tool
+ * ran, with the seeds of its members, in `ceremony/tool.json`: what it encrypted is opened here without the
+ * tool.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'

@@ -1,4 +1,7 @@
-/** Every row of "Challenges, commitments and derived secrets" in docs/protocol.md depends on each input that it lists. */
+/**
+ * Every row of "Challenges, commitments and derived secrets" in docs/protocol.md depends on each input that
+ * it lists.
+ */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { Inputs } from './challenges/inputs.ts'

@@ -1,4 +1,7 @@
-/** Pins the bytes of a factor proof and of its file, and follows docs/protocol.md step by step without the product's code. */
+/**
+ * Pins the bytes of a factor proof and of its file, and follows docs/protocol.md step by step without the
+ * product's code.
+ */
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'

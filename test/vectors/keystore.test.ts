@@ -1,7 +1,8 @@
 /**
- * The bytes of keystores and backups, pinned, and opened by another implementation of scrypt and AES-256-GCM than the one that wrote
- * them: noble's, beside OpenSSL's. A file that was written once must open for ever. After an intended change of version, write the
- * vectors again with `PSEPHOS_WRITE_VECTORS=1 npx mocha test/vectors/keystore.test.ts` and read the diff.
+ * The bytes of keystores and backups, pinned, and opened by another implementation of scrypt and AES-256-GCM
+ * than the one that wrote them: noble's, beside OpenSSL's. A file that was written once must open for ever.
+ * After an intended change of version, write the vectors again with `PSEPHOS_WRITE_VECTORS=1 npx mocha
+ * test/vectors/keystore.test.ts` and read the diff.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'

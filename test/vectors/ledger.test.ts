@@ -1,8 +1,8 @@
 /**
- * The ledger's bytes, pinned: a change of what is signed, hashed or stored shows as a diff of `ledger/bytes.json`. After an
- * intended change, write the file again with `PSEPHOS_WRITE_VECTORS=1 npx mocha test/vectors/ledger.test.ts` and read the diff.
- * What holds random numbers (trustees' keys, a ceremony, a ballot, partial decryptions) is an input in the file and is not made
- * again.
+ * The ledger's bytes, pinned: a change of what is signed, hashed or stored shows as a diff of
+ * `ledger/bytes.json`. After an intended change, write the file again with `PSEPHOS_WRITE_VECTORS=1 npx mocha
+ * test/vectors/ledger.test.ts` and read the diff. What holds random numbers (trustees' keys, a ceremony, a
+ * ballot, partial decryptions) is an input in the file and is not made again.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -134,7 +134,10 @@ interface Inputs {
   readonly decryptions: readonly string[]
 }
 
-/** Of {@link CEREMONY_DRAFT}, mandatory parts first: an attempt that ends with a complaint, and what the others do in the next one. */
+/**
+ * Of {@link CEREMONY_DRAFT}, mandatory parts first: an attempt that ends with a complaint, and what the
+ * others do in the next one.
+ */
 interface CeremonyInputs {
   readonly certificates: readonly string[]
   readonly commitments: readonly string[]
@@ -306,7 +309,10 @@ function paperVectors(inputs: Inputs): Vectors {
   }
 }
 
-/** The longer forms of protocol version 4, and a record whose roll was replaced and whose paper totals are agreed. */
+/**
+ * The longer forms of protocol version 4, and a record whose roll was replaced and whose paper totals are
+ * agreed.
+ */
 function safeguardVectors(): Vectors {
   const chain = aChain(aGenesis({ protocolVersion: 4 }))
   const { networkId } = chain

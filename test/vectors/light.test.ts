@@ -1,14 +1,17 @@
 /**
- * The single-step cases of tendermint-rs' model-based tests: who signed which header, what was trusted, what time it was, and the verdict.
- * An adapter makes our headers of them and signs them anew, since theirs are encoded and signed as Tendermint's are. That is honest: all
- * 41 cases have validators of equal power, as ours have. What had to be decided:
+ * The single-step cases of tendermint-rs' model-based tests: who signed which header, what was trusted, what
+ * time it was, and the verdict. An adapter makes our headers of them and signs them anew, since theirs are
+ * encoded and signed as Tendermint's are. That is honest: all 41 cases have validators of equal power, as
+ * ours have. What had to be decided:
  *
  * - Verdicts: SUCCESS is no refusal, NOT_ENOUGH_TRUST is `not-enough-trust`, INVALID is any other refusal.
- * - A quorum of ours is one less than "more than two thirds" in sets of three times something; a case where that matters would have
- *   exactly two thirds of such a set as signers. There is none, and the test says so.
- * - Signatures of others than the validators have no index in our certificates; here they have one beyond the set.
+ * - A quorum of ours is one less than "more than two thirds" in sets of three times something; a case where
+ *   that matters would have exactly two thirds of such a set as signers. There is none, and the test says so.
+ * - Signatures of others than the validators have no index in our certificates; here they have one beyond the
+ *   set.
  * - A header directly above the trusted one gets that one as its parent, since their headers have none.
- * - Many invalid cases are so for several reasons; those that are named after a rule are tried again with everything else mended.
+ * - Many invalid cases are so for several reasons; those that are named after a rule are tried again with
+ *   everything else mended.
  * - Clocks there may not differ at all, here by MAX_DRIFT_MS: a second of theirs is longer than that here.
  */
 import { strict as assert } from 'node:assert'
@@ -115,8 +118,9 @@ describe('the cases of tendermint-rs for a step of a light client', () => {
 })
 
 /**
- * Goes through a case's steps and tells what came of each. Where `isMended`, the invalid one has the validators that were announced, and
- * all of them sign: many cases are invalid for more than the reason that they are named after.
+ * Goes through a case's steps and tells what came of each. Where `isMended`, the invalid one has the
+ * validators that were announced, and all of them sign: many cases are invalid for more than the reason that
+ * they are named after.
  */
 function walk(one: Case, tell: (step: Step, code: string) => void, isMended = false): void {
   let set = one.initial.nextValidators

@@ -1,6 +1,7 @@
 /**
- * The bytes with which voters are struck off by their tickets, pinned like those of `ledger.test.ts`. After an intended change, write them again with
- * `PSEPHOS_WRITE_VECTORS=1 npx mocha test/vectors/tickets.test.ts` and read the diff.
+ * The bytes with which voters are struck off by their tickets, pinned like those of `ledger.test.ts`. After
+ * an intended change, write them again with `PSEPHOS_WRITE_VECTORS=1 npx mocha test/vectors/tickets.test.ts`
+ * and read the diff.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -39,7 +40,9 @@ const KEY = 77n
 const uuid = exchangeUuid(ELECTION, 0)
 const stated = { election: ELECTION, weight: 1n, group: 0, groups: 1, isReserve: false }
 const EXCHANGE: AnyElection = createAnyElection({
-  ...{ name: 'Exchange', description: 'For the bridge.', uuid },
+  name: 'Exchange',
+  description: 'For the bridge.',
+  uuid,
   questions: [exchangeQuestion(stated)],
   publicKey: multiplySecret(GENERATOR, KEY),
 })
@@ -66,8 +69,13 @@ function computed(): Vectors {
   const work = { uuid: ELECTION, trustee, batch: 258, step: 772 }
   const tickets = [ticketOf(0), ticketOf(1)]
   const batch = {
-    ...{ number: 3, exchange: 1, tickets, ballots: tickets.map((ticket) => sha256(ticket)) },
-    ...{ lists: [sha256('list')], strikers: 5, ciphertexts: CIPHERTEXTS },
+    number: 3,
+    exchange: 1,
+    tickets,
+    ballots: tickets.map((ticket) => sha256(ticket)),
+    lists: [sha256('list')],
+    strikers: 5,
+    ciphertexts: CIPHERTEXTS,
     shuffles: [{ owner: 2, transaction: sha256('shuffle') }],
     decryptions: [{ owner: 1, factors: CIPHERTEXTS.slice(0, 64) }],
   }

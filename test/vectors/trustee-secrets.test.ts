@@ -1,7 +1,8 @@
 /**
- * What a trustee's seed determines, pinned and computed a second time with `node:crypto` and no code of the product: a seed that was
- * backed up must yield the same keys in every later version, or the elections that need it are lost. After an intended change of
- * version, write the vectors again with `PSEPHOS_WRITE_VECTORS=1 npx mocha test/vectors/trustee-secrets.test.ts` and read the diff.
+ * What a trustee's seed determines, pinned and computed a second time with `node:crypto` and no code of the
+ * product: a seed that was backed up must yield the same keys in every later version, or the elections that
+ * need it are lost. After an intended change of version, write the vectors again with
+ * `PSEPHOS_WRITE_VECTORS=1 npx mocha test/vectors/trustee-secrets.test.ts` and read the diff.
  */
 import { strict as assert } from 'node:assert'
 import { createHash, hkdfSync } from 'node:crypto'

@@ -70,7 +70,9 @@ export async function runRecords(id: string, options: RecordsOptions, context: C
   })
 }
 
-/** Writes the report of an election. If its audit fails, the command still writes the report and then fails. */
+/**
+ * Writes the report of an election. If its audit fails, the command still writes the report and then fails.
+ */
 async function reportOne(uuid: string, file: string, network: Connection, context: Context): Promise<void> {
   const { chain, summary, problem } = await reportElection(uuid, file, network, context)
   const { read, acts } = chain.records

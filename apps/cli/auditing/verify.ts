@@ -49,7 +49,10 @@ function verifiedText({ result, unproven }: AuditReport): string {
     : 'Everything was verified here: roll, keys, every ballot, the tally, every decryption and the result'
 }
 
-/** Lists what the later archive lacks or has changed of the earlier one, and fails then with `board-changed`. The official tool says verify-diff. */
+/**
+ * Lists what the later archive lacks or has changed of the earlier one, and fails then with `board-changed`.
+ * The official tool says verify-diff.
+ */
 export async function runCompare(
   earlier: string,
   later: string,

@@ -1,6 +1,7 @@
 /**
- * `psephos credentials check`: checks that a voter's own credential is on the roll that a quorum certified. If it is missing, or if a registrar has put another one
- * in its place, there is still time to correct that before the election opens. The private credential stays on this machine.
+ * `psephos credentials check`: checks that a voter's own credential is on the roll that a quorum certified.
+ * If it is missing, or if a registrar has put another one in its place, there is still time to correct that
+ * before the election opens. The private credential stays on this machine.
  */
 
 import type { Client } from '../../../client/index.ts'
@@ -62,7 +63,9 @@ function complaintText(file: string, enrolled: EnrolmentFile | undefined): strin
   return `Complain at once, while the roll can still be corrected: show ${enrolmentPath(file)} to ${registrar}${contact === undefined ? '' : ` (${contact})`}. It has the receipts of ${receipts.length} desks, and no secret. Never show the credential itself`
 }
 
-/** Says how far the roll is. With an exchange, the voter's ticket can be looked up before the roll is made. */
+/**
+ * Says how far the roll is. With an exchange, the voter's ticket can be looked up before the roll is made.
+ */
 async function withoutRoll(
   client: Client,
   uuid: string,

@@ -1,4 +1,7 @@
-/** `credentials generate`, `letters`, `template` and `forget` for registrars; `enrol` and `check` for voters, and `collect` for what they hand in. */
+/**
+ * `credentials generate`, `letters`, `template` and `forget` for registrars; `enrol` and `check` for voters,
+ * and `collect` for what they hand in.
+ */
 
 import { Option } from 'commander'
 import { FIELDS } from '../../office/letters/fields.ts'
@@ -147,7 +150,10 @@ The command first says what will be lost, and asks. It keeps the public roll and
     .runs(async () => (await import('./registrar.ts')).runForget)
 }
 
-/** An option for addresses that can be given several times. It takes one value at a time, so that it does not swallow arguments. */
+/**
+ * An option for addresses that can be given several times. It takes one value at a time, so that it does not
+ * swallow arguments.
+ */
 function votersPage(text: string): Option {
   return new Option('--page <address>', text).argParser((value: string, before: readonly string[] = []) => [
     ...before,

@@ -1,4 +1,7 @@
-/** The file beside a voter's credential: what was handed in for it after a log-in, and the receipts of the desks. It has no secret. */
+/**
+ * The file beside a voter's credential: what was handed in for it after a log-in, and the receipts of the
+ * desks. It has no secret.
+ */
 import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
@@ -52,8 +55,8 @@ export interface EnrolmentFile extends Pick<PreparedLogIn, 'nonce' | 'hidesWhoVo
   /** The only desk that may see the nonce before the hand-in. Older files do not say it. */
   readonly begunAt?: string
   /**
-   * The desk of the log-in, from the hand-in until most desks have stored the entry. The next log-in needs a new
-   * credential.
+   * The desk of the log-in, from the hand-in until most desks have stored the entry. The next log-in needs a
+   * new credential.
    */
   readonly failedAt?: string
   /** Whether a refusal may keep the entry off the roll, although most desks have stored it. */
@@ -88,8 +91,8 @@ export function parseEnrolmentFile(text: string): Result<EnrolmentFile, Refusal<
 }
 
 /**
- * Finds the entry of an earlier try for an election, as JSON. It looks in the whole directory of the credential,
- * because a desk's refusal can make the voter try again with another file.
+ * Finds the entry of an earlier try for an election, as JSON. It looks in the whole directory of the
+ * credential, because a desk's refusal can make the voter try again with another file.
  */
 export async function earlierEntry(credential: string, election: string): Promise<string | undefined> {
   const directory = dirname(credential)

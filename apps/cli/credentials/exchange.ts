@@ -1,4 +1,7 @@
-/** `psephos credentials exchange`: exchanges a letter's code for a new credential. Not even the office that printed the letter learns whose it is. */
+/**
+ * `psephos credentials exchange`: exchanges a letter's code for a new credential. Not even the office that
+ * printed the letter learns whose it is.
+ */
 
 import { PsephosError } from '../../../client/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'

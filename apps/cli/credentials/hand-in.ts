@@ -1,4 +1,6 @@
-/** What `credentials enrol --log-in` does about a hand-in that fails, and so that no credential is sent twice. */
+/**
+ * What `credentials enrol --log-in` does about a hand-in that fails, and so that no credential is sent twice.
+ */
 import { rename } from 'node:fs/promises'
 import { type HandedIn, registrarsIn } from '../../../client/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -44,7 +46,10 @@ export function otherLogIn(desk: string): OfficeError {
   )
 }
 
-/** Counts the hand-in as failed before it begins, so that a run that is stopped leaves no credential to send again. */
+/**
+ * Counts the hand-in as failed before it begins, so that a run that is stopped leaves no credential to send
+ * again.
+ */
 export async function markAsSent(out: string, file: EnrolmentFile, desk: string): Promise<void> {
   const stored = await readEnrolmentFile(out)
   if (stored?.nonce !== file.nonce || stored.failedAt !== undefined || stored.receipts.length > 0)
@@ -80,9 +85,9 @@ export function sayHandedIn(out: string, file: EnrolmentFile, context: Context):
 }
 
 /**
- * Makes room for a new credential, because a desk that has seen an entry could hand it in ahead of the voter and then
- * replace it, and a desk that has seen a nonce could have an earlier token for it. The old credential stays on the
- * disk: it may get on the roll.
+ * Makes room for a new credential, because a desk that has seen an entry could hand it in ahead of the voter
+ * and then replace it, and a desk that has seen a nonce could have an earlier token for it. The old
+ * credential stays on the disk: it may get on the roll.
  */
 export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: Context): Promise<void> {
   const aside = `${out}.unconfirmed-${nonce.slice(0, 8)}`

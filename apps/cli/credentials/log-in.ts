@@ -1,10 +1,12 @@
 /**
- * `psephos credentials enrol --log-in DESK`: makes a credential, has the voter log in with a browser, and hands the entry in at all enrolment desks.
+ * `psephos credentials enrol --log-in DESK`: makes a credential, has the voter log in with a browser, and
+ * hands the entry in at all enrolment desks.
  *
- * The private credential is on the disk before anything leaves this machine. A log-in that was interrupted is repeated with the same command.
- * A credential is handed in once: a desk that has seen it could hand it in ahead of the voter, and then replace it.
- * Of two people with one nonce, the one with the earlier token gets on the roll. So a nonce goes to one desk only, and
- * the others learn it after the second in which the token was made.
+ * The private credential is on the disk before anything leaves this machine. A log-in that was interrupted is
+ * repeated with the same command. A credential is handed in once: a desk that has seen it could hand it in
+ * ahead of the voter, and then replace it. Of two people with one nonce, the one with the earlier token gets
+ * on the roll. So a nonce goes to one desk only, and the others learn it after the second in which the token
+ * was made.
  */
 
 import { setTimeout as wait } from 'node:timers/promises'
@@ -73,7 +75,10 @@ interface ChosenDesk {
 /** Tokens have their times in whole seconds. After this pause, any new token is later than the voter's. */
 const TOKEN_SECOND_MS = 1100
 
-/** Maximum number of addresses taken from a notice. Thousands would use up the connections, and overfill the file. */
+/**
+ * Maximum number of addresses taken from a notice. Thousands would use up the connections, and overfill the
+ * file.
+ */
 const NAMED_DESKS_MAX = 64
 
 export async function enrolWithLogIn(options: LogInOptions, context: Context): Promise<void> {
@@ -241,7 +246,10 @@ async function showDoor(
   progress(`You can do that until ${localTime(closesAt)}. Ctrl-C stops; the same command goes on later.`)
 }
 
-/** Waits for the next log-in that ends. Without a browser on this machine, a person can paste the address at which the browser of another device ended. */
+/**
+ * Waits for the next log-in that ends. Without a browser on this machine, a person can paste the address at
+ * which the browser of another device ended.
+ */
 async function nextLogIn(
   wayBack: RedirectServer,
   { out }: LogInOptions,

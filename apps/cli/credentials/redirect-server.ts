@@ -1,6 +1,7 @@
 /**
- * The way back from a log-in to a command: a small server on this machine, whose page gets a reference to the token in
- * the fragment of its address, and hands it to the command. Browsers send fragments to no server, so no log has it.
+ * The way back from a log-in to a command: a small server on this machine, whose page gets a reference to the
+ * token in the fragment of its address, and hands it to the command. Browsers send fragments to no server, so
+ * no log has it.
  */
 import { randomBytes } from 'node:crypto'
 import { createServer, type Server, type ServerResponse } from 'node:http'
@@ -9,8 +10,8 @@ import { guardHttp } from '../../../node/web/index.ts'
 import { OfficeError } from '../../office/error.ts'
 
 /**
- * What a log-in ended with: the provider's token, a reference for which the desk gives it out, or the code of the
- * desk's refusal.
+ * What a log-in ended with: the provider's token, a reference for which the desk gives it out, or the code of
+ * the desk's refusal.
  */
 export type LogInResult =
   | { readonly token: string }

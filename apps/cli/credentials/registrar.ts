@@ -1,4 +1,6 @@
-/** The commands of registrars: `psephos credentials generate`, `collect`, `letters`, `template` and `forget`. */
+/**
+ * The commands of registrars: `psephos credentials generate`, `collect`, `letters`, `template` and `forget`.
+ */
 import { join } from 'node:path'
 import { OfficeError } from '../../office/error.ts'
 import { readLanguage } from '../../office/letters/language.ts'

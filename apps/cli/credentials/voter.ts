@@ -1,4 +1,7 @@
-/** `psephos credentials enrol`: makes a credential that the voter hands in. With a log-in, `log-in.ts` does it. */
+/**
+ * `psephos credentials enrol`: makes a credential that the voter hands in. With a log-in, `log-in.ts` does
+ * it.
+ */
 import { createCredential, createEnrolment, enrolmentTexts } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { usageError } from '../../office/error.ts'
@@ -18,8 +21,8 @@ export interface EnrolOptions extends Omit<LogInOptions, 'logIn'> {
 }
 
 /**
- * Makes a credential. Its private part goes into a file that only its owner can read, before the public part is shown. The voter hands in only the public part, so
- * no registrar can vote in the voter's place.
+ * Makes a credential. Its private part goes into a file that only its owner can read, before the public part
+ * is shown. The voter hands in only the public part, so no registrar can vote in the voter's place.
  */
 export async function runEnrol(options: EnrolOptions, context: Context): Promise<void> {
   const { election: uuid, out, entry, logIn } = options

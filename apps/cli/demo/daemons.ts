@@ -1,6 +1,7 @@
 /**
- * The daemons of a demo. Each is a process of its own that runs `psephos start`. The demo always stops them: first in order, then by force if that takes too
- * long. If the demo's process disappears, their standard input ends and they stop by themselves.
+ * The daemons of a demo. Each is a process of its own that runs `psephos start`. The demo always stops them:
+ * first in order, then by force if that takes too long. If the demo's process disappears, their standard
+ * input ends and they stop by themselves.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { close, openSync } from 'node:fs'

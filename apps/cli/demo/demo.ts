@@ -1,4 +1,7 @@
-/** `psephos demo`: runs a whole election on its own daemons, from the keys to an audited result, and suggests what to try next. */
+/**
+ * `psephos demo`: runs a whole election on its own daemons, from the keys to an audited result, and suggests
+ * what to try next.
+ */
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, relative, resolve } from 'node:path'
@@ -67,7 +70,10 @@ export async function runDemo(options: DemoOptions, context: Context): Promise<v
   await withDirectory(options, (directory) => runNetwork(options, { context, directory, election }))
 }
 
-/** Runs a network, its election and the audit; if the demo is open, also an election for people, until somebody stops it. */
+/**
+ * Runs a network, its election and the audit; if the demo is open, also an election for people, until
+ * somebody stops it.
+ */
 async function runNetwork(
   { validators, voters, open = false, minutes, election: file }: DemoOptions,
   surroundings: Pick<Stage, 'context' | 'directory' | 'election'>,
@@ -139,7 +145,10 @@ async function runElection(stage: Stage): Promise<DemoOutcome> {
   return { stage, uuid: draft.uuid, record, ballots, result, expected, height, archive, trustees, faults }
 }
 
-/** Audits the archive, prints the result, and returns what `--json` prints. Fails with `demo-failed` if anything is not as it must be. */
+/**
+ * Audits the archive, prints the result, and returns what `--json` prints. Fails with `demo-failed` if
+ * anything is not as it must be.
+ */
 async function conclude(outcome: DemoOutcome, context: Context): Promise<object> {
   const { stage, uuid, result, expected } = outcome
   const { election, voters, directory, testnet } = stage
@@ -205,7 +214,10 @@ async function electionOfFile(path: string | undefined): Promise<DemoElection> {
     : ofFile(path, readDemoElection(await readBytesAs(path, DRAFT_BYTES_MAX, readStructured)))
 }
 
-/** Calls `use` with the demo's directory. An open demo without `--out` removes its files at the end, but keeps those of a failure for their logs. */
+/**
+ * Calls `use` with the demo's directory. An open demo without `--out` removes its files at the end, but keeps
+ * those of a failure for their logs.
+ */
 async function withDirectory(
   { open = false, out }: DemoOptions,
   use: (directory: string) => Promise<void>,

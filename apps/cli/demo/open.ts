@@ -1,6 +1,6 @@
 /**
- * The second election of `psephos demo --open`, in which the person at this machine votes. The nodes of the demo serve the web pages. An election closes only at
- * its set time, so this one is short.
+ * The second election of `psephos demo --open`, in which the person at this machine votes. The nodes of the
+ * demo serve the web pages. An election closes only at its set time, so this one is short.
  */
 import { once } from 'node:events'
 import { letterLink, recordFigures } from '../../../client/index.ts'
@@ -36,7 +36,10 @@ export interface OpenElection {
   readonly results: string
 }
 
-/** Holds an election that is open for some minutes, and shows its result until somebody stops the demo. Calls `onOpen` when people can vote. */
+/**
+ * Holds an election that is open for some minutes, and shows its result until somebody stops the demo. Calls
+ * `onOpen` when people can vote.
+ */
 export async function holdOpenElection(
   surroundings: Omit<Stage, 'voters'>,
   minutes: number,

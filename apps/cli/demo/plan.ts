@@ -1,6 +1,7 @@
 /**
- * Plans the times of a demo. Opening and closing are fixed in the draft, so they are estimated beforehand from the cost of one ballot on this machine, with a
- * margin. All validators share its cores, and each of them verifies every ballot.
+ * Plans the times of a demo. Opening and closing are fixed in the draft, so they are estimated beforehand
+ * from the cost of one ballot on this machine, with a margin. All validators share its cores, and each of
+ * them verifies every ballot.
  */
 import { quorum } from '../../../consensus/index.ts'
 import type { Random } from '../../../core/crypto/index.ts'
@@ -30,7 +31,10 @@ export interface DemoTimes {
   readonly openForMs: number
 }
 
-/** How long, and for how many ballots at least, the cost is measured. The first ballots also warm up the JIT compiler. */
+/**
+ * How long, and for how many ballots at least, the cost is measured. The first ballots also warm up the JIT
+ * compiler.
+ */
 const SAMPLE_MS = 200
 const SAMPLE_BALLOTS = 4
 const SAMPLE_MULTIPLICATIONS = 8
@@ -65,9 +69,10 @@ function cpuMs(): number {
 }
 
 /**
- * Estimates the factor by which other programs slow down work that took `elapsedMs` and had a core for `withCoreMs`. A ratio below 1.25 counts as 1,
- * because the demo's own daemons cause that much. Of a larger ratio, only half of the part above 1 counts, because much of an election is waiting. If an
- * election is still not ready in time, the demo holds another one.
+ * Estimates the factor by which other programs slow down work that took `elapsedMs` and had a core for
+ * `withCoreMs`. A ratio below 1.25 counts as 1, because the demo's own daemons cause that much. Of a larger
+ * ratio, only half of the part above 1 counts, because much of an election is waiting. If an election is
+ * still not ready in time, the demo holds another one.
  */
 export function slownessOf(elapsedMs: number, withCoreMs: number): number {
   const ratio = elapsedMs / Math.max(1, withCoreMs)
@@ -80,7 +85,10 @@ const BASE_MS = 5000
 const SAFETY = 2.5
 /** Processor time of a daemon in one step of the key ceremony, without its multiplications: a few blocks. */
 const CEREMONY_STEP_MS = 150
-/** Multiplications for one dealing on each validator, without those for its points: signatures, and the shares that are opened. */
+/**
+ * Multiplications for one dealing on each validator, without those for its points: signatures, and the shares
+ * that are opened.
+ */
 const DEALING_MULTIPLICATIONS = 20
 /** The margin for dealings. It is smaller, because their multiplications are counted and not estimated. */
 const DEALING_SAFETY = 1.5
@@ -109,9 +117,10 @@ export function planTimes(size: DemoSize, cost: BallotCost): DemoTimes {
 }
 
 /**
- * The time that a key ceremony needs before the opening so that no trustee is left out. Each step may take a third of the time that is left until the
- * opening. Let each of the four steps take s, and the dealings w more. Then the third step has enough time if the total is at least 2s + 3(s + w), and the
- * fourth, which opens the dealings, if it is at least 6s + 2w.
+ * The time that a key ceremony needs before the opening so that no trustee is left out. Each step may take a
+ * third of the time that is left until the opening. Let each of the four steps take s, and the dealings w
+ * more. Then the third step has enough time if the total is at least 2s + 3(s + w), and the fourth, which
+ * opens the dealings, if it is at least 6s + 2w.
  */
 export function ceremonyMs(
   { validators, cores }: Pick<DemoSize, 'validators' | 'cores'>,

@@ -1,4 +1,7 @@
-/** Prepares a demo's election: the draft, the key that the trustees make, and the roll that the registrar publishes. */
+/**
+ * Prepares a demo's election: the draft, the key that the trustees make, and the roll that the registrar
+ * publishes.
+ */
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { thresholdText } from '../../../client/index.ts'
@@ -25,11 +28,17 @@ export interface Allowance {
   readonly slowness: number
   /** Above 1 if an earlier election was not ready in time. */
   readonly patience: number
-  /** How long the election is open, whatever the factors are. By default, as long as casting the ballots takes. */
+  /**
+   * How long the election is open, whatever the factors are. By default, as long as casting the ballots
+   * takes.
+   */
   readonly openForMs?: number
 }
 
-/** Drafts an election and calls `hold` with it. If this machine is too busy for the times of the draft, drafts another one with twice the time. */
+/**
+ * Drafts an election and calls `hold` with it. If this machine is too busy for the times of the draft, drafts
+ * another one with twice the time.
+ */
 export async function holdInTime<T>(
   stage: Stage,
   allowance: Omit<Allowance, 'patience'>,
@@ -50,7 +59,10 @@ export async function holdInTime<T>(
   }
 }
 
-/** Drafts the election. Its times are planned from the cost of a ballot on this machine, and extended by the allowance. */
+/**
+ * Drafts the election. Its times are planned from the cost of a ballot on this machine, and extended by the
+ * allowance.
+ */
 async function draftElection(stage: Stage, allowance: Allowance): Promise<ElectionDraft> {
   const { slowness, patience } = allowance
   const { context, connection, testnet, election, voters } = stage
@@ -140,7 +152,10 @@ const PARTS = [
   ['key', 'key shares'],
 ] as const
 
-/** Returns a function that reports what is new at each call: how many members have published each part, and which trustees are left out. */
+/**
+ * Returns a function that reports what is new at each call: how many members have published each part, and
+ * which trustees are left out.
+ */
 export function ceremonyWatcher(
   onProgress: (line: string) => void,
   textOf: (fault: Ceremony['faults'][number]) => string,

@@ -18,7 +18,10 @@ export interface Stage {
   readonly voters: readonly DemoVoter[]
 }
 
-/** How long a step may take before the demo gives up. Each takes seconds on a quiet machine, and minutes on a busy one. */
+/**
+ * How long a step may take before the demo gives up. Each takes seconds on a quiet machine, and minutes on a
+ * busy one.
+ */
 export const STEP_TIMEOUT_S = 600
 const AGAIN_MS = 500
 /** Errors that a busy machine causes, because an answer comes late or not at all. */
@@ -58,14 +61,18 @@ const PACE_BLOCKS = 2
 const SLOWNESS_MAX = 10
 const HEIGHT_INTERVAL_MS = 100
 
-/** Resolves when every daemon has finalised a block, to how many times slower than its heartbeat the network is: 1 or more. */
+/**
+ * Resolves when every daemon has finalised a block, to how many times slower than its heartbeat the network
+ * is: 1 or more.
+ */
 export async function awaitNetwork(
   stage: Pick<Stage, 'context' | 'connection' | 'testnet'>,
 ): Promise<number> {
   const { context, testnet } = stage
   const [first, ...others] = testnet.nodes
   if (first === undefined) return 1
-  // Measure from the start of one height to the start of a later one. An idle network makes a block at each heartbeat.
+  // Measure from the start of one height to the start of a later one. An idle network makes a block at each
+  // heartbeat.
   const height = await reachHeight(stage, first, (await reachHeight(stage, first, 0)) + 1)
   const start = performance.now()
   const reached = await reachHeight(stage, first, height + PACE_BLOCKS)

@@ -1,6 +1,6 @@
 /**
- * The course of a demo's election from its opening to its result. It only uses what a real election uses: signed transactions, certified
- * reads, and exports that must end in the certified board.
+ * The course of a demo's election from its opening to its result. It only uses what a real election uses:
+ * signed transactions, certified reads, and exports that must end in the certified board.
  */
 import { type CertifiedElection, trusteeViews } from '../../../client/index.ts'
 import { createAnyBallot } from '../../../core/election/any/index.ts'
@@ -23,7 +23,10 @@ export interface Voting {
 const BALLOTS_AT_ONCE = 8
 const LOOK_INTERVAL_MS = 500
 
-/** Casts the ballots: every voter votes once, one of them with a receipt, and some vote again. Fails if the election closes before all ballots are final. */
+/**
+ * Casts the ballots: every voter votes once, one of them with a receipt, and some vote again. Fails if the
+ * election closes before all ballots are final.
+ */
 export async function castBallots(
   stage: Stage,
   draft: ElectionDraft,
@@ -34,7 +37,8 @@ export async function castBallots(
   const { client } = connection
   const { uuid } = draft
   const total = voters.reduce((sum, { choices }) => sum + choices.length, 0)
-  // The last voter votes as people do, with a receipt. The ballots of the others are prepared beforehand and submitted together.
+  // The last voter votes as people do, with a receipt. The ballots of the others are prepared beforehand and
+  // submitted together.
   const last = voters.length - 1
   const first = await prepareBallots(stage, election, issued, 0, last)
   const again = await prepareBallots(stage, election, issued, 1, voters.length)

@@ -44,7 +44,10 @@ export function createVoters(
   })
 }
 
-/** Computes the result that the election must have: each voter's last choice, multiplied by the weight. Rankings and grades stand there one by one. */
+/**
+ * Computes the result that the election must have: each voter's last choice, multiplied by the weight.
+ * Rankings and grades stand there one by one.
+ */
 export function countInTheClear(questions: readonly AnyQuestion[], voters: readonly DemoVoter[]): AnyResult {
   return questions.map((question, q) => {
     const last = voters.map(({ choices }) => choices.at(-1)?.[q] ?? [])
@@ -117,7 +120,10 @@ function subset(size: number, count: number, random: Random): ReadonlySet<number
   return chosen
 }
 
-/** Draws a uniform number from 0 to limit-1. Values from the last multiple of `limit` on are drawn again, which is rare because `limit` is far below 2^32. */
+/**
+ * Draws a uniform number from 0 to limit-1. Values from the last multiple of `limit` on are drawn again,
+ * which is rare because `limit` is far below 2^32.
+ */
 function below(limit: number, random: Random): number {
   const end = 2 ** 32 - (2 ** 32 % limit)
   for (;;) {

@@ -1,4 +1,7 @@
-/** `psephos election list`, `show` and `result`: what a quorum certified about elections, and about polls over several electorates. */
+/**
+ * `psephos election list`, `show` and `result`: what a quorum certified about elections, and about polls over
+ * several electorates.
+ */
 import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } from '../../../client/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/any/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
@@ -80,7 +83,9 @@ export async function runShow(id: string, options: NetworkOptions, context: Cont
   })
 }
 
-/** Says who can decrypt. Electorates can differ in that, so a sentence that is not true of all names its own. */
+/**
+ * Says who can decrypt. Electorates can differ in that, so a sentence that is not true of all names its own.
+ */
 function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis): readonly string[] {
   const all = electorates.map(({ name, read }) => ({ name, lines: custodyText(custodyOf(read, genesis)) }))
   return [...new Set(all.flatMap(({ lines }) => lines))].map((line) => {

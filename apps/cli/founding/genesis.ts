@@ -1,4 +1,7 @@
-/** `psephos init`, `genesis create`, `show` and `join`: institutions agree on the file with which their network begins. */
+/**
+ * `psephos init`, `genesis create`, `show` and `join`: institutions agree on the file with which their
+ * network begins.
+ */
 import { join } from 'node:path'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import { NodeError } from '../../../node/error.ts'
@@ -50,7 +53,10 @@ export async function runInit(options: InitOptions, context: Context): Promise<v
   context.end({ ok: true, home, card, cardFile, encrypted: protection !== undefined })
 }
 
-/** Refuses addresses that others cannot dial, such as one that means all interfaces. Warns if all addresses are on loopback. */
+/**
+ * Refuses addresses that others cannot dial, such as one that means all interfaces. Warns if all addresses
+ * are on loopback.
+ */
 function requireReachable(addresses: readonly string[], context: Context): void {
   const open = addresses.find((address) => /^\/ip4\/0\.0\.0\.0\/|^\/ip6\/::\/|\/tcp\/0(?:\/|$)/.test(address))
   if (open !== undefined)
@@ -119,7 +125,10 @@ export async function runGenesisShow(path: string, _options: object, context: Co
   context.end({ ok: true, ...genesisJson(genesis, networkId) })
 }
 
-/** Gives a home its genesis file: one that contains the home's card, or that of a running network that the home wants to join. */
+/**
+ * Gives a home its genesis file: one that contains the home's card, or that of a running network that the
+ * home wants to join.
+ */
 export async function runGenesisJoin(
   path: string,
   { home, newcomer = false }: { readonly home: string; readonly newcomer?: boolean },

@@ -1,4 +1,7 @@
-/** `psephos keys create`, `protect` and `unprotect`: the keys of administrators and registrars, and the passphrases of all keys. */
+/**
+ * `psephos keys create`, `protect` and `unprotect`: the keys of administrators and registrars, and the
+ * passphrases of all keys.
+ */
 import type { OfficeCard } from '../../../node/home/card.ts'
 import { readAnyHome } from '../../../node/home/home.ts'
 import type { Protection } from '../../../node/keys/keystore.ts'

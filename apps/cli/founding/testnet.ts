@@ -1,4 +1,7 @@
-/** `psephos testnet DIR`: creates a network on this machine, with its genesis file, node homes, and keys of an administrator and of registrars. */
+/**
+ * `psephos testnet DIR`: creates a network on this machine, with its genesis file, node homes, and keys of an
+ * administrator and of registrars.
+ */
 import { basename, join, resolve } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
 import {
@@ -33,7 +36,10 @@ export interface TestnetOptions extends Pick<Answers, 'passphraseFile'> {
   /** Whether each node also serves the web pages, and the pages ask the other nodes, too. */
   readonly pages?: boolean
   readonly name: string
-  /** The protocol version with which it begins. Default: the newest one, because all its nodes run this release. */
+  /**
+   * The protocol version with which it begins. Default: the newest one, because all its nodes run this
+   * release.
+   */
   readonly protocol?: number
 }
 
@@ -103,7 +109,10 @@ export async function runTestnet(
   })
 }
 
-/** Creates keys, homes and the genesis file; refuses a directory that already has a network. Without `protection`, all keys are unencrypted. */
+/**
+ * Creates keys, homes and the genesis file; refuses a directory that already has a network. Without
+ * `protection`, all keys are unencrypted.
+ */
 export async function createTestnet(
   path: string,
   options: TestnetOptions,
@@ -151,7 +160,10 @@ export async function createTestnet(
   }
 }
 
-/** Creates the home of a node. It listens on its first port for TCP, on its last one for HTTP, and on one in between for WebSockets if there are three. */
+/**
+ * Creates the home of a node. It listens on its first port for TCP, on its last one for HTTP, and on one in
+ * between for WebSockets if there are three.
+ */
 async function createNode(
   home: string,
   ports: readonly number[],
@@ -186,7 +198,10 @@ function pagesSettings(sites: readonly string[], place: number): PagesSettings {
   return { listen: new URL(sites[place] ?? '').host, hosts }
 }
 
-/** Picks the ports: one per node for TCP, then for WebSockets if requested, then for HTTP, then for web pages if requested. */
+/**
+ * Picks the ports: one per node for TCP, then for WebSockets if requested, then for HTTP, then for web pages
+ * if requested.
+ */
 async function portsFor({ validators, basePort, websockets, pages }: TestnetOptions): Promise<number[]> {
   const count = (2 + Number(websockets === true) + Number(pages === true)) * validators
   if (basePort === undefined) return [...(await freePorts(count))]

@@ -12,7 +12,9 @@ export function addressLines(measure: Measure): readonly string[] {
   )
 }
 
-/** Fails if nodes would skip an address in the measure, or if it has the peer id of a validator that stays. */
+/**
+ * Fails if nodes would skip an address in the measure, or if it has the peer id of a validator that stays.
+ */
 export function requireUsableAddresses(measure: Measure, { validators }: Pick<Genesis, 'validators'>): void {
   if (measure.kind !== 'offices') return
   for (const { joining, leaving } of measure.changes) {

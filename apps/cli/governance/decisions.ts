@@ -1,4 +1,7 @@
-/** The decisions of the validators as text and as JSON: with names instead of keys, and with the last heights at which validators can act. */
+/**
+ * The decisions of the validators as text and as JSON: with names instead of keys, and with the last heights
+ * at which validators can act.
+ */
 
 import { type CertifiedGenesis, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
 import { durationText, equalBytes, listText, quorum, toHex, unreachable } from '../../../core/base/index.ts'

@@ -1,4 +1,7 @@
-/** `psephos governance`: validators decide together. Commands read the state with proofs, and sign with a validator's key. */
+/**
+ * `psephos governance`: validators decide together. Commands read the state with proofs, and sign with a
+ * validator's key.
+ */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { CertifiedGovernance } from '../../../client/index.ts'
 import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
@@ -72,7 +75,10 @@ export async function runGovernanceApprove(
   })
 }
 
-/** Warns of a measure that applies later than by default, and asks at a terminal. Only an upgrade can be moved. */
+/**
+ * Warns of a measure that applies later than by default, and asks at a terminal. Only an upgrade can be
+ * moved.
+ */
 async function confirmDelay(measure: Measure, { genesis }: Council, context: Context): Promise<void> {
   const { from } = measure
   if (measure.kind === 'upgrade' || from <= defaultHeight(genesis.height, genesis.next)) return
@@ -85,7 +91,10 @@ async function confirmDelay(measure: Measure, { genesis }: Council, context: Con
   throw new OfficeError('not-confirmed', 'nothing was signed. Propose the same with an earlier height')
 }
 
-/** Runs `use` with the validator's key in the home that the options name. Fails if the network does not certify that key as a validator's. */
+/**
+ * Runs `use` with the validator's key in the home that the options name. Fails if the network does not
+ * certify that key as a validator's.
+ */
 export async function withValidator(
   options: NetworkOptions,
   context: Context,

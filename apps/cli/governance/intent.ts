@@ -1,6 +1,7 @@
 /**
- * Builds measures from what people know: a card, a name or a parameter. A measure that could never be decided is refused here, before anything is sent, with
- * advice on what to do instead. The ledger applies its own rules later (`core/ledger/governance/measure-rules.ts`).
+ * Builds measures from what people know: a card, a name or a parameter. A measure that could never be decided
+ * is refused here, before anything is sent, with advice on what to do instead. The ledger applies its own
+ * rules later (`core/ledger/governance/measure-rules.ts`).
  */
 
 import type { CertifiedGovernance } from '../../../client/index.ts'
@@ -36,7 +37,10 @@ type Intended = Result<Intent, IntentRefusal>
 /** An institution holds both offices: a validator also holds shares of election keys. */
 const INSTITUTION: readonly Office[] = ['validator', 'trustee']
 
-/** Builds the measure by which the owner of a card joins, or replaces the party `inPlaceOf`. `decided` is the genesis file with all decisions. */
+/**
+ * Builds the measure by which the owner of a card joins, or replaces the party `inPlaceOf`. `decided` is the
+ * genesis file with all decisions.
+ */
 export function joiningOf(card: Card, inPlaceOf: string | undefined, decided: Genesis): Intended {
   const joining = seatsOf(card)
   const seats = joining.map(({ office, holder }) => ({
@@ -98,7 +102,10 @@ function seatFault(
   )
 }
 
-/** Builds the measure by which a party leaves the given offices; by default an institution leaves as validator and trustee, others leave their one office. */
+/**
+ * Builds the measure by which a party leaves the given offices; by default an institution leaves as validator
+ * and trustee, others leave their one office.
+ */
 export function leavingOf(name: string, offices: readonly Office[] | undefined, decided: Genesis): Intended {
   const held = OFFICES.filter((office) => holdersOf(decided, office).some((holder) => holder.name === name))
   if (held.length === 0) return unknown(name, decided, offices ?? OFFICES)

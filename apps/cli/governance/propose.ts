@@ -87,9 +87,13 @@ async function propose(
   })
 }
 
-/** Refuses a proposal that differs from an open one only in its height, because the two would split the approvals. Not called with `--at`. */
+/**
+ * Refuses a proposal that differs from an open one only in its height, because the two would split the
+ * approvals. Not called with `--at`.
+ */
 function requireNew(measure: Measure, motions: readonly OpenMotion[]): void {
-  // A party could propose its own removal for a year from now, and would have the others sent to approve that.
+  // A party could propose its own removal for a year from now, and would have the others sent to approve
+  // that.
   const same = motions.find(
     ({ measure: open }) => open.from <= measure.from && isSame({ ...open, from: 0 }, { ...measure, from: 0 }),
   )

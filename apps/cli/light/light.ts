@@ -1,4 +1,7 @@
-/** `psephos light sync`, `watch`, `show`: follow the chain by its headers, and trust them only for their signatures. */
+/**
+ * `psephos light sync`, `watch`, `show`: follow the chain by its headers, and trust them only for their
+ * signatures.
+ */
 import { readdir } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
 import {
@@ -188,7 +191,10 @@ async function filesIn(directory: string): Promise<readonly string[] | undefined
   })
 }
 
-/** Writes the proof of a fork beside the store, or into the working directory if there is no store. An existing file is not overwritten. */
+/**
+ * Writes the proof of a fork beside the store, or into the working directory if there is no store. An
+ * existing file is not overwritten.
+ */
 async function keepFork(fork: Fork | undefined, { store }: LightOptions, context: Context): Promise<void> {
   if (fork === undefined) return
   const path = `${store?.replace(/\/+$/, '') ?? 'light'}.fork-${fork.first.header.height}.json`

@@ -1,8 +1,10 @@
 /**
- * The file of ballots that are prepared for a load. A header names their network and election. After it come the encoded transactions, each with the length of
- * the transaction, the length of its accelerator, the transaction and the accelerator. Numbers are little-endian.
+ * The file of ballots that are prepared for a load. A header names their network and election. After it come
+ * the encoded transactions, each with the length of the transaction, the length of its accelerator, the
+ * transaction and the accelerator. Numbers are little-endian.
  *
- * Whoever has the file can cast the ballots in it. Reading checks everything except the ballots' proofs, which the network verifies.
+ * Whoever has the file can cast the ballots in it. Reading checks everything except the ballots' proofs,
+ * which the network verifies.
  */
 import type { Refusal, Result } from '../../../core/base/index.ts'
 import {
@@ -46,7 +48,10 @@ const MAGIC = utf8('psephos ballots 1\n')
 const HASH_BYTES = 32
 const LENGTHS_BYTES = 8
 
-/** Encodes the file piece by piece from ballots that arrive in batches, because all of them might not fit into memory. */
+/**
+ * Encodes the file piece by piece from ballots that arrive in batches, because all of them might not fit into
+ * memory.
+ */
 export async function* encodeBallotFile(
   purpose: Purpose,
   count: number,
@@ -88,7 +93,10 @@ export function decodeBallotFile(bytes: Uint8Array): Result<PreparedBallots, Ref
   return ok({ ...purpose, ballots: listIn(bytes, view, starts) })
 }
 
-/** The ballots whose lengths begin at `starts`. Objects for all of them would make collecting garbage a third of a load's work. */
+/**
+ * The ballots whose lengths begin at `starts`. Objects for all of them would make collecting garbage a third
+ * of a load's work.
+ */
 function listIn(bytes: Uint8Array, view: DataView, starts: Float64Array): BallotList {
   return {
     length: starts.length,

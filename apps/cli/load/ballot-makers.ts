@@ -6,7 +6,10 @@ import { startThread } from '../../../node/thread.ts'
 import { BALLOTS_PER_ORDER } from '../limits.ts'
 import type { Made, Order } from './ballot-worker.ts'
 
-/** Makes a ballot with a random choice for each private credential. Yields encoded transactions in batches, in any order. Tests give a bundle as `program`. */
+/**
+ * Makes a ballot with a random choice for each private credential. Yields encoded transactions in batches, in
+ * any order. Tests give a bundle as `program`.
+ */
 export async function* makeBallots(
   record: ElectionRecord,
   credentials: readonly string[],

@@ -1,4 +1,7 @@
-/** A thread that makes ballots of one election: it receives private credentials and answers with encoded transactions. */
+/**
+ * A thread that makes ballots of one election: it receives private credentials and answers with encoded
+ * transactions.
+ */
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert, unwrap } from '../../../core/base/index.ts'
 import { createAcceleratedBallot, credentialSecret } from '../../../core/election/index.ts'

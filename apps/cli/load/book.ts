@@ -1,5 +1,6 @@
 /**
- * Records what happens to each ballot of a load: when it was due, first submitted, accepted by a peer, and seen in a certified block.
+ * Records what happens to each ballot of a load: when it was due, first submitted, accepted by a peer, and
+ * seen in a certified block.
  *
  * The hash of its encoding identifies a ballot in blocks, because each ballot has only one encoding.
  */
@@ -19,7 +20,10 @@ export interface NoticedBlock {
 
 export type Reception = 'taken' | 'busy' | 'refused'
 
-/** The fates of all ballots that were due. A ballot is lost if a peer accepted it and no block had it by the end. */
+/**
+ * The fates of all ballots that were due. A ballot is lost if a peer accepted it and no block had it by the
+ * end.
+ */
 export interface Fates {
   readonly offered: number
   readonly accepted: number

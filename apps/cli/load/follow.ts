@@ -8,17 +8,24 @@ import { LOAD_ANSWER_MS, LOAD_QUIET_MS } from '../limits.ts'
 
 export interface FollowOptions {
   readonly from: number
-  /** The shortest time between two blocks; it is longer after a full block. The client does not poll during most of it. */
+  /**
+   * The shortest time between two blocks; it is longer after a full block. The client does not poll during
+   * most of it.
+   */
   readonly blockIntervalMs: number
   readonly lookMs: number
 }
 
-/** The share of the time to the next block in which the client does not poll. The rest allows for clocks and intervals that vary. */
+/**
+ * The share of the time to the next block in which the client does not poll. The rest allows for clocks and
+ * intervals that vary.
+ */
 const QUIET_SHARE = 0.6
 
 /**
- * Calls `onBlock` with each block in order until the signal is aborted. Reads from one peer, and from another one when that peer has stopped or has no new
- * block for some time. Fails if the network has forked; keeps polling if no peer answers.
+ * Calls `onBlock` with each block in order until the signal is aborted. Reads from one peer, and from another
+ * one when that peer has stopped or has no new block for some time. Fails if the network has forked; keeps
+ * polling if no peer answers.
  */
 export async function follow(
   { from, blockIntervalMs, lookMs }: FollowOptions,

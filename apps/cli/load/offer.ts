@@ -1,6 +1,7 @@
 /**
- * Submits ballots when they are due. All ballots that are due at one moment go to one peer in one request, and the next ones go to the next peer. Several
- * requests run at once. If a peer is busy or does not answer, its ballots go to another peer.
+ * Submits ballots when they are due. All ballots that are due at one moment go to one peer in one request,
+ * and the next ones go to the next peer. Several requests run at once. If a peer is busy or does not answer,
+ * its ballots go to another peer.
  */
 import type { OfferedTransaction, SubmitOutcome, Transport } from '../../../network/index.ts'
 import { decodeOutcomes, encodeTransactionBatch } from '../../../network/index.ts'
@@ -53,7 +54,10 @@ interface Desk {
   restsUntil: number
 }
 
-/** Runs until all ballots are accepted or refused, or until the signal is aborted. Returns the state of the shares at that moment. */
+/**
+ * Runs until all ballots are accepted or refused, or until the signal is aborted. Returns the state of the
+ * shares at that moment.
+ */
 export async function offer(
   { ballots, schedule, takers, book }: OfferOptions,
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
@@ -67,7 +71,10 @@ export async function offer(
   const again = (ballot: number): void => {
     resting.push({ ballot, until: clock.now() + LOAD_REST_MS })
   }
-  /** Pauses a peer, longer after each failure in a row. Ballots return to the queue before the pause is over, so they go to other peers. */
+  /**
+   * Pauses a peer, longer after each failure in a row. Ballots return to the queue before the pause is over,
+   * so they go to other peers.
+   */
   const rest = (desk: Desk): void => {
     if (desk.restsUntil > clock.now()) return
     desk.restMs = Math.min(LOAD_REST_MAX_MS, 2 * desk.restMs)
@@ -119,7 +126,8 @@ export async function offer(
     }
     const isOver = next === schedule.total && ready.length === 0 && resting.length === 0
     if (isOver && desks.every(({ underWay }) => underWay === 0)) break
-    // Waits less if a full request is due sooner, because a small request for the rest would cost nearly as much.
+    // Waits less if a full request is due sooner, because a small request for the rest would cost nearly as
+    // much.
     const fullInMs = schedule.dueAt(next + LOAD_BATCH_BALLOTS - FULL_MARGIN) - clock.now()
     await sleep(clock, Math.min(LOAD_GATHER_MS, Math.max(LOAD_LOOK_MS, fullInMs)), signal)
   }

@@ -1,4 +1,7 @@
-/** `psephos load prepare UUID`: makes the ballots of a load beforehand, so that this work does not distort the measurement. */
+/**
+ * `psephos load prepare UUID`: makes the ballots of a load beforehand, so that this work does not distort the
+ * measurement.
+ */
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'

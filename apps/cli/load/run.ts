@@ -39,7 +39,10 @@ export function ballotsNeeded({ rate, warmUp, seconds }: Omit<Load, 'ballots' | 
 
 const SETTLE_LOOK_MS = 50
 
-/** Runs a load until all ballots are final or refused, or until the time to settle is over. If the signal is aborted, it returns early and without an error. */
+/**
+ * Runs a load until all ballots are final or refused, or until the time to settle is over. If the signal is
+ * aborted, it returns early and without an error.
+ */
 export async function runLoad(
   load: Load,
   network: LoadNetwork,

@@ -1,4 +1,7 @@
-/** `psephos backup` and `restore`: copies a node's home, even while its daemon runs, and creates a home from the copy. */
+/**
+ * `psephos backup` and `restore`: copies a node's home, even while its daemon runs, and creates a home from
+ * the copy.
+ */
 import { megabytes } from '../../../core/base/index.ts'
 import { backupHome } from '../../../node/backup/backup.ts'
 import { restoreHome } from '../../../node/backup/restore.ts'
@@ -25,7 +28,10 @@ export async function runBackup(
   context.end({ ok: true, ...about, files: files.length, bytes, out })
 }
 
-/** Creates a home from a backup, and says when its validator may vote again. The restored node never contradicts what the old one signed. */
+/**
+ * Creates a home from a backup, and says when its validator may vote again. The restored node never
+ * contradicts what the old one signed.
+ */
 export async function runRestore(
   backup: string,
   { home }: { readonly home: string },

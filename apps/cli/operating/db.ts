@@ -1,4 +1,7 @@
-/** `psephos db check`, `db stat` and `db compact`: commands for the database of a home whose daemon is stopped. */
+/**
+ * `psephos db check`, `db stat` and `db compact`: commands for the database of a home whose daemon is
+ * stopped.
+ */
 import { megabytes } from '../../../core/base/index.ts'
 import type { DatabaseFigures } from '../../../node/backup/upkeep.ts'
 import { checkDatabase, compactDatabase, databaseFigures, mendText } from '../../../node/backup/upkeep.ts'
@@ -13,7 +16,10 @@ export interface DbOptions {
   readonly home: string
 }
 
-/** Reads the whole database. If it is inconsistent, fails with all faults and names the command that repairs them. */
+/**
+ * Reads the whole database. If it is inconsistent, fails with all faults and names the command that repairs
+ * them.
+ */
 export async function runDbCheck(options: DbOptions, context: Context): Promise<void> {
   await requireOwner(options.home)
   const home = await readHome(options.home)

@@ -1,4 +1,7 @@
-/** `psephos start --observe`: runs a full node without a vote. It needs a genesis file and the address of any node. */
+/**
+ * `psephos start --observe`: runs a full node without a vote. It needs a genesis file and the address of any
+ * node.
+ */
 import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { NodeError } from '../../../node/error.ts'
@@ -28,7 +31,10 @@ export function refuseObserveOptions({ genesis, peer, listen, name }: ObserveOpt
       throw usageError(`--${option} is for --observe; a validator has this in its home`)
 }
 
-/** Opens the home of an observer, or creates one with a new network key and the settings from the options. Reads no other key. */
+/**
+ * Opens the home of an observer, or creates one with a new network key and the settings from the options.
+ * Reads no other key.
+ */
 export async function openObserver(
   options: ObserveOptions,
   context: Context,

@@ -1,4 +1,7 @@
-/** Checks who owns a home. A node cannot read files that root writes into its home, and would not start any more. */
+/**
+ * Checks who owns a home. A node cannot read files that root writes into its home, and would not start any
+ * more.
+ */
 import { stat } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { OfficeError } from '../../office/error.ts'
@@ -12,7 +15,10 @@ export async function requireOwner(home: string): Promise<void> {
   )
 }
 
-/** Advice for root after it has created a home in another user's directory; undefined if there is nothing to do. */
+/**
+ * Advice for root after it has created a home in another user's directory; undefined if there is nothing to
+ * do.
+ */
 export async function ownerAdvice(home: string): Promise<string | undefined> {
   const parent = dirname(resolve(home))
   return (await ownerOtherThanRoot(parent)) === undefined

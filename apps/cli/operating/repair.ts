@@ -1,4 +1,7 @@
-/** `psephos repair --home DIR`: shows what is damaged or lost in a home and how to repair it, and repairs it if the operator agrees. */
+/**
+ * `psephos repair --home DIR`: shows what is damaged or lost in a home and how to repair it, and repairs it
+ * if the operator agrees.
+ */
 import { systemClock } from '../../../node/clock.ts'
 import { openHome } from '../../../node/home/home.ts'
 import { findingsText } from '../../../node/repair/findings.ts'

@@ -21,7 +21,10 @@ type One<T> = T extends readonly (infer Item)[] ? Item : never
 type Validator = One<Report['validators']>
 type Upgrade = NonNullable<Report['protocol']['upgrade']>
 
-/** The form of a peer's report, as far as commands need it. All other fields go into the JSON output unchanged. */
+/**
+ * The form of a peer's report, as far as commands need it. All other fields go into the JSON output
+ * unchanged.
+ */
 const REPORT = z.looseObject({
   ...all<Report>(TEXT, 'name', 'network', 'networkId', 'peerId', 'blockId', 'stateRoot'),
   ...all<Report>(NUMBER, 'height', 'now', 'clients', 'proofsVerifiedTo'),

@@ -1,4 +1,7 @@
-/** `psephos start --home DIR`: runs a daemon until SIGINT or SIGTERM; with `--observe`, a daemon without a vote. */
+/**
+ * `psephos start --home DIR`: runs a daemon until SIGINT or SIGTERM; with `--observe`, a daemon without a
+ * vote.
+ */
 import { toHex } from '../../../core/base/index.ts'
 import { startDaemon } from '../../../node/daemon.ts'
 import { type Home, openHome } from '../../../node/home/home.ts'

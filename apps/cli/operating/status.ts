@@ -1,4 +1,7 @@
-/** `psephos status`: shows what a node reports about itself, with a description first. Nothing in it is certified. */
+/**
+ * `psephos status`: shows what a node reports about itself, with a description first. Nothing in it is
+ * certified.
+ */
 import { join } from 'node:path'
 import { isWebAddress, type Transport } from '../../../network/index.ts'
 import { readHome } from '../../../node/home/home.ts'
@@ -9,7 +12,10 @@ import type { Context } from '../context.ts'
 import { askReport, type Report } from './report.ts'
 import { reportText } from './report-text.ts'
 
-/** Asks the home's own node, or the given peers. Asks other nodes only if the home's settings have no listen address, as with a trustee's home. */
+/**
+ * Asks the home's own node, or the given peers. Asks other nodes only if the home's settings have no listen
+ * address, as with a trustee's home.
+ */
 export async function runStatus(options: NetworkOptions, context: Context): Promise<void> {
   const report = await withNode(options, context, (ask) => ask())
   context.say(reportText(report))
@@ -31,7 +37,10 @@ export async function withNode<T>(
   )
 }
 
-/** Fails if the node listens at an address that its settings do not reveal, such as a random port. Otherwise another node's report would look like its own. */
+/**
+ * Fails if the node listens at an address that its settings do not reveal, such as a random port. Otherwise
+ * another node's report would look like its own.
+ */
 async function requireNoNode(home: string): Promise<void> {
   const { listen } = (await readHome(home)).settings
   if (listen.length > 0)

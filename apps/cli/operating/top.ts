@@ -1,4 +1,7 @@
-/** `psephos top`: shows `psephos status` live. In a terminal it fills the screen; elsewhere it prints frames as text. */
+/**
+ * `psephos top`: shows `psephos status` live. In a terminal it fills the screen; elsewhere it prints frames
+ * as text.
+ */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { NetworkOptions } from '../../office/network.ts'
 import { count, printable, table } from '../../office/text.ts'
@@ -77,7 +80,10 @@ function passes(ms: number, signal: AbortSignal): Promise<boolean> {
   return wait(ms, true, { signal }).catch(() => false)
 }
 
-/** Resolves like the promise, or to undefined when the signal is aborted, so that `q` ends the command without waiting for an answer. */
+/**
+ * Resolves like the promise, or to undefined when the signal is aborted, so that `q` ends the command without
+ * waiting for an answer.
+ */
 async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T | undefined> {
   const done = new AbortController()
   const aborted = new Promise<undefined>((resolve) => {
@@ -88,7 +94,9 @@ async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promi
   return Promise.race([promise, aborted]).finally(() => done.abort())
 }
 
-/** Formats a frame. Without `rows`, it is as long as necessary. `trouble` says why there is no newer report. */
+/**
+ * Formats a frame. Without `rows`, it is as long as necessary. `trouble` says why there is no newer report.
+ */
 export function frameOf(
   report: Report,
   { columns, rows }: { readonly columns: number; readonly rows?: number },

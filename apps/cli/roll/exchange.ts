@@ -17,8 +17,12 @@ export async function runExchange(
     table([
       ['exchange', 'weight', 'group', 'tickets', 'ballots', 'credentials'],
       ...exchanges.map(({ uuid: exchange, weight, group, groups, ...sizes }) => [
-        ...[exchange, weight, `${group + 1} of ${groups}`],
-        ...[sizes.tickets, sizes.ballots, sizes.credentials],
+        exchange,
+        weight,
+        `${group + 1} of ${groups}`,
+        sizes.tickets,
+        sizes.ballots,
+        sizes.credentials,
       ]),
     ]),
     '',

@@ -145,7 +145,12 @@ export async function runStrike(
   )
   const { tickets } = record
   const counts = {
-    ...{ voters, lists, named, struck, withdrawn, registrarThreshold },
+    voters,
+    lists,
+    named,
+    struck,
+    withdrawn,
+    registrarThreshold,
     ...(tickets && { tickets: { named: tickets.named, waiting, absent, opened: tickets.opened } }),
   }
   context.end({ ok: true, done: true, election: uuid, ...counts })

@@ -1,4 +1,7 @@
-/** `psephos trustee run` and `allow`: a trustee without a validator, and the permissions that any trustee asks for. */
+/**
+ * `psephos trustee run` and `allow`: a trustee without a validator, and the permissions that any trustee asks
+ * for.
+ */
 
 import { toHex } from '../../../core/base/index.ts'
 import { readAnyHome } from '../../../node/home/home.ts'
@@ -12,7 +15,10 @@ import type { Context } from '../context.ts'
 import { requireOwner } from '../operating/owner.ts'
 import { type DaemonOptions, prepareDaemon } from '../operating/start.ts'
 
-/** Runs the trustee, prints one line when it is at work, and resolves when it has stopped in order. `poll` has the seconds between two polls of the elections. */
+/**
+ * Runs the trustee, prints one line when it is at work, and resolves when it has stopped in order. `poll` has
+ * the seconds between two polls of the elections.
+ */
 export async function runTrustee(
   options: DaemonOptions & { readonly poll: number },
   context: Context,
@@ -28,7 +34,10 @@ export async function runTrustee(
   await trustee.done
 }
 
-/** Allows the trustee to decrypt a tally about which it asks, or lists those tallies. Files connect the two, because the database is locked. */
+/**
+ * Allows the trustee to decrypt a tally about which it asks, or lists those tallies. Files connect the two,
+ * because the database is locked.
+ */
 export async function runAllow(
   election: string | undefined,
   { home }: { readonly home: string },

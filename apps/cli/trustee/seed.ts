@@ -89,7 +89,10 @@ export interface RestoreOptions extends ProtectionOptions {
   readonly oldIsStopped?: boolean
 }
 
-/** Brings a trustee to this machine, into a new home or into one without a trustee. All checks that need no passphrase come before the first question. */
+/**
+ * Brings a trustee to this machine, into a new home or into one without a trustee. All checks that need no
+ * passphrase come before the first question.
+ */
 export async function runRestore(file: string, options: RestoreOptions, context: Context): Promise<void> {
   const { home, genesis, peer: peers = [], passphraseFile, backupPassphraseFile } = options
   requireOneStdin(passphraseFile, backupPassphraseFile)

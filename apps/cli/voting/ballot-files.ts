@@ -1,6 +1,7 @@
 /**
- * Keeps the signed ballots of `psephos vote` until they are final, each in a file in the user's state directory. Only that user can read the files, because
- * they link a public credential to a user account. They contain no readable choice and no private credential.
+ * Keeps the signed ballots of `psephos vote` until they are final, each in a file in the user's state
+ * directory. Only that user can read the files, because they link a public credential to a user account. They
+ * contain no readable choice and no private credential.
  */
 import { readdir, readFile, unlink } from 'node:fs/promises'
 import { homedir } from 'node:os'
@@ -9,17 +10,26 @@ import type { BallotShelf } from '../../../client/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 
-/** The ending of complete files. Temporary files of {@link replaceFile}, which a killed command may leave, do not have it. */
+/**
+ * The ending of complete files. Temporary files of {@link replaceFile}, which a killed command may leave, do
+ * not have it.
+ */
 const ENDING = '.ballot'
 
-/** `psephos/ballots` in the user's directory for program state: the XDG state directory, or the local application data on Windows. */
+/**
+ * `psephos/ballots` in the user's directory for program state: the XDG state directory, or the local
+ * application data on Windows.
+ */
 function ballotDirectory(): string {
   const { XDG_STATE_HOME, LOCALAPPDATA } = process.env
   const state = XDG_STATE_HOME || (process.platform === 'win32' && LOCALAPPDATA)
   return join(state || join(homedir(), '.local', 'state'), 'psephos', 'ballots')
 }
 
-/** Opens the shelf in the given directory, or in the user's state directory. The directory is created when the first ballot is kept. */
+/**
+ * Opens the shelf in the given directory, or in the user's state directory. The directory is created when the
+ * first ballot is kept.
+ */
 export function ballotFiles(given?: string): BallotShelf {
   const directoryOf = (): string => given ?? ballotDirectory()
   const pathOf = (name: string): string => join(directoryOf(), `${name}${ENDING}`)

@@ -1,6 +1,7 @@
 /**
- * `psephos challenge check FILE...`: repeats the encryption of a ballot that another device opened, and says whether the device was honest (T39). With a
- * network, it uses the certified election and key, and also checks that the ballot is not on the board.
+ * `psephos challenge check FILE...`: repeats the encryption of a ballot that another device opened, and says
+ * whether the device was honest (T39). With a network, it uses the certified election and key, and also
+ * checks that the ballot is not on the board.
  */
 import { type ChallengeContent, type Trust, verifyChallenge } from '../../../client/index.ts'
 import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'

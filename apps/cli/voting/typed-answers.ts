@@ -1,4 +1,7 @@
-/** Reads answers as voters type them at a terminal. Each function returns numbers as `Choice.answers` of `psephos/client` has them, or says what is wrong. */
+/**
+ * Reads answers as voters type them at a terminal. Each function returns numbers as `Choice.answers` of
+ * `psephos/client` has them, or says what is wrong.
+ */
 import type { QuestionMethod } from '../../../client/index.ts'
 import type { ListsQuestion, Question } from '../../../core/election/index.ts'
 import { ruleText } from '../../office/drafts/preview.ts'
@@ -20,7 +23,9 @@ export function readChoice(question: Question, text: string): Choice | string {
   return [...(blank ? [0] : []), ...answers.map((_, i) => Number(chosen.has(i)))]
 }
 
-/** Reads candidates, who are numbered through all lists. The name of a list alone chooses all its candidates. */
+/**
+ * Reads candidates, who are numbered through all lists. The name of a list alone chooses all its candidates.
+ */
 export function readCandidates({ answers }: Pick<ListsQuestion, 'answers'>, text: string): Choice | string {
   const places = answers.flatMap((list, i) => list.slice(1).map((name) => ({ list: i, name })))
   const names = places.map(({ name }) => name)
@@ -103,7 +108,10 @@ export function isBlank(answers: readonly string[], text: string): boolean {
   return nameKey(text) === 'blank' && numberOf(answers, text) === undefined
 }
 
-/** The parts between commas, or between blanks if there are only numbers. A text that is a whole name has one part. */
+/**
+ * The parts between commas, or between blanks if there are only numbers. A text that is a whole name has one
+ * part.
+ */
 function partsOf(answers: readonly string[], text: string): readonly string[] {
   if (numberOf(answers, text) !== undefined) return [text]
   const areNumbers = /^[\d\s]*$/.test(text.normalize('NFKC'))

@@ -1,6 +1,7 @@
 /**
- * `psephos vote UUID`: encrypts a ballot on this machine, sends it to several peers, waits until it is final, and writes the receipt. With `--challenge`, the
- * device commits to the encrypted ballot before it learns whether the ballot is cast or opened (T39).
+ * `psephos vote UUID`: encrypts a ballot on this machine, sends it to several peers, waits until it is final,
+ * and writes the receipt. With `--challenge`, the device commits to the encrypted ballot before it learns
+ * whether the ballot is cast or opened (T39).
  */
 import { encodeQR } from 'qr'
 import type { CastBallot, CastProgress, Client, PreparedBallot } from '../../../client/index.ts'
@@ -18,7 +19,10 @@ import { askAnswers } from './ask.ts'
 import { ballotFiles } from './ballot-files.ts'
 
 export interface VoteOptions extends NetworkOptions, Answers {
-  /** A file, or `-` for standard input. The credential itself is not accepted, because other users of the machine can see arguments. */
+  /**
+   * A file, or `-` for standard input. The credential itself is not accepted, because other users of the
+   * machine can see arguments.
+   */
   readonly credential: string
   /** JSON, or `@FILE`. Without it, the command asks at the terminal. */
   readonly answers?: string
@@ -72,7 +76,10 @@ async function questionsOf(client: Client, uuid: string): Promise<readonly AnyQu
   return draft.questions
 }
 
-/** Casts the ballot and reports its progress. If the user stops the command, the error says what may still happen to the ballot. */
+/**
+ * Casts the ballot and reports its progress. If the user stops the command, the error says what may still
+ * happen to the ballot.
+ */
 async function castIt(
   prepared: PreparedBallot,
   { timeout, ignoreEarlier = false }: VoteOptions,
@@ -115,7 +122,10 @@ async function prepare(
   return prepared
 }
 
-/** Asks the person at the terminal, after the commitment was printed. Without a terminal, the ballot is challenged. */
+/**
+ * Asks the person at the terminal, after the commitment was printed. Without a terminal, the ballot is
+ * challenged.
+ */
 async function isChallenged({ commitment }: PreparedBallot, { terminal }: Context): Promise<boolean> {
   if (terminal === undefined) return true
   for (let question = `Write the commitment ${commitment} down. Then type cast or challenge: `; ; ) {
@@ -159,7 +169,8 @@ async function endCast(
   const ballotId = fromBase64(tracker) ?? new Uint8Array(32)
   const name = ballotName({ networkId: options.networkId, uuid, ballotId })
   if (options.qr) {
-    // Drawn in its light modules, for dark terminals, and with medium error correction, because people photograph screens at an angle.
+    // Drawn in its light modules, for dark terminals, and with medium error correction, because people
+    // photograph screens at an angle.
     const code = encodeQR(name, 'ascii', { ecc: 'medium', border: 2 }).trimEnd()
     context.say(
       `\n${code}\n\n${name}\n`,
@@ -203,7 +214,10 @@ async function writeReceipt(path: string, json: string): Promise<void> {
   }
 }
 
-/** Parses answers from JSON: for each question, a list of numbers. The election checks later whether they fit its questions. */
+/**
+ * Parses answers from JSON: for each question, a list of numbers. The election checks later whether they fit
+ * its questions.
+ */
 export function parseAnswers(text: string): readonly (readonly number[])[] {
   const wrong = (): OfficeError =>
     new OfficeError(

@@ -6,7 +6,9 @@ import { countTexts } from '../../pages/index.ts'
 import { namesText } from '../names.ts'
 import type { Texts } from '../texts/en.ts'
 
-/** The explained counts, by the number of the question from 0. Questions whose votes are added up have none. */
+/**
+ * The explained counts, by the number of the question from 0. Questions whose votes are added up have none.
+ */
 export type Explained = ReadonlyMap<number, readonly CountPart[]>
 
 export async function explained(texts: Texts, figures: Figures): Promise<Explained> {

@@ -1,6 +1,7 @@
 /**
- * What must be destroyed after an election. Each room of the desk that stores something about voters has a line in {@link PLACES}, and a text of the same name in
- * `apps/desk/texts/en/afterwards.ts`, which says what is lost with it.
+ * What must be destroyed after an election. Each room of the desk that stores something about voters has a
+ * line in {@link PLACES}, and a text of the same name in `apps/desk/texts/en/afterwards.ts`, which says what
+ * is lost with it.
  */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -12,7 +13,10 @@ import { attendanceUntil, deleteAttendance } from '../polling/attendance-file.ts
 export interface Place {
   /** Finds the files and folders that exist, as paths. `folder` is the one of the election. */
   readonly find: (folder: string) => Promise<readonly string[]>
-  /** Whether somebody who contests the election may still need it. If not, it can go as soon as the voting is over. */
+  /**
+   * Whether somebody who contests the election may still need it. If not, it can go as soon as the voting is
+   * over.
+   */
   readonly isEvidence: boolean
   /** The day on which it must go, such as `2027-06-14`, if it has one of its own. */
   readonly until?: (folder: ElectionFolder) => Promise<string | undefined>
@@ -47,7 +51,10 @@ function named(pattern: RegExp): Place['find'] {
 /** A temporary file that has not changed for so many milliseconds is a leftover of a killed desk. */
 const LEFT_MS = 3_600_000
 
-/** The lists, what enrolment desks have told, and drafts of any file that a desk leaves that is killed while it writes. They can have names, too. */
+/**
+ * The lists, what enrolment desks have told, and drafts of any file that a desk leaves that is killed while
+ * it writes. They can have names, too.
+ */
 async function lists(folder: string): Promise<readonly string[]> {
   const drafts = await named(/^\.[0-9a-f-]{36}$/)(folder)
   const ages = await Promise.all(drafts.map((path) => stat(path).catch(() => undefined)))

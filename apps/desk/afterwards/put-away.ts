@@ -1,4 +1,7 @@
-/** Puts an election away: what the town must keep, and what it must destroy. Nothing is destroyed before the voting is over. */
+/**
+ * Puts an election away: what the town must keep, and what it must destroy. Nothing is destroyed before the
+ * voting is over.
+ */
 
 import { calendarTime } from '../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
@@ -233,7 +236,8 @@ async function destroy(visit: Visit, sent: Form): Promise<Answer> {
       ...after,
       destroyed: { ...after.destroyed, [id]: visit.now },
     }))
-  // The date comes first, because the desk may be killed. On a full disk, there is only room for it afterwards.
+  // The date comes first, because the desk may be killed. On a full disk, there is only room for it
+  // afterwards.
   const isNoted = await note().then(
     () => true,
     () => false,

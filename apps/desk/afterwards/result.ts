@@ -1,4 +1,7 @@
-/** The result: who is awaited before it is there, then the tables, a text to announce it, and the public record, which the desk recounts itself. */
+/**
+ * The result: who is awaited before it is there, then the tables, a text to announce it, and the public
+ * record, which the desk recounts itself.
+ */
 
 import { factorProofsOf, recordFigures } from '../../../client/index.ts'
 import { isNumbers } from '../../../core/election/index.ts'

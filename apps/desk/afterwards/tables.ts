@@ -1,4 +1,7 @@
-/** The result of an election, or of several groups, for people: as tables on a page, as a workbook, and as a text for the notice board. */
+/**
+ * The result of an election, or of several groups, for people: as tables on a page, as a workbook, and as a
+ * text for the notice board.
+ */
 
 import { allVoters, allVotes, type Figures, wholeOf } from '../../../client/index.ts'
 import { choiceNames, isNumbers } from '../../../core/election/index.ts'
@@ -12,7 +15,9 @@ import type { Texts } from '../texts/en.ts'
 import { explained, winnerLines } from './counted.ts'
 import { numberText, shareText } from './numbers.ts'
 
-/** An answer, or the blank vote, with its votes. `paper` is missing if no totals of paper ballots are agreed. */
+/**
+ * An answer, or the blank vote, with its votes. `paper` is missing if no totals of paper ballots are agreed.
+ */
 interface Line {
   readonly answer: string
   readonly electronic: bigint
@@ -39,7 +44,10 @@ function outcomesOf(texts: Texts, figures: Figures): readonly Outcome[] {
   }))
 }
 
-/** Ballots and voters: electronic, on paper, and both. Leaves out electronic ballots of voters who are struck off. */
+/**
+ * Ballots and voters: electronic, on paper, and both. Leaves out electronic ballots of voters who are struck
+ * off.
+ */
 function peopleOf(texts: Texts, { ballots, voted, paper }: Figures): readonly Line[] {
   const t = texts.afterwards.result
   const line = (answer: string, electronic: number, onPaper: number | undefined): Line => ({
@@ -144,7 +152,9 @@ export async function resultTable(
   const t = texts.afterwards.result
   const counts = await explained(texts, figures)
   const row = (question: string, { answer, electronic, paper, sum }: Line): readonly (string | number)[] => [
-    ...[question, answer, Number(electronic)],
+    question,
+    answer,
+    Number(electronic),
     paper === undefined ? '' : Number(paper),
     Number(sum),
   ]
@@ -163,7 +173,10 @@ export async function resultTable(
   )
 }
 
-/** A short text for the notice board and newspapers. `page` is the address of the voters' page, beside which is the observers' page. */
+/**
+ * A short text for the notice board and newspapers. `page` is the address of the voters' page, beside which
+ * is the observers' page.
+ */
 export async function noticeText(
   texts: Texts,
   figures: Figures,
@@ -192,7 +205,9 @@ export async function noticeText(
   return [
     t.noticeBegin(figures.name, ended),
     ...paperNotes(texts, figures),
-    ...[...questions, people, t.noticeEnd],
+    ...questions,
+    people,
+    t.noticeEnd,
     ...(page === undefined ? [] : [t.noticeRecount(new URL('results.html', page).href)]),
   ].join('\n\n')
 }

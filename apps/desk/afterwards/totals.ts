@@ -1,4 +1,7 @@
-/** The totals of the paper ballots: two people type them independently, then the registrar signs them. All registrars must state the same. */
+/**
+ * The totals of the paper ballots: two people type them independently, then the registrar signs them. All
+ * registrars must state the same.
+ */
 
 import type { PaperTotals } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
@@ -67,7 +70,8 @@ async function screenOf(
     const other = task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]
     const why = election.reading.value === undefined ? whyNoRecord(visit, election) : other
     return {
-      ...{ title: t.title, back },
+      title: t.title,
+      back,
       body: html`<p class="panel">${why}</p>${task && awaitedHtml(visit, election, task)}`,
     }
   }
@@ -75,7 +79,8 @@ async function screenOf(
   const parts = { first: typing, second: typing, sign: signing, stated: standing }
   return {
     title: step === 'second' ? t.secondTitle : t.title,
-    ...{ back, mistakes },
+    back,
+    mistakes,
     body: html`${workReport(visit, linkTo('totals', { election: uuid }))}
 ${parts[step](visit, election, counting, mistakes, sent)}
 ${step === 'first' && Object.keys(counting.typed.settled).length === 0 ? undefined : form('totals', html`${hidden('election', uuid)}${button(t.restart, 'restart', 'plain')}`)}`,

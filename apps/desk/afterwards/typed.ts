@@ -1,6 +1,6 @@
 /**
- * The totals of the paper ballots as two people type them, one after the other. Where both agree, a number is settled. The others must be counted and typed again by both.
- * Neither person sees the numbers of the other.
+ * The totals of the paper ballots as two people type them, one after the other. Where both agree, a number is
+ * settled. The others must be counted and typed again by both. Neither person sees the numbers of the other.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -64,7 +64,9 @@ export function rowsLeft(rows: readonly Row[], { settled }: Typed): readonly Row
   return rows.filter(({ key }) => settled[key] === undefined)
 }
 
-/** Takes the numbers of the next person. After the second one, the numbers on which both agree are settled. */
+/**
+ * Takes the numbers of the next person. After the second one, the numbers on which both agree are settled.
+ */
 export function takeNumbers(typed: Typed, numbers: Numbers): Typed {
   const { first, settled } = typed
   if (first === undefined) return { ...typed, first: numbers }
@@ -86,9 +88,9 @@ export function totalsOf(questions: readonly AnyQuestion[], numbers: Numbers): P
 export type Step = 'first' | 'second' | 'sign' | 'stated'
 
 /**
- * Returns the next step. `stated` are the last totals of this registrar in the network. `overruled` is the number of
- * that statement if it was overruled: then the same totals can be signed again, but only after both people have typed
- * them again.
+ * Returns the next step. `stated` are the last totals of this registrar in the network. `overruled` is the
+ * number of that statement if it was overruled: then the same totals can be signed again, but only after both
+ * people have typed them again.
  */
 export function stepOf(
   questions: readonly AnyQuestion[],

@@ -1,4 +1,7 @@
-/** What the form and the preview of a draft say about how voters get onto the list, and about the dates of an exchange. */
+/**
+ * What the form and the preview of a draft say about how voters get onto the list, and about the dates of an
+ * exchange.
+ */
 import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { withoutExchange } from '../../office/drafts/exchange-field.ts'
@@ -30,7 +33,10 @@ export function exchangeFrom(form: Form, { exchange }: DraftContent): DraftConte
   return typeof exchange === 'object' ? exchange : true
 }
 
-/** Plans the exchange of a draft, or that of the first of several groups; undefined if there is none. Refuses times that leave no room for it. */
+/**
+ * Plans the exchange of a draft, or that of the first of several groups; undefined if there is none. Refuses
+ * times that leave no room for it.
+ */
 export function planOf(
   content: DraftContent,
   draft: ElectionDraft,

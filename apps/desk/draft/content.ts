@@ -1,4 +1,7 @@
-/** The draft of an election while it is being written: the file that `psephos election draft` takes, with parts that may still be missing. */
+/**
+ * The draft of an election while it is being written: the file that `psephos election draft` takes, with
+ * parts that may still be missing.
+ */
 import * as z from 'zod'
 import type { AnyQuestion, Question } from '../../../core/election/index.ts'
 import { readQuestions } from '../../office/drafts/questions.ts'
@@ -27,17 +30,27 @@ export interface DraftContent {
   readonly name: string
   readonly description: string
   readonly questions: readonly DraftQuestion[]
-  /** `2027-05-02 08:00` by the clocks of the time zone. A date or a time alone if the other one is missing. */
+  /**
+   * `2027-05-02 08:00` by the clocks of the time zone. A date or a time alone if the other one is missing.
+   */
   readonly opensAt: string
   readonly closesAt: string
   readonly timeZone: string
-  /** The groups that vote apart, by name or with fields of their own. Missing if all voters are on one list. */
+  /**
+   * The groups that vote apart, by name or with fields of their own. Missing if all voters are on one list.
+   */
   readonly electorates?: readonly (string | { readonly name: string })[]
-  /** Missing if voters get voting codes; `false` if they log in. With anything else, an exchange also hides who votes. */
+  /**
+   * Missing if voters get voting codes; `false` if they log in. With anything else, an exchange also hides
+   * who votes.
+   */
   readonly exchange?: boolean | object
 }
 
-/** How voters get onto the list: by a voting code, by a log-in, or by a log-in and an exchange that hides who votes. */
+/**
+ * How voters get onto the list: by a voting code, by a log-in, or by a log-in and an exchange that hides who
+ * votes.
+ */
 export const ACCESSES = ['letters', 'log-in', 'hidden'] as const
 export type Access = (typeof ACCESSES)[number]
 

@@ -120,7 +120,10 @@ ${(['date', 'time'] as const).map((kind) => mistakeAt(`${name}-${kind}`, mistake
 <div>${part('date', date)} ${part('time', time)}</div></fieldset>`
 }
 
-/** Reads the form, and does what its button says: adds or removes a question or an answer. Other fields of the draft stay as they are. */
+/**
+ * Reads the form, and does what its button says: adds or removes a question or an answer. Other fields of the
+ * draft stay as they are.
+ */
 export function draftFrom(form: Form, before: DraftContent): DraftContent {
   const numbers = (pattern: RegExp): readonly number[] =>
     form.names.flatMap((name) => {
@@ -153,14 +156,16 @@ export function draftFrom(form: Form, before: DraftContent): DraftContent {
       question,
       answers,
       blank: form.text(`blank-${number}`) === 'yes',
-      ...{ min, max },
+      min,
+      max,
     }
   })
   const time = (name: string): string => `${form.text(`${name}-date`)} ${form.text(`${name}-time`)}`.trim()
   const { electorates: _, exchange: __, ...others } = before
   const groups = groupsFrom(form, before)
   const exchange = exchangeFrom(form, before)
-  // The schema puts the fields in the order in which the file is read again, so that the same content has the same version.
+  // The schema puts the fields in the order in which the file is read again, so that the same content has the
+  // same version.
   return draftContent.parse({
     ...others,
     name: form.text('name').replace(/\s+/g, ' '),

@@ -1,6 +1,7 @@
 /**
- * Several groups of voters who answer the same questions, each with its own list of voters and result: a poll. Its elections get their ids when it is published. From then on,
- * each group has a folder of its own beside that of the draft, and `groups.json` names them.
+ * Several groups of voters who answer the same questions, each with its own list of voters and result: a
+ * poll. Its elections get their ids when it is published. From then on, each group has a folder of its own
+ * beside that of the draft, and `groups.json` names them.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -43,8 +44,9 @@ function groupsFile({ path }: ElectionFolder): JsonFile<Groups> {
 }
 
 /**
- * Returns the id of the poll that was made from a draft; undefined if the network does not have all its elections.
- * The id is a hash over the administrator's key too, so elections of another administrator do not count.
+ * Returns the id of the poll that was made from a draft; undefined if the network does not have all its
+ * elections. The id is a hash over the administrator's key too, so elections of another administrator do not
+ * count.
  */
 export async function publishedPoll(folder: ElectionFolder, town: NetworkCache): Promise<string | undefined> {
   const { poll } = await groupsFile(folder).read()
@@ -57,12 +59,18 @@ export async function sentGroups(folder: ElectionFolder): Promise<readonly strin
   return poll === '' ? elections : [...elections, poll]
 }
 
-/** The file of a poll for the command: the draft without its id, because the ids of a poll follow from its content. */
+/**
+ * The file of a poll for the command: the draft without its id, because the ids of a poll follow from its
+ * content.
+ */
 function pollFile({ uuid: _, ...content }: DraftContent): Omit<DraftContent, 'uuid'> {
   return content
 }
 
-/** Reads a draft as the command does, with every limit of the network. Returns the first election of a poll: it has the questions and times of all. */
+/**
+ * Reads a draft as the command does, with every limit of the network. Returns the first election of a poll:
+ * it has the questions and times of all.
+ */
 export function readFirst(
   draft: DraftContent,
   surroundings: DraftSurroundings,
@@ -79,7 +87,10 @@ export interface ReadyPoll {
   /** The path of the file that `psephos election draft` takes. */
   readonly file: string
   readonly drafts: readonly ElectionDraft[]
-  /** Prepares the folders of the groups. It comes before the first election is sent, because the desk may be killed then. */
+  /**
+   * Prepares the folders of the groups. It comes before the first election is sent, because the desk may be
+   * killed then.
+   */
   readonly keep: () => Promise<void>
 }
 

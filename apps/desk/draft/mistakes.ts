@@ -1,4 +1,7 @@
-/** Checks a draft while it is being written. Returns sentences for the fields of the form; none means that it can be published. */
+/**
+ * Checks a draft while it is being written. Returns sentences for the fields of the form; none means that it
+ * can be published.
+ */
 
 import { MAX_ELECTORATES } from '../../../core/ledger/index.ts'
 import { readTime } from '../../office/reading/times.ts'

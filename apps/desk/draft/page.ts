@@ -28,7 +28,10 @@ export const draftPage: Page = {
   take,
 }
 
-/** Whether the draft may have been sent, so that it must not change. After its opening, the network does not take it any more. */
+/**
+ * Whether the draft may have been sent, so that it must not change. After its opening, the network does not
+ * take it any more.
+ */
 export function isSent({ journal, reading, poll }: ElectionVisit, draft: DraftContent, now: number): boolean {
   const opens = readTime(draft.opensAt, now, draft.timeZone)
   return (
@@ -105,17 +108,23 @@ async function take(visit: Visit, form: Form): Promise<Answer> {
   return { goTo: added === undefined ? address : `${address}#${added}` }
 }
 
-/** Which window has saved a draft last. A form can be sent before its window knows that the script has saved the same content. */
+/**
+ * Which window has saved a draft last. A form can be sent before its window knows that the script has saved
+ * the same content.
+ */
 const lastSaved = new Map<string, { readonly window: string; readonly version: string }>()
 
-/** Saves a form. Returns undefined if another window has saved something else since this one was filled in. */
+/**
+ * Saves a form. Returns undefined if another window has saved something else since this one was filled in.
+ */
 async function save(
   file: JsonFile<DraftContent>,
   form: Form,
   isQuiet: boolean,
 ): Promise<DraftContent | undefined> {
   let isLate = false
-  // The comparison and the change are one step, because the script and a button can send the form at the same time.
+  // The comparison and the change are one step, because the script and a button can send the form at the same
+  // time.
   const saved = await file.change((current) => {
     const version = versionOf(current)
     const window = form.text('window')
@@ -131,7 +140,9 @@ async function save(
   return isLate ? undefined : saved
 }
 
-/** Tells the script which content its form has now. Nothing: it was not saved, and the next button says why. */
+/**
+ * Tells the script which content its form has now. Nothing: it was not saved, and the next button says why.
+ */
 function quietAnswer(version?: string): Answer {
   return { content: JSON.stringify({ version }), type: 'application/json' }
 }

@@ -1,4 +1,7 @@
-/** Publishes an election: shows everything once more, wants its name typed, and says that nobody can change it afterwards. */
+/**
+ * Publishes an election: shows everything once more, wants its name typed, and says that nobody can change it
+ * afterwards.
+ */
 import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
@@ -102,7 +105,10 @@ interface Planned {
   readonly plan: ExchangePlan | undefined
 }
 
-/** The votes of everybody on the list, if an exchange depends on them. The groups of a poll get their lists later. */
+/**
+ * The votes of everybody on the list, if an exchange depends on them. The groups of a poll get their lists
+ * later.
+ */
 async function listedWeights(
   folder: ElectionFolder,
   draft: DraftContent,

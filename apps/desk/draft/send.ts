@@ -1,4 +1,7 @@
-/** Sends a draft to the network, as `psephos election draft` does. What may have left the desk is in its files first, so that it can be killed at any moment. */
+/**
+ * Sends a draft to the network, as `psephos election draft` does. What may have left the desk is in its files
+ * first, so that it can be killed at any moment.
+ */
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
@@ -20,7 +23,10 @@ const REFUSALS: readonly string[] = [
   'wrong-version',
 ]
 
-/** Publishes the draft of an election, or of a poll for several groups, and waits until it is final. The clerk must be an administrator. */
+/**
+ * Publishes the draft of an election, or of a poll for several groups, and waits until it is final. The clerk
+ * must be an administrator.
+ */
 export async function sendDraft(visit: Visit, election: ElectionVisit, person: Prompter): Promise<void> {
   const { folder: desk, town } = visit
   const { uuid, folder } = election
@@ -42,7 +48,8 @@ export async function sendDraft(visit: Visit, election: ElectionVisit, person: P
       ? {}
       : { ...voters.options, voters: join(folder.path, voters.file) }
   const options = {
-    ...{ ...town!.options, ...list },
+    ...town!.options,
+    ...list,
     key: keyPath(desk, 'administrator'),
     timeout: FINALITY_TIMEOUT_S,
   }

@@ -6,7 +6,10 @@ import type { DraftContent } from './content.ts'
 const DAY_MS = 86_400_000
 /** Days that the registrars, the printer and the post need before the opening. */
 const PREPARATION_DAYS = 10
-/** Days in which a letter arrives if everybody hurries: one for the signatures, one for the printer, two for the post. */
+/**
+ * Days in which a letter arrives if everybody hurries: one for the signatures, one for the printer, two for
+ * the post.
+ */
 const LETTER_DAYS = 4
 
 export type DraftWarning = 'weekend' | 'night' | 'clock-change' | 'short' | 'soon' | 'letters-late'

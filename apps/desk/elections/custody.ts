@@ -1,6 +1,6 @@
 /**
- * Tells administrators and registrars who can decrypt and how ballots are counted, before they publish a draft
- * or sign its list of voters.
+ * Tells administrators and registrars who can decrypt and how ballots are counted, before they publish a
+ * draft or sign its list of voters.
  */
 
 import { methodText, tieRules } from '../../../client/counting/index.ts'
@@ -14,7 +14,10 @@ import { custodyTexts, custodyWords } from '../../pages/index.ts'
 import { countWords } from '../afterwards/counted.ts'
 import type { Visit } from '../page.ts'
 
-/** Formats the sentences under a heading. Without an answer of the network, only its founders count as its trustees. */
+/**
+ * Formats the sentences under a heading. Without an answer of the network, only its founders count as its
+ * trustees.
+ */
 export async function custodySection(visit: Visit, election: Drafted): Promise<Html> {
   const { town } = visit
   const { tag } = visit.texts

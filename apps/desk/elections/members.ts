@@ -1,4 +1,7 @@
-/** Finds out which elections are the groups of a poll. Their uuids do not tell: any administrator can use them. */
+/**
+ * Finds out which elections are the groups of a poll. Their uuids do not tell: any administrator can use
+ * them.
+ */
 import {
   type ElectionRecord,
   type ElectionSummary,
@@ -11,7 +14,9 @@ import type { NetworkCache } from '../network/network-cache.ts'
 
 const READ_AT_ONCE = 8
 
-/** What the first `read` elections with the uuids of a poll prove. Drafts never change, so this stays true. */
+/**
+ * What the first `read` elections with the uuids of a poll prove. Drafts never change, so this stays true.
+ */
 interface Verdict {
   readonly read: number
   readonly members: readonly string[] | undefined

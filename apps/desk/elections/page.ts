@@ -69,7 +69,8 @@ async function authorsOf(town: NetworkCache, all: readonly Listed[]): Promise<Re
 
 async function draftRow({ texts, folder, town }: Visit, uuid: string): Promise<Html | undefined> {
   const election = new ElectionFolder(folder, uuid)
-  // A registrar's desk can have files of an election that others drafted. Those of a group come from the draft of its poll.
+  // A registrar's desk can have files of an election that others drafted. Those of a group come from the
+  // draft of its poll.
   if (pollIdIn(uuid) !== undefined || !(await election.hasDraft())) return undefined
   if ((await publishedPoll(election, town!)) !== undefined) return undefined
   const { name } = await election.draft.read()

@@ -1,4 +1,7 @@
-/** Several groups of voters with the same questions: one entry in the list of elections, and a page that leads to the tasks of each group. */
+/**
+ * Several groups of voters with the same questions: one entry in the list of elections, and a page that leads
+ * to the tasks of each group.
+ */
 import { type ElectionSummary, pollIdIn } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { linkTo, type Screen, type Visit } from '../page.ts'
@@ -8,7 +11,10 @@ import { dateText } from '../times.ts'
 import { membersOf } from './members.ts'
 import { visitElection } from './situation.ts'
 
-/** The tasks of so many groups are read for the page of a poll. The page of a larger one shows their phases alone. */
+/**
+ * The tasks of so many groups are read for the page of a poll. The page of a larger one shows their phases
+ * alone.
+ */
 const GROUPS_READ_MAX = 24
 
 /** An election, or all those of a poll. */

@@ -4,7 +4,10 @@ import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
 import { type ElectionVisit, visitElection } from './situation.ts'
 import { unknownElection } from './tasks-page.ts'
 
-/** Returns the function that shows the page at `path`: while work goes on there, its progress; otherwise what `screenOf` makes of the election in the address. */
+/**
+ * Returns the function that shows the page at `path`: while work goes on there, its progress; otherwise what
+ * `screenOf` makes of the election in the address.
+ */
 export function shown(
   path: string,
   screenOf: (visit: Visit, election: ElectionVisit) => Answer | Promise<Answer>,

@@ -90,9 +90,12 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     attendance: await attendanceUntil(folder),
   }
   const situation: Situation = {
-    ...{ now, election: reading.value, files },
+    now,
+    election: reading.value,
+    files,
     exchanges: exchanges?.map(({ read }) => read) ?? [],
-    ...{ administrator: keyOf('administrator'), registrar: keyOf('registrar') },
+    administrator: keyOf('administrator'),
+    registrar: keyOf('registrar'),
     nameOf: (key) => offices.value?.nameOf('registrar', key) ?? toHex(key).slice(0, 16),
   }
   const administratorOf = ({ record }: CertifiedElection): string =>
@@ -125,7 +128,10 @@ function isTaken(election: CertifiedElection | undefined, { publisher }: Journal
   )
 }
 
-/** Says which administrator has taken the uuid of this desk's draft, or of one of its groups. Undefined if none has. */
+/**
+ * Says which administrator has taken the uuid of this desk's draft, or of one of its groups. Undefined if
+ * none has.
+ */
 export async function takenId(
   { town }: Visit,
   { uuid, folder, journal, reading }: ElectionVisit,

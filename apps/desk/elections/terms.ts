@@ -1,4 +1,7 @@
-/** Shows a registrar the name, questions, author and times that the network has for an election, before it signs. */
+/**
+ * Shows a registrar the name, questions, author and times that the network has for an election, before it
+ * signs.
+ */
 import { readDescription } from '../../../client/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'

@@ -61,7 +61,10 @@ export async function agreementOf(
   }
 }
 
-/** Says that an accepted list does not follow from the files here; undefined if all do, or voters do not log in. */
+/**
+ * Says that an accepted list does not follow from the files here; undefined if all do, or voters do not log
+ * in.
+ */
 export async function otherListHtml({ texts }: Visit, election: ElectionVisit): Promise<Html | undefined> {
   const counted = await countedIn(election.folder)
   const accepted = acceptedRolls(election.situation)

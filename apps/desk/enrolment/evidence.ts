@@ -1,6 +1,7 @@
 /**
- * What enrolment desks have, on the clerk's desk: the evidence of each desk, as `psephos enrolment export` wrote it, and the lists that follow from it. They are in
- * the folder `enrolment` of the election, and are made anew when a file is brought.
+ * What enrolment desks have, on the clerk's desk: the evidence of each desk, as `psephos enrolment export`
+ * wrote it, and the lists that follow from it. They are in the folder `enrolment` of the election, and are
+ * made anew when a file is brought.
  */
 import { randomUUID } from 'node:crypto'
 import { readdir, rename, rm, stat } from 'node:fs/promises'
@@ -36,7 +37,9 @@ export interface Expected {
   readonly accepted: ReadonlyMap<string, string>
   /** The ids (UUID) of the elections whose accepted roll has this registrar's signature. */
   readonly signed: readonly string[]
-  /** The ids (UUID) of the elections or held exchanges that can still accept a roll, with or without voters. */
+  /**
+   * The ids (UUID) of the elections or held exchanges that can still accept a roll, with or without voters.
+   */
   readonly open: readonly string[]
   /** Whether a registrar has published a roll. It can follow from any file, so then none is dropped. */
   readonly isPublished: boolean
@@ -59,8 +62,9 @@ interface Choice {
 }
 
 /**
- * Stores the evidence of a desk, and counts again. It replaces older files of the same registrar, except final ones.
- * A file that differs from the others is kept, too, because the next file can show that it is the honest one.
+ * Stores the evidence of a desk, and counts again. It replaces older files of the same registrar, except
+ * final ones. A file that differs from the others is kept, too, because the next file can show that it is the
+ * honest one.
  */
 export async function bringEvidence(
   folder: ElectionFolder,
@@ -125,8 +129,8 @@ export async function countAgain(
 }
 
 /**
- * Deletes all files of one registrar, and counts as if they had never been brought. Otherwise a final file could stop
- * the count for good. It does not read their entries.
+ * Deletes all files of one registrar, and counts as if they had never been brought. Otherwise a final file
+ * could stop the count for good. It does not read their entries.
  */
 export async function removeEvidence(
   folder: ElectionFolder,
@@ -216,7 +220,9 @@ async function countAll(
   return { ...counted, standing, accepted: stateText(expected), list, files, brought, leftOut }
 }
 
-/** Names the files of a failed count. It blames none, because a file can fail only together with honest ones. */
+/**
+ * Names the files of a failed count. It blames none, because a file can fail only together with honest ones.
+ */
 function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: Expected): unknown {
   const code = codeOf(error)
   if (code === 'interrupted' || code === 'file-unwritable') return error
@@ -229,8 +235,8 @@ function withFiles(error: unknown, stored: readonly Stored[], { registrarName }:
 }
 
 /**
- * Whether the files were counted with another list of voters, before the last roll was accepted or needed, or by an
- * earlier release.
+ * Whether the files were counted with another list of voters, before the last roll was accepted or needed, or
+ * by an earlier release.
  */
 export function isStale(counted: Counted, expected: Expected): boolean {
   const { standing, list, accepted } = counted

@@ -108,7 +108,8 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
       await rm(out, { recursive: true, force: true })
       const { voters } = journal
       const list = voters && { ...voters.options, voters: join(folder.path, voters.file) }
-      // The task waits for all living exchanges with voters, and the clerk has agreed to go on without the others.
+      // The task waits for all living exchanges with voters, and the clerk has agreed to go on without the
+      // others.
       const options = { ...town!.options, ...list, out, withoutAbandoned: true }
       const { file } = await writeExchangedRoll(uuid, options, person)
       await signOnce(visit, uuid, file, person)

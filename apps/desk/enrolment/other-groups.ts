@@ -1,6 +1,6 @@
 /**
- * Keeps a person out of the rolls of two groups. Each group accepts its roll at another time, and a cheating desk can
- * move a person to another group in a later file.
+ * Keeps a person out of the rolls of two groups. Each group accepts its roll at another time, and a cheating
+ * desk can move a person to another group in a later file.
  */
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/any/index.ts'
@@ -33,8 +33,8 @@ export function otherGroups({ situation }: ElectionVisit, roll: MadeRoll): reado
 }
 
 /**
- * Compares a roll with the accepted rolls of `others`, and with those that have this registrar's signature: a cheat
- * can complete these at any time.
+ * Compares a roll with the accepted rolls of `others`, and with those that have this registrar's signature: a
+ * cheat can complete these at any time.
  */
 export async function overlapOf(
   election: ElectionVisit,

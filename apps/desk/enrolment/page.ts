@@ -1,4 +1,7 @@
-/** Who has enrolled: brings what the enrolment desks have, says who is missing, and signs the lists when enrolment is over. */
+/**
+ * Who has enrolled: brings what the enrolment desks have, says who is missing, and signs the lists when
+ * enrolment is over.
+ */
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
 import { finalFrom } from '../../enrolment/completeness.ts'
 import { LATE_ENTRY_MS } from '../../enrolment/limits.ts'

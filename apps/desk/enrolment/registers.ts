@@ -1,7 +1,7 @@
 /**
- * Keeps the registers of rolls that follow from evidence, so that voters on paper can be struck off. A register is fixed
- * when this registrar signs its roll. The register of a roll that others have signed follows the files: a further file
- * can show an earlier log-in for a key.
+ * Keeps the registers of rolls that follow from evidence, so that voters on paper can be struck off. A
+ * register is fixed when this registrar signs its roll. The register of a roll that others have signed
+ * follows the files: a further file can show an earlier log-in for a key.
  */
 import { cp, mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -70,7 +70,9 @@ export async function isKept(folder: ElectionFolder, counted: Counted, roll: Mad
   return kept !== undefined && equalBytes((await readRoll(kept)).hash, hash)
 }
 
-/** Returns the paths of the registers that this desk has of accepted rolls of exchanges, by their ids (UUID). */
+/**
+ * Returns the paths of the registers that this desk has of accepted rolls of exchanges, by their ids (UUID).
+ */
 export async function acceptedRegisters({
   folder,
   situation,

@@ -26,8 +26,9 @@ interface Answers {
 }
 
 /**
- * Signs each roll that shares no person with a roll of another group. A new signature can withdraw the one that was
- * in the way of another roll, so it goes round again. If a roll fails, it signs the others and then throws.
+ * Signs each roll that shares no person with a roll of another group. A new signature can withdraw the one
+ * that was in the way of another roll, so it goes round again. If a roll fails, it signs the others and then
+ * throws.
  */
 export async function signAll(
   visit: Visit,

@@ -1,13 +1,14 @@
 /**
- * Decides whether the files are enough to sign. The network names the registrars, but not those that run a desk: only
- * the files say how many desks there are. So the clerk confirms it, unless each registrar has a current file.
+ * Decides whether the files are enough to sign. The network names the registrars, but not those that run a
+ * desk: only the files say how many desks there are. So the clerk confirms it, unless each registrar has a
+ * current file.
  */
 import { finalFrom } from '../../enrolment/completeness.ts'
 import type { Terms } from '../../enrolment/terms.ts'
 
 /**
- * `differing`: no terms have a majority of the files. `few`: the files of most desks are needed. `doubtful`: a missing
- * file could change the list, so the clerk must confirm that there is none.
+ * `differing`: no terms have a majority of the files. `few`: the files of most desks are needed. `doubtful`:
+ * a missing file could change the list, so the clerk must confirm that there is none.
  */
 export const STANDINGS = ['differing', 'few', 'doubtful', 'agreed'] as const
 export type Standing = (typeof STANDINGS)[number]
@@ -30,7 +31,10 @@ interface Files {
   readonly leftOut: readonly string[]
 }
 
-/** Returns the standing, the time that the files of most desks reach, and the registrars whose files are awaited. */
+/**
+ * Returns the standing, the time that the files of most desks reach, and the registrars whose files are
+ * awaited.
+ */
 export function standingOf(
   { all, agreeing, terms, leftOut }: Files,
   registrars: readonly string[],
@@ -39,10 +43,12 @@ export function standingOf(
   const desks = Math.max(all.length, Math.min(terms.audiences.length, registrars.length) - leftOut.length)
   const times = agreeing.map(({ at }) => at).sort((a, b) => b - a)
   const at = times[Math.floor(desks / 2)]
-  // A file from before the end can lack entries. One with other terms can be from before the settings were changed.
+  // A file from before the end can lack entries. One with other terms can be from before the settings were
+  // changed.
   const end = finalFrom(terms)
   const isOver = times[0]! >= end
-  // Most files can be from before enrolment was extended. A cheating desk can claim that, too, so the clerk decides.
+  // Most files can be from before enrolment was extended. A cheating desk can claim that, too, so the clerk
+  // decides.
   const lastEnd = Math.max(...all.map(({ head }) => head.terms.closesAt))
   const mayBeOutdated = ({ head }: Brought): boolean =>
     lastEnd > terms.closesAt && head.terms.closesAt < lastEnd

@@ -116,7 +116,9 @@ export class ElectionFolder {
   }
 }
 
-/** Windows and macOS ignore case in names, and any administrator can draft an id that differs only in case. */
+/**
+ * Windows and macOS ignore case in names, and any administrator can draft an id that differs only in case.
+ */
 function requireOwnFolder(path: string, uuid: string): void {
   const name = realName(path)
   if (name !== uuid && name.toLowerCase() === uuid.toLowerCase())

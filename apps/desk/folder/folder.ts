@@ -1,6 +1,6 @@
 /**
- * The desk's folder, which has all that the clerk has made. Every file is written as a whole or not at all, so the desk can be stopped at any moment. The commands of
- * `psephos` take the same files.
+ * The desk's folder, which has all that the clerk has made. Every file is written as a whole or not at all,
+ * so the desk can be stopped at any moment. The commands of `psephos` take the same files.
  *
  *     desk.json                   how to reach the network, and what letters say of the office
  *     genesis.json                the network

@@ -1,9 +1,10 @@
 /**
- * The page in the folder that opens the desk in a browser. It exists while a desk works there, so it also tells a second desk of the first one: two desks would undo each
- * other's changes.
+ * The page in the folder that opens the desk in a browser. It exists while a desk works there, so it also
+ * tells a second desk of the first one: two desks would undo each other's changes.
  *
- * Its address has the desk's secret, and other users of the machine see the arguments of programs. So programs that open the browser name this page, which only
- * the clerk can read. Its name has no dot at the beginning, because browsers in a sandbox (snap) cannot read hidden files.
+ * Its address has the desk's secret, and other users of the machine see the arguments of programs. So
+ * programs that open the browser name this page, which only the clerk can read. Its name has no dot at the
+ * beginning, because browsers in a sandbox (snap) cannot read hidden files.
  */
 import { randomUUID } from 'node:crypto'
 import { readFile, rename, unlink, writeFile } from 'node:fs/promises'

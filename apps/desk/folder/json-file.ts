@@ -54,7 +54,10 @@ export class JsonFile<T extends object> {
     return changed
   }
 
-  /** Returns the bytes for a content. Fails if `read` would refuse them, because no page could mend the file then. */
+  /**
+   * Returns the bytes for a content. Fails if `read` would refuse them, because no page could mend the file
+   * then.
+   */
   #readable(content: T): Uint8Array {
     const bytes = utf8(`${JSON.stringify(content, null, 2)}\n`)
     const unchanged = `${this.path} was not changed, because`

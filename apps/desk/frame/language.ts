@@ -29,7 +29,10 @@ ${languageList('desk-language', texts)} ${button(texts.choose, undefined, 'plain
   )
 }
 
-/** Shows a page again, with its text for voters in another language. `own` has the language that it has now, and `id` is that of the text. */
+/**
+ * Shows a page again, with its text for voters in another language. `own` has the language that it has now,
+ * and `id` is that of the text.
+ */
 export function textLanguageForm(
   texts: Texts,
   own: Texts,

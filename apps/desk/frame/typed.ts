@@ -1,4 +1,7 @@
-/** Keeps what somebody has typed while the language of the page changes, which loads the page again. Passphrases and files are not kept. */
+/**
+ * Keeps what somebody has typed while the language of the page changes, which loads the page again.
+ * Passphrases and files are not kept.
+ */
 
 /** The place in the browser's memory of this tab. It is emptied as soon as the page is back. */
 const PLACE = 'typed'
@@ -7,7 +10,10 @@ const FIELDS =
 
 type Field = HTMLInputElement | HTMLTextAreaElement
 
-/** The fields of a page in their order. A field that nobody has changed is null, because its text may depend on the language. */
+/**
+ * The fields of a page in their order. A field that nobody has changed is null, because its text may depend
+ * on the language.
+ */
 interface Typed {
   readonly page: string
   readonly fields: readonly (string | boolean | null)[]

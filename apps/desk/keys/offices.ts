@@ -91,7 +91,10 @@ export async function isPassphrase(
   }
 }
 
-/** Remembers that there is a copy of a key file, and returns its office. Returns undefined if it is no copy of a key of this desk. */
+/**
+ * Remembers that there is a copy of a key file, and returns its office. Returns undefined if it is no copy of
+ * a key of this desk.
+ */
 export async function showBackup(folder: DeskFolder, copy: Uint8Array): Promise<DeskOffice | undefined> {
   for (const { office } of await heldOffices(folder)) {
     if (!equalBytes(copy, await readInput(keyPath(folder, office), MAX_KEY_FILE_BYTES))) continue

@@ -1,6 +1,6 @@
 /**
- * Keeps the letters that were read last, because a clerk opens one batch after the other, and a long list takes seconds to read. They have all voting codes, so they
- * leave the memory soon.
+ * Keeps the letters that were read last, because a clerk opens one batch after the other, and a long list
+ * takes seconds to read. They have all voting codes, so they leave the memory soon.
  */
 import { join } from 'node:path'
 import { lastRead } from '../../office/last-read.ts'

@@ -1,6 +1,6 @@
 /**
- * The letters with the voting codes: in batches that a browser prints, and single ones again. They are made when they are shown, so there is no second copy of the codes
- * on the disk.
+ * The letters with the voting codes: in batches that a browser prints, and single ones again. They are made
+ * when they are shown, so there is no second copy of the codes on the disk.
  */
 
 import { join } from 'node:path'
@@ -32,7 +32,10 @@ export const lettersPage: Page = {
   take,
 }
 
-/** Shows letters for the browser's print command: a batch (`batch`, from 1), or a single one (`letter`, from 0). */
+/**
+ * Shows letters for the browser's print command: a batch (`batch`, from 1), or a single one (`letter`, from
+ * 0).
+ */
 export const lettersFilePage: Page = {
   path: 'letters-file',
   show: async (visit) => {
@@ -64,7 +67,9 @@ async function lettersIn({ texts }: Visit, { folder, journal }: ElectionVisit): 
   const { language, contact, page } = letters
   const isPage = parsePageAddress(page).ok
   const ready = await keptLetters(folder.credentials, {
-    ...{ draft: join(folder.path, ELECTION_FILE), language, timeZone },
+    draft: join(folder.path, ELECTION_FILE),
+    language,
+    timeZone,
     ...(isPage ? { page: [page] } : { where: page }),
     // Without a page, the letter has no place for a contact.
     ...(isPage && contact !== '' && { contact }),

@@ -60,7 +60,10 @@ ${record.unreached === 0 ? undefined : html`<p><a class="button secondary" href=
   }
 }
 
-/** Lists voters whose e-mail was refused or returned. The clerk marks each one as reached after a call or a letter. */
+/**
+ * Lists voters whose e-mail was refused or returned. The clerk marks each one as reached after a call or a
+ * letter.
+ */
 export const unreachedPage: Page = {
   path: 'unreached',
   show: async (visit) => {

@@ -44,8 +44,13 @@ export async function startSending(visit: Visit, room: MailRoom, order: Order): 
   await work.begin(place, async (person) => {
     const recipients = only === undefined ? await recipientsOf(visit, room, mailing, person) : [only]
     const job = {
-      ...{ mailing, book: bookOf(election.folder), recipients, isSingle: only !== undefined },
-      ...{ mailTo: await writerOf(room, mailing, text), server, password },
+      mailing,
+      book: bookOf(election.folder),
+      recipients,
+      isSingle: only !== undefined,
+      mailTo: await writerOf(room, mailing, text),
+      server,
+      password,
     }
     await withPassword(folder, () => sendMailing(job, { pause: controller.signal, stop: person.signal() }))
   })
@@ -65,7 +70,10 @@ async function recipientsOf(
   return recipients.filter(({ voter }) => absent.has(voter))
 }
 
-/** Stands before codes in a text from right to left: without it, a first group of digits alone would be shown last. The voting page ignores it, and pages of the desk show no such marks. */
+/**
+ * Stands before codes in a text from right to left: without it, a first group of digits alone would be shown
+ * last. The voting page ignores it, and pages of the desk show no such marks.
+ */
 export const LEFT_TO_RIGHT_MARK = '\u200e'
 const RIGHT_TO_LEFT = /[\p{Script=Arabic}\p{Script=Hebrew}]/u
 

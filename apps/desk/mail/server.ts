@@ -1,4 +1,7 @@
-/** The settings of the office's mail server, and a test e-mail to the clerk, which must have worked before anything goes to voters. */
+/**
+ * The settings of the office's mail server, and a test e-mail to the clerk, which must have worked before
+ * anything goes to voters.
+ */
 import { OfficeError } from '../../office/error.ts'
 import { type Html, html } from '../../office/html.ts'
 import { addressIn } from '../../office/mail/addresses.ts'
@@ -143,10 +146,14 @@ function valuesOf({
 function settingsFrom(sent: Form): MailServer {
   const encryption = sent.text('encryption')
   return {
-    ...{ host: sent.text('host'), port: Number(sent.text('port')), user: sent.text('user') },
+    host: sent.text('host'),
+    port: Number(sent.text('port')),
+    user: sent.text('user'),
     encryption: encryption === 'tls' || encryption === 'none' ? encryption : 'starttls',
-    ...{ from: sent.text('from'), name: sent.text('name').replace(/\p{C}/gu, ' ') },
-    ...{ replyTo: sent.text('replyTo'), pace: Number(sent.text('pace')) },
+    from: sent.text('from'),
+    name: sent.text('name').replace(/\p{C}/gu, ' '),
+    replyTo: sent.text('replyTo'),
+    pace: Number(sent.text('pace')),
   }
 }
 

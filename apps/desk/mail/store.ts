@@ -1,6 +1,7 @@
 /**
- * What the room of e-mails keeps: the mail server of the office for all elections (`mail-server.json`), and for each election the texts (`mail.json`) and the book of
- * all e-mails (`mail.jsonl`). The password is only in memory, as long as the desk runs.
+ * What the room of e-mails keeps: the mail server of the office for all elections (`mail-server.json`), and
+ * for each election the texts (`mail.json`) and the book of all e-mails (`mail.jsonl`). The password is only
+ * in memory, as long as the desk runs.
  */
 import { join } from 'node:path'
 import * as z from 'zod'

@@ -43,7 +43,9 @@ export async function visitMail(visit: Visit, uuid: string): Promise<MailRoom | 
   const record = await bookOf(folder).read()
   const { page, contact } = await visit.folder.settings.read()
   return {
-    ...{ election, record, obstacle: task === undefined ? 'others' : task.obstacle },
+    election,
+    record,
+    obstacle: task === undefined ? 'others' : task.obstacle,
     // The register is destroyed after the election.
     recipients: await readRecipients(folder.credentials, record.addresses),
     settings: await mailFile(folder).read(),

@@ -1,5 +1,6 @@
 /**
- * The network of the desk, as its pages read it: certified answers, the last one if the network is silent now. The connection stays open while the desk runs.
+ * The network of the desk, as its pages read it: certified answers, the last one if the network is silent
+ * now. The connection stays open while the desk runs.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type {
@@ -48,7 +49,9 @@ export class NetworkCache {
   #answeredAt = 0
   #isSilent = false
 
-  /** `genesis` is the path of the genesis file. Without `peers`, the validators of the genesis file are asked. */
+  /**
+   * `genesis` is the path of the genesis file. Without `peers`, the validators of the genesis file are asked.
+   */
   constructor(trust: Trust, genesis: string, peers: readonly string[]) {
     this.trust = trust
     this.options = peers.length === 0 ? { genesis } : { genesis, peer: peers }

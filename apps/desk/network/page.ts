@@ -1,4 +1,7 @@
-/** Finds the network of the desk at a web address or in a file, and compares it with the network id that the clerk has on paper. */
+/**
+ * Finds the network of the desk at a web address or in a file, and compares it with the network id that the
+ * clerk has on paper.
+ */
 
 import { parsePageAddress } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -105,7 +108,10 @@ interface Found {
   readonly contact?: string
 }
 
-/** Reads the network from a file, or from a site. With both, the site's address only says where the network answers. */
+/**
+ * Reads the network from a file, or from a site. With both, the site's address only says where the network
+ * answers.
+ */
 async function find(
   file: Uint8Array | undefined,
   address: string,

@@ -1,4 +1,7 @@
-/** The list of who has voted, in the folder of an election: `who-voted.xlsx` with the names, and `attendance.json` with the reason and the date of its destruction. */
+/**
+ * The list of who has voted, in the folder of an election: `who-voted.xlsx` with the names, and
+ * `attendance.json` with the reason and the date of its destruction.
+ */
 import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'

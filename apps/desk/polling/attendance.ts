@@ -1,6 +1,6 @@
 /**
- * The list of who has voted, for elections whose law asks for one. It is off by default, and only a registrar can make it, with a reason and a date of its destruction. The
- * desk reminds of this date.
+ * The list of who has voted, for elections whose law asks for one. It is off by default, and only a registrar
+ * can make it, with a reason and a date of its destruction. The desk reminds of this date.
  */
 
 import { foreign, type Html, html, pageHead } from '../../office/html.ts'

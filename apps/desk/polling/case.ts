@@ -4,7 +4,10 @@ import type { VoterStanding } from '../../../client/index.ts'
 /** How a voter stands whose code does not work. */
 export type VoterCase = 'not-on-roll' | 'on-paper' | 'ticked' | 'voted' | 'not-voted'
 
-/** Decides what the clerk says. `isTicked`: whether the polling station has ticked the voter off, so that a strike will follow. */
+/**
+ * Decides what the clerk says. `isTicked`: whether the polling station has ticked the voter off, so that a
+ * strike will follow.
+ */
 export function caseOf(
   { isOnRoll, isStruckOff, tracker }: Pick<VoterStanding, 'isOnRoll' | 'isStruckOff' | 'tracker'>,
   isTicked: boolean,

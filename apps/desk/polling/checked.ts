@@ -1,7 +1,7 @@
 /**
- * Decides whether this desk knows whose credential a strike names. It does if its own register has the credential under
- * this name, or if it has scanned the voter's telephone code itself. A code in another registrar's file proves nothing,
- * because the maker of the credentials can make codes for all of them.
+ * Decides whether this desk knows whose credential a strike names. It does if its own register has the
+ * credential under this name, or if it has scanned the voter's telephone code itself. A code in another
+ * registrar's file proves nothing, because the maker of the credentials can make codes for all of them.
  */
 import { toHex } from '../../../core/base/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
@@ -24,7 +24,10 @@ export function uncheckedAmong(
   })
 }
 
-/** Finds the voter whose credential a code gives up. Any voter can hand in a ticket as a credential, so none counts. */
+/**
+ * Finds the voter whose credential a code gives up. Any voter can hand in a ticket as a credential, so none
+ * counts.
+ */
 export function ownerOfCode(people: readonly KnownVoter[], credential: string): KnownVoter | undefined {
   return people.find((one) => one.credential === credential && !one.isTicket)
 }
@@ -78,7 +81,9 @@ function marksOf({ name, id = '', email = '' }: Person): readonly string[] {
   return [id, email].filter((cell) => cell !== '').map((cell) => `${nameKey(name)}\n${nameKey(cell)}`)
 }
 
-/** Whether a line has the number or address of another person of the holder's name, and none of the holder. */
+/**
+ * Whether a line has the number or address of another person of the holder's name, and none of the holder.
+ */
 function meansNamesake({ name, about }: KnownVoter, holder: Person, marks: ReadonlySet<string>): boolean {
   const told = about.split(', ').flatMap((id) => marksOf({ name, id }))
   return told.some((mark) => marks.has(mark)) && !marksOf(holder).some((mark) => told.includes(mark))

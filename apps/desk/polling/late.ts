@@ -1,4 +1,6 @@
-/** After the voting: what is left of the voters on paper. Who was not struck off in time can have voted twice. */
+/**
+ * After the voting: what is left of the voters on paper. Who was not struck off in time can have voted twice.
+ */
 import { fromHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -15,7 +17,8 @@ import { paperPeopleOf } from './people.ts'
 import type { KnownVoter } from './search.ts'
 
 /**
- * Returns the voters of this desk who are not struck off. The registrars' lists decide, because others strike off, too.
+ * Returns the voters of this desk who are not struck off. The registrars' lists decide, because others strike
+ * off, too.
  */
 async function lateIn(
   { town, work }: Visit,

@@ -1,6 +1,7 @@
 /**
- * Help on the telephone: whether a person is on the roll, whether a ballot has arrived, and what to say. It reveals whether somebody has voted, so the clerk first chooses
- * one person, and the desk asks the network about this person only. Names are sent as forms, so that the browser's history does not keep them.
+ * Help on the telephone: whether a person is on the roll, whether a ballot has arrived, and what to say. It
+ * reveals whether somebody has voted, so the clerk first chooses one person, and the desk asks the network
+ * about this person only. Names are sent as forms, so that the browser's history does not keep them.
  */
 import { fromHex } from '../../../core/base/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
@@ -64,7 +65,10 @@ ${others}`,
   }
 }
 
-/** Shows the voters who fit a search but are in no register, so that the clerk does not choose another of that name. */
+/**
+ * Shows the voters who fit a search but are in no register, so that the clerk does not choose another of that
+ * name.
+ */
 export function absentHtml(
   { texts }: Visit,
   absent: DeskElectorate['absent'],

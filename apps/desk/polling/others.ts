@@ -66,7 +66,9 @@ ${actions(button(t.takeOverButton, 'take-over', 'secondary'))}`,
 )}`
 }
 
-/** Offers to take back each file whose voters are still waiting. Its first names help the clerk to know it. */
+/**
+ * Offers to take back each file whose voters are still waiting. Its first names help the clerk to know it.
+ */
 export function sourcesHtml({ texts }: Visit, uuid: string, file: PaperFile): Html | undefined {
   const sources = sourcesIn(file)
   if (sources.length === 0) return undefined
@@ -90,8 +92,8 @@ export function sourceHtml({ paper }: Texts, sources: readonly string[], source:
 }
 
 /**
- * Takes over a file of another registrar, unless a line is on no roll or contradicts `people`, this desk's register.
- * Returns the fault.
+ * Takes over a file of another registrar, unless a line is on no roll or contradicts `people`, this desk's
+ * register. Returns the fault.
  */
 export async function takeOver(
   { texts, town }: Visit,
@@ -136,7 +138,10 @@ function sourceOf(name: string, lines: readonly KnownVoter[]): string {
 
 type Kind = 'ticket' | 'credential' | 'unknown'
 
-/** Looks for a key in the exchanges that were held, then on the roll. Undefined if the network does not answer. */
+/**
+ * Looks for a key in the exchanges that were held, then on the roll. Undefined if the network does not
+ * answer.
+ */
 async function kindOf(
   town: Pick<NetworkCache, 'voter'>,
   { uuid, situation }: ElectionVisit,

@@ -1,10 +1,11 @@
 /**
- * Ticks off voters who give up their credential with a code on their telephone (`core/election/paper-code.ts`). A scanner
- * types the code into the field, one voter after the other.
+ * Ticks off voters who give up their credential with a code on their telephone
+ * (`core/election/paper-code.ts`). A scanner types the code into the field, one voter after the other.
  *
- * A voter can make a code for every station, and a tick reaches the network only with the later strike. So codes are
- * safe only if one desk hands out all paper ballots. The desk cannot check that, so it asks the clerk. It also cannot
- * compare a name with a code whose owner it does not know, so it takes only the kind that came first.
+ * A voter can make a code for every station, and a tick reaches the network only with the later strike. So
+ * codes are safe only if one desk hands out all paper ballots. The desk cannot check that, so it asks the
+ * clerk. It also cannot compare a name with a code whose owner it does not know, so it takes only the kind
+ * that came first.
  */
 import { toHex } from '../../../core/base/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
@@ -32,7 +33,10 @@ export function paperCodesLink({ texts }: Visit, uuid: string): Html {
   return html`<p><a href="${linkTo('paper-codes', { election: uuid })}">${texts.paperCodes.title}</a></p>`
 }
 
-/** Whether a voter was ticked off by a code whose owner is not among `people`. Any name could then be that voter's. */
+/**
+ * Whether a voter was ticked off by a code whose owner is not among `people`. Any name could then be that
+ * voter's.
+ */
 export function hasNamelessCodes({ waiting, sent }: PaperFile, people: readonly KnownVoter[]): boolean {
   return [...waiting, ...sent].some(
     ({ code, credential }) => code !== undefined && ownerOfCode(people, credential) === undefined,
@@ -112,7 +116,8 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     return fault === undefined ? ticked(file, [voter]) : file
   })
   if (fault !== undefined) return refuse({ code: fault })
-  // A voter can show the code of a voter with fewer votes, so the paper ballot must have the weight of the code.
+  // A voter can show the code of a voter with fewer votes, so the paper ballot must have the weight of the
+  // code.
   const weight = situation.election!.record.roll?.isWeighted ? { weight: `${value.weight}` } : {}
   return { goTo: `${linkTo('paper-codes', { election: uuid, station, only, taken: '1', ...weight })}#code` }
 }

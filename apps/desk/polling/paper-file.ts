@@ -1,4 +1,7 @@
-/** The voters on paper that a registrar has collected for an election, in `paper.json`: first those who are waiting, then those who are struck off. */
+/**
+ * The voters on paper that a registrar has collected for an election, in `paper.json`: first those who are
+ * waiting, then those who are struck off.
+ */
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -22,7 +25,10 @@ export interface PaperFile {
   readonly unclear: readonly string[]
   /** A list that the clerk has not accepted yet. */
   readonly offered?: { readonly file: string; readonly options: VoterOptions } | undefined
-  /** After the voting: those who were not struck off in time and have also voted electronically. Undefined until somebody has looked. */
+  /**
+   * After the voting: those who were not struck off in time and have also voted electronically. Undefined
+   * until somebody has looked.
+   */
   readonly twice?: readonly KnownVoter[] | undefined
 }
 
@@ -39,7 +45,8 @@ const VOTERS = z.array(
 
 const SCHEMA = z.looseObject({
   version: z.literal(1),
-  ...{ waiting: VOTERS.default([]), sent: VOTERS.default([]) },
+  waiting: VOTERS.default([]),
+  sent: VOTERS.default([]),
   unclear: z.array(z.string()).default([]),
   offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
   twice: VOTERS.optional(),
@@ -54,7 +61,10 @@ export function tickOf({ credential, code }: KnownVoter): string {
   return code === undefined ? credential : `code-${credential}`
 }
 
-/** Returns a test of whether a voter is ticked off. The tick of a code is not that of a ticket with the same key. */
+/**
+ * Returns a test of whether a voter is ticked off. The tick of a code is not that of a ticket with the same
+ * key.
+ */
 export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => boolean {
   const ticks = [...waiting, ...sent]
   const all = new Set(ticks.map(({ credential }) => credential))
@@ -62,7 +72,9 @@ export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => b
   return ({ credential, isTicket }) => (isTicket ? named : all).has(credential)
 }
 
-/** Returns what the lines about one voter have in common. A code and a name do, unless the name has a ticket. */
+/**
+ * Returns what the lines about one voter have in common. A code and a name do, unless the name has a ticket.
+ */
 function voterKeyAmong(lines: readonly KnownVoter[]): (line: KnownVoter) => string {
   const tickets = new Set(lines.filter(({ isTicket }) => isTicket).map(({ credential }) => credential))
   return (line) => (tickets.has(line.credential) ? tickOf(line) : line.credential)

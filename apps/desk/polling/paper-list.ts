@@ -1,4 +1,7 @@
-/** Ticks off a whole list of the polling station: shows first whom the desk has found among the voters, and which names are not clear. */
+/**
+ * Ticks off a whole list of the polling station: shows first whom the desk has found among the voters, and
+ * which names are not clear.
+ */
 import { utf8 } from '../../../core/base/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { labelOf } from '../../office/voters/compare.ts'

@@ -1,4 +1,7 @@
-/** The page for voters on paper: ticks them off by name or by list, and collects them until they are struck off together (`strike.ts`). */
+/**
+ * The page for voters on paper: ticks them off by name or by list, and collects them until they are struck
+ * off together (`strike.ts`).
+ */
 import { undecidedStrikes } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
@@ -32,7 +35,10 @@ import { type DeskElectorate, paperElectorateOf } from './people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from './search.ts'
 import { rankingsHtml } from './strike.ts'
 
-/** Minutes between the end of the voting on paper and the end of the electronic voting: time to tick off the last voters, and for a second registrar. */
+/**
+ * Minutes between the end of the voting on paper and the end of the electronic voting: time to tick off the
+ * last voters, and for a second registrar.
+ */
 const MARGIN_MINUTES = 30
 /** From when on the page shows the time that is left. */
 const COUNTDOWN_MS = 48 * 3_600_000
@@ -250,7 +256,8 @@ async function find(
   if (found.length === 0) return others === undefined ? { mistakes: { name: t.nobody } } : { found: others }
   const file = await paperFileOf(folder).read()
   const isTicked = tickedIn(file)
-  // A tick from another registrar's file goes when that file is taken back, so the clerk can add this desk's own.
+  // A tick from another registrar's file goes when that file is taken back, so the clerk can add this desk's
+  // own.
   const files = sourcesIn(file)
   const sources = new Map(waitingIn(file).map((voter) => [tickOf(voter), voter.source]))
   const rows = found.slice(0, FOUND_MAX).map((voter) => {

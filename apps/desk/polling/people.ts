@@ -1,4 +1,7 @@
-/** The voters as this desk knows them: the register says who has which public credential, and the list of voters tells people of one name apart. */
+/**
+ * The voters as this desk knows them: the register says who has which public credential, and the list of
+ * voters tells people of one name apart.
+ */
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
 import { readInput } from '../../office/files.ts'
@@ -21,7 +24,10 @@ export type DeskElectorate = Electorate<RegisteredVoter>
 /** The people of the election that was last asked for. The register never changes, but it can be deleted. */
 const last = lastRead<DeskElectorate>()
 
-/** Returns the path of the register. Undefined if it is at another desk or deleted, or if the registrars have accepted another list than the one from here. */
+/**
+ * Returns the path of the register. Undefined if it is at another desk or deleted, or if the registrars have
+ * accepted another list than the one from here.
+ */
 export async function registerOf({ folder, situation }: ElectionVisit): Promise<string | undefined> {
   const accepted = situation.election?.record.roll
   if (accepted === undefined || toHex(accepted.hash) !== situation.files.roll) return undefined
@@ -35,12 +41,12 @@ export async function peopleOf(election: ElectionVisit): Promise<DeskElectorate 
 }
 
 /**
- * Reads the voters that this desk can strike off. They come from its own register, or from the one that it kept
- * when it signed the roll.
+ * Reads the voters that this desk can strike off. They come from its own register, or from the one that it
+ * kept when it signed the roll.
  *
- * If the roll comes from an exchange, these are the people on the registers of the exchanges that were held, and
- * their `credential` is a ticket: the registrars do not know their credentials. A register counts only if its
- * exchange has accepted the roll beside it.
+ * If the roll comes from an exchange, these are the people on the registers of the exchanges that were held,
+ * and their `credential` is a ticket: the registrars do not know their credentials. A register counts only if
+ * its exchange has accepted the roll beside it.
  */
 export async function paperElectorateOf(election: ElectionVisit): Promise<DeskElectorate | undefined> {
   const own = (await registerOf(election)) ?? (await keptRegister(election))
@@ -85,7 +91,10 @@ async function peopleIn(
   return last.read(paths, read, election.journal.voters)
 }
 
-/** Reads the voters who are in none of these registers. A kept register lies apart from the lists of its count. */
+/**
+ * Reads the voters who are in none of these registers. A kept register lies apart from the lists of its
+ * count.
+ */
 async function othersOf(
   { folder }: ElectionVisit,
   registers: ReadonlyMap<string, string>,

@@ -11,11 +11,14 @@ export interface KnownVoter {
   /** The public credential in hexadecimal. Nobody can vote with it. */
   readonly credential: string
   /**
-   * The verified code with which a voter who is in no register gave up the credential. `about` is then the polling
-   * station.
+   * The verified code with which a voter who is in no register gave up the credential. `about` is then the
+   * polling station.
    */
   readonly code?: string | undefined
-  /** The file of another registrar from which the voter was imported. Undefined if this desk ticked the voter off. */
+  /**
+   * The file of another registrar from which the voter was imported. Undefined if this desk ticked the voter
+   * off.
+   */
   readonly source?: string | undefined
   /** Whether `credential` is a ticket from the register of an exchange. A code never stands for a ticket. */
   readonly isTicket?: boolean | undefined
@@ -52,7 +55,10 @@ export function findPeople<T extends Pick<KnownVoter, 'name' | 'about'>>(
 /** The first two groups of a voting code, or a whole one without hyphens. */
 const CODE = /^[1-9A-HJ-NP-Za-km-z]{5}[-\s][1-9A-HJ-NP-Za-km-z]{6}(?=[-\s]|$)|^[1-9A-HJ-NP-Za-km-z]{22}$/
 
-/** Whether a text looks like a voting code, which nobody must type here. A name has no digits, and capital letters only at the beginning of its parts. */
+/**
+ * Whether a text looks like a voting code, which nobody must type here. A name has no digits, and capital
+ * letters only at the beginning of its parts.
+ */
 export function looksLikeCode(text: string): boolean {
   return /\d|[a-z][A-Z]/.test(CODE.exec(text.trim())?.[0] ?? '')
 }

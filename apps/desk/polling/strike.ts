@@ -1,4 +1,7 @@
-/** Strikes off the collected voters: shows them once more, and wants the registrar's passphrase. An interrupted run goes on where it was, because voters who are struck off already are skipped. */
+/**
+ * Strikes off the collected voters: shows them once more, and wants the registrar's passphrase. An
+ * interrupted run goes on where it was, because voters who are struck off already are skipped.
+ */
 
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { isNumbers } from '../../../core/election/index.ts'

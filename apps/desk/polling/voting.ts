@@ -1,4 +1,7 @@
-/** The page while people vote: the turnout, a text for the website, and help for people whose code does not work. */
+/**
+ * The page while people vote: the turnout, a text for the website, and help for people whose code does not
+ * work.
+ */
 
 import { type Html, html } from '../../office/html.ts'
 import { numberText } from '../afterwards/numbers.ts'

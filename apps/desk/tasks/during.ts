@@ -11,7 +11,10 @@ const voting: Rule = ({ election, now }) => {
   return { id: 'voting', state: 'awaited', awaited: { names: [], needed: 0, until } }
 }
 
-/** Nobody has to vote on paper. But voters who are ticked off must be struck off, also those whom another registrar has named. */
+/**
+ * Nobody has to vote on paper. But voters who are ticked off must be struck off, also those whom another
+ * registrar has named.
+ */
 const paper: Rule = (situation) => {
   const { election, files } = situation
   const record = election?.record

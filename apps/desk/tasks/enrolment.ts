@@ -1,4 +1,7 @@
-/** The tasks of an election whose voters log in. If there is an exchange, the list of voters follows from it, and registrars first sign the lists of the exchanges. */
+/**
+ * The tasks of an election whose voters log in. If there is an exchange, the list of voters follows from it,
+ * and registrars first sign the lists of the exchanges.
+ */
 
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
@@ -12,7 +15,10 @@ export function logsIn({ files, exchanges = [] }: Situation): boolean {
   return files.logsIn === true || exchanges.length > 0
 }
 
-/** Whether this registrar's desk cannot know yet if voters log in. Only the draft, an exchange or evidence says so. */
+/**
+ * Whether this registrar's desk cannot know yet if voters log in. Only the draft, an exchange or evidence
+ * says so.
+ */
 export function mayLogIn(situation: Situation): boolean {
   const { election, files } = situation
   const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
@@ -20,8 +26,8 @@ export function mayLogIn(situation: Situation): boolean {
 }
 
 /**
- * Returns the exchanges that are held: the first ones, and those in reserve whose first one was abandoned. It leaves
- * out a group only if its people could enrol, and none did.
+ * Returns the exchanges that are held: the first ones, and those in reserve whose first one was abandoned. It
+ * leaves out a group only if its people could enrol, and none did.
  */
 export function heldExchanges({
   exchanges = [],
@@ -47,14 +53,16 @@ export function heldExchanges({
 }
 
 /**
- * Returns the held exchanges that are not abandoned. The others do not stop the election: one helper of a cheating desk
- * can be the only voter of a group. The clerk is told of them before signing.
+ * Returns the held exchanges that are not abandoned. The others do not stop the election: one helper of a
+ * cheating desk can be the only voter of a group. The clerk is told of them before signing.
  */
 export function livingExchanges(situation: Situation): readonly ElectionWithCeremony[] {
   return heldExchanges(situation).filter(({ record }) => record.phase !== 'abandoned')
 }
 
-/** The elections whose rolls follow from the enrolment: the exchanges that are held, or the election itself. */
+/**
+ * The elections whose rolls follow from the enrolment: the exchanges that are held, or the election itself.
+ */
 export function enrolledIn(situation: Situation): readonly ElectionRecord[] {
   const held = heldExchanges(situation).map(({ record }) => record)
   return held.length > 0 || situation.election === undefined ? held : [situation.election.record]

@@ -1,4 +1,7 @@
-/** The tasks of e-mails. An election also works without them; only voters whom an e-mail has not reached must be reached in another way. */
+/**
+ * The tasks of e-mails. An election also works without them; only voters whom an e-mail has not reached must
+ * be reached in another way.
+ */
 import { toHex } from '../../../core/base/index.ts'
 import { letters } from './before.ts'
 import { CLOSED, done, type Rule, type Situation, todo } from './task.ts'

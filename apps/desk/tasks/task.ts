@@ -1,4 +1,7 @@
-/** What tasks are made of. The rules in this folder follow from the certified record, the files of the desk and the offices of the clerk. */
+/**
+ * What tasks are made of. The rules in this folder follow from the certified record, the files of the desk
+ * and the offices of the clerk.
+ */
 
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
@@ -14,7 +17,10 @@ export interface DeskFiles {
   readonly isForGroups?: boolean
   /** Whether voters log in, instead of getting voting codes from this desk. */
   readonly logsIn?: boolean
-  /** The ids (UUID) of the exchanges with voters, as soon as enrolment is over and the clerk has brought what the desks have. */
+  /**
+   * The ids (UUID) of the exchanges with voters, as soon as enrolment is over and the clerk has brought what
+   * the desks have.
+   */
   readonly exchangesWithVoters?: readonly string[] | undefined
   /** Whether people have gone through the voters' page of this draft. */
   readonly isTried?: boolean
@@ -28,9 +34,15 @@ export interface DeskFiles {
   readonly isPutAway?: boolean
   /** What was sent by e-mail; undefined if nothing was. */
   readonly mails?: MailsSent | undefined
-  /** The voters on paper at this desk: how many wait to be struck off, and how many this registrar has struck off. `isChecked`: whether somebody has looked who voted twice. */
+  /**
+   * The voters on paper at this desk: how many wait to be struck off, and how many this registrar has struck
+   * off. `isChecked`: whether somebody has looked who voted twice.
+   */
   readonly paper?: { readonly waiting: number; readonly sent: number; readonly isChecked: boolean }
-  /** The day on which the list of who has voted must be destroyed, such as `2027-06-14`; undefined without a list. */
+  /**
+   * The day on which the list of who has voted must be destroyed, such as `2027-06-14`; undefined without a
+   * list.
+   */
   readonly attendance?: string | undefined
 }
 
@@ -47,7 +59,9 @@ export interface MailsSent {
 export interface Situation {
   /** Milliseconds since 1970. */
   readonly now: number
-  /** The certified record; undefined if the election is not published, or if the network has not answered yet. */
+  /**
+   * The certified record; undefined if the election is not published, or if the network has not answered yet.
+   */
   readonly election?: ElectionWithCeremony | undefined
   /** The exchanges of the election, as certified; none if the network has none. */
   readonly exchanges?: readonly ElectionWithCeremony[]
@@ -106,7 +120,10 @@ export interface Task {
   readonly obstacle?: Obstacle
   /** Whether an election also works without it. */
   readonly isOptional?: boolean
-  /** The people that the election waits for, how many of them are enough, and until when. Empty if it only waits for a time. */
+  /**
+   * The people that the election waits for, how many of them are enough, and until when. Empty if it only
+   * waits for a time.
+   */
   readonly awaited?: {
     readonly names: readonly string[]
     readonly needed: number
@@ -127,7 +144,9 @@ export const blocked = (id: TaskId, obstacle: Obstacle): Omit<Task, 'part'> => (
 export const done = (id: TaskId): Omit<Task, 'part'> => ({ id, state: 'done' })
 export const todo = (id: TaskId): Omit<Task, 'part'> => ({ id, state: 'todo' })
 
-/** Whether the clerk is one of the election's registrars. Before it is published, every registrar can be one. */
+/**
+ * Whether the clerk is one of the election's registrars. Before it is published, every registrar can be one.
+ */
 export function isRegistrar({ election, registrar }: Situation): boolean {
   if (registrar === undefined) return false
   return election?.record.draft.registrars.some((one) => equalBytes(one, registrar)) ?? true

@@ -1,4 +1,6 @@
-/** The texts of the desk in English. The other languages have the same form. Each room has a file of its own. */
+/**
+ * The texts of the desk in English. The other languages have the same form. Each room has a file of its own.
+ */
 import type { Language } from '../../pages/index.ts'
 import { AFTERWARDS } from './en/afterwards.ts'
 import { CLOSING } from './en/closing.ts'

@@ -18,11 +18,13 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
   const title = name || texts.elections.unnamed
   const timeOf = (text: string): number => {
     const time = readTime(text, now, timeZone)
-    // A missing date is in a week. It stays the same for the whole day, so that the preview only changes with the draft.
+    // A missing date is in a week. It stays the same for the whole day, so that the preview only changes with
+    // the draft.
     return time.ok ? time.value : (Math.floor(now / DAY_MS) + 7) * DAY_MS
   }
   return {
-    ...{ uuid, description },
+    uuid,
+    description,
     name: group === undefined ? title : `${title}: ${group}`,
     questions: questions.flatMap((one, i) =>
       finishedQuestions({
@@ -35,7 +37,9 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
         ],
       }).map(trialQuestion),
     ),
-    ...{ opensAt: timeOf(opensAt), closesAt: timeOf(closesAt), hasKeys: accessOf(draft) !== 'letters' },
+    opensAt: timeOf(opensAt),
+    closesAt: timeOf(closesAt),
+    hasKeys: accessOf(draft) !== 'letters',
   }
 }
 

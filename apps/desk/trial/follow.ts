@@ -1,4 +1,7 @@
-/** What the form of a draft does in the browser: the preview follows it, and shows what was saved and the question that the clerk is writing. */
+/**
+ * What the form of a draft does in the browser: the preview follows it, and shows what was saved and the
+ * question that the clerk is writing.
+ */
 import type { PreviewNews } from '../../pages/index.ts'
 
 /** Connects a form with the preview on the same page, if there is one. The form has an event `saved`. */

@@ -1,4 +1,7 @@
-/** The letter of an invented voter. It is marked as a trial, and its QR code opens the voters' page of the draft at this desk. */
+/**
+ * The letter of an invented voter. It is marked as a trial, and its QR code opens the voters' page of the
+ * draft at this desk.
+ */
 import { orFail } from '../../office/error.ts'
 import { readLanguage, timeWriter } from '../../office/letters/language.ts'
 import { templateIn } from '../../office/letters/letters.ts'
@@ -48,9 +51,13 @@ async function contentOf(
   const template = orFail(readTemplate(templateIn(language, 'page')))
   const writeTime = timeWriter(language, timeZone)
   return {
-    ...{ language, uuid, election: name, where: '' },
+    language,
+    uuid,
+    election: name,
+    where: '',
     template: contact === '' ? withoutLinesOf(template, 'contact') : template,
-    ...{ opens: writeTime(opensAt), closes: writeTime(closesAt) },
+    opens: writeTime(opensAt),
+    closes: writeTime(closesAt),
     pages: readPages([`${address}${VOTERS_PAGE}`]),
     ...(contact !== '' && { contact }),
     trial: texts.trial.mark,

@@ -1,4 +1,7 @@
-/** The trial run of a draft: people vote with the letter of an invented voter. Then the clerk says that it went well, or changes the draft. */
+/**
+ * The trial run of a draft: people vote with the letter of an invented voter. Then the clerk says that it
+ * went well, or changes the draft.
+ */
 import { letterLink } from '../../../client/index.ts'
 import { type Html, html } from '../../office/html.ts'
 import { accessOf } from '../draft/content.ts'

@@ -1,4 +1,7 @@
-/** `checks.json` in the folder of an election: which questions people have tried, so that the trial is to do again once they change, and who has proof-read them. */
+/**
+ * `checks.json` in the folder of an election: which questions people have tried, so that the trial is to do
+ * again once they change, and who has proof-read them.
+ */
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { DraftContent } from '../draft/content.ts'

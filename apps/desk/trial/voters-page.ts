@@ -1,4 +1,7 @@
-/** Serves the voters' page for drafts: `vote/`, and what it loads. Only the desk's own pages can show it in a frame. */
+/**
+ * Serves the voters' page for drafts: `vote/`, and what it loads. Only the desk's own pages can show it in a
+ * frame.
+ */
 import { pollIdIn } from '../../../core/ledger/index.ts'
 import { type Html, html } from '../../office/html.ts'
 import type { TrialFile } from '../../pages/index.ts'

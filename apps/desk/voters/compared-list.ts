@@ -1,6 +1,7 @@
 /**
- * The list of voters with which a registrar has compared another registrar's roll. Once that roll is accepted,
- * this list counts. A newer one can give namesakes other numbers, and a strike would then hit the wrong one.
+ * The list of voters with which a registrar has compared another registrar's roll. Once that roll is
+ * accepted, this list counts. A newer one can give namesakes other numbers, and a strike would then hit the
+ * wrong one.
  */
 import { toHex } from '../../../core/base/index.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'

@@ -1,6 +1,6 @@
 /**
- * The register that a registrar keeps of a roll that another registrar made. It has the names of this desk's own list,
- * and its file is named after the roll. Strikes are checked against it.
+ * The register that a registrar keeps of a roll that another registrar made. It has the names of this desk's
+ * own list, and its file is named after the roll. Strikes are checked against it.
  */
 import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -63,9 +63,9 @@ export async function keptRegister({ folder, situation }: ElectionVisit): Promis
 }
 
 /**
- * Lets a list that the clerk brings after the acceptance count in place of the compared one, if it has just the
- * people of the kept register, with their numbers and e-mail addresses.
- * The maker of the codes may have sent it as the right version.
+ * Lets a list that the clerk brings after the acceptance count in place of the compared one, if it has just
+ * the people of the kept register, with their numbers and e-mail addresses. The maker of the codes may have
+ * sent it as the right version.
  */
 export async function adoptIfFitting(
   election: ElectionVisit,

@@ -1,4 +1,7 @@
-/** Lists of voters in the folder of an election: storing what the clerk brings, reading it, and comparing two lists. */
+/**
+ * Lists of voters in the folder of an election: storing what the clerk brings, reading it, and comparing two
+ * lists.
+ */
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Result } from '../../../core/base/index.ts'
@@ -22,7 +25,10 @@ export interface ListView {
   readonly list: Result<VoterList, VoterRefusal>
   /** Sheets with text; none if the file cannot be read. */
   readonly sheets: readonly Sheet[]
-  /** How the first name with a foreign letter reads in each encoding that fits the file. Only for text that is not Unicode. */
+  /**
+   * How the first name with a foreign letter reads in each encoding that fits the file. Only for text that is
+   * not Unicode.
+   */
   readonly spellings: readonly { readonly encoding: string; readonly text: string }[]
 }
 
@@ -53,7 +59,10 @@ export async function viewList(
   return { list, sheets: read.ok ? read.value.sheets : [], spellings: isUnicode ? [] : spellingsOf(bytes) }
 }
 
-/** Reads the first cell with a letter beyond ASCII in all encodings, and leaves out those that give the same text. */
+/**
+ * Reads the first cell with a letter beyond ASCII in all encodings, and leaves out those that give the same
+ * text.
+ */
 function spellingsOf(bytes: Uint8Array): ListView['spellings'] {
   const found = new Map<string, string>()
   for (const { name: encoding } of [...SINGLE_BYTE_PAGES, ...DOUBLE_BYTE_PAGES]) {

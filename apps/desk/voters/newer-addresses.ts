@@ -60,8 +60,8 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
 }
 
 /**
- * Pairs the people of two lists by a name that is unique in both. Numbers cannot tell namesakes apart, because
- * some lists only count their lines.
+ * Pairs the people of two lists by a name that is unique in both. Numbers cannot tell namesakes apart,
+ * because some lists only count their lines.
  */
 function matchesOf(before: readonly Named[], after: readonly Voter[]): ReadonlyMap<Named, Voter> {
   const matches = new Map<Named, Voter>()

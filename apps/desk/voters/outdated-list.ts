@@ -42,7 +42,9 @@ export async function outdatedPeopleHtml(
   return html`<div class="panel"><p>${t.outdatedList}</p>${people}<p>${t.outdatedHelp}</p></div>`
 }
 
-/** Returns each name as often as `list` has it more than `other`. Numbers are ignored, because they can move. */
+/**
+ * Returns each name as often as `list` has it more than `other`. Numbers are ignored, because they can move.
+ */
 function namesOnlyIn(list: readonly Voter[], other: readonly Voter[]): readonly string[] {
   const left = new Map<string, number>()
   for (const { name } of other) left.set(nameKey(name), (left.get(nameKey(name)) ?? 0) + 1)

@@ -57,7 +57,10 @@ export async function writeCodes(
     generateCredentials(
       {
         ...options,
-        ...{ voters: join(path, file), election: uuid, out, listOnly: true },
+        voters: join(path, file),
+        election: uuid,
+        out,
+        listOnly: true,
         ...(page.length > 0 && { page: page.slice(0, 1) }),
       },
       { ...person, warn: () => {} },

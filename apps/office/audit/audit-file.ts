@@ -1,4 +1,7 @@
-/** Recounts an archive and checks every proof in it, offline. The code for this is loaded while threads start and the file is read. */
+/**
+ * Recounts an archive and checks every proof in it, offline. The code for this is loaded while threads start
+ * and the file is read.
+ */
 import { statSync } from 'node:fs'
 import { readInput, requireFree } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
@@ -18,10 +21,15 @@ export interface AuditOptions {
   readonly proofs?: string
 }
 
-/** Archives up to this size are read whole, which is faster. Of a larger one, each thread reads only the parts that it needs. */
+/**
+ * Archives up to this size are read whole, which is faster. Of a larger one, each thread reads only the parts
+ * that it needs.
+ */
 const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
 
-/** Uses the threads that were `started` beforehand if they are as many as it needs, and otherwise stops them. */
+/**
+ * Uses the threads that were `started` beforehand if they are as many as it needs, and otherwise stops them.
+ */
 export async function auditFile(
   file: string,
   options: AuditOptions,

@@ -1,4 +1,7 @@
-/** The threads of an audit. Starting a thread takes about as long as starting Node.js, so a command starts them first, and they wait for their task. */
+/**
+ * The threads of an audit. Starting a thread takes about as long as starting Node.js, so a command starts
+ * them first, and they wait for their task.
+ */
 import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'
 import type { BadCredential, BallotsSeen, FilePlace } from '../../../core/election/audit/index.ts'
@@ -16,7 +19,10 @@ export interface AuditThreads {
   readonly count: number
   /** Resolves when all threads have ended, normally or with an error. */
   readonly ended: Promise<unknown>
-  /** Has all threads check the credentials of a roll together. `take` gets the first bad one, after all have answered. */
+  /**
+   * Has all threads check the credentials of a roll together. `take` gets the first bad one, after all have
+   * answered.
+   */
   checkRoll(archive: SharedArchive, place: FilePlace, take: (bad: BadCredential | undefined) => void): void
   /** Gives all threads the same task, which is the last one. Their findings arrive in any order. */
   examine(task: AuditTask, take: (seen: BallotsSeen) => void): void
@@ -30,7 +36,10 @@ export function threadsFor(archiveBytes: number, cores: number = DEFAULT_THREADS
   return archiveBytes > THREADS_FROM_BYTES ? cores - 1 : 0
 }
 
-/** If the process ends after the audit (`isOnlyTask`), the threads call `compileLate`, which applies to all of it. */
+/**
+ * If the process ends after the audit (`isOnlyTask`), the threads call `compileLate`, which applies to all of
+ * it.
+ */
 export function startAuditThreads(archiveBytes: number, cores?: number, isOnlyTask = false): AuditThreads {
   const count = threadsFor(archiveBytes, cores)
   const workers = Array.from({ length: count }, () =>

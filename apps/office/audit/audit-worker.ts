@@ -1,4 +1,7 @@
-/** A thread of `psephos audit`: checks its share of the roll, and examines ballots until none are left. Also makes the hints of `psephos export`. */
+/**
+ * A thread of `psephos audit`: checks its share of the roll, and examines ballots until none are left. Also
+ * makes the hints of `psephos export`.
+ */
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert } from '../../../core/base/index.ts'
 import { arithmetic } from '../../../core/crypto/index.ts'

@@ -30,7 +30,9 @@ export interface Exported {
   readonly isUpdate: boolean
 }
 
-/** Writes the archive of an election into a file, or the archives of a poll's electorates into a directory. */
+/**
+ * Writes the archive of an election into a file, or the archives of a poll's electorates into a directory.
+ */
 export function exportArchives(
   id: string,
   options: ExportOptions,
@@ -54,7 +56,10 @@ export function exportArchives(
   })
 }
 
-/** Writes an archive and its factor proofs. If the file is an earlier archive, the new one must extend it (T25). */
+/**
+ * Writes an archive and its factor proofs. If the file is an earlier archive, the new one must extend it
+ * (T25).
+ */
 async function exportTo(client: Client, uuid: string, out: string, prompter: Prompter): Promise<Exported> {
   const isUpdate = await stat(out).then(
     () => true,

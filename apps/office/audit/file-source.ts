@@ -61,7 +61,10 @@ export interface SharedFile {
 
 export type SharedArchive = Uint8Array | SharedFile
 
-/** Bytes that a thread reads from a file at once: only a few ballots, because another thread may take the next ones. */
+/**
+ * Bytes that a thread reads from a file at once: only a few ballots, because another thread may take the next
+ * ones.
+ */
 const PIECE_BYTES: number = 64 * 1024
 
 /** Reads the archive as one of several threads. */

@@ -16,7 +16,10 @@ export function hintsPath(archive: string): string {
   return `${archive.replace(/\.bel$/, '')}.hints`
 }
 
-/** Writes the hints of an archive beside it, and returns their path. Undefined if the questions of the election have none. */
+/**
+ * Writes the hints of an archive beside it, and returns their path. Undefined if the questions of the
+ * election have none.
+ */
 export async function writeHints(
   archive: string,
   prompter: Pick<Prompter, 'progress' | 'signal'>,

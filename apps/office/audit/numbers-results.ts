@@ -1,4 +1,7 @@
-/** The votes for rankings and grades, counted by the method of their question. This loads all counting methods, so only audits of such elections import it. */
+/**
+ * The votes for rankings and grades, counted by the method of their question. This loads all counting
+ * methods, so only audits of such elections import it.
+ */
 import {
   blankIn,
   countNumbers,
@@ -26,7 +29,9 @@ export interface NumbersResult {
   readonly lacksPaperBallots?: true
 }
 
-/** Explains the count of rankings or grades. `hasPaper`: whether people also voted on paper, if that is known. */
+/**
+ * Explains the count of rankings or grades. `hasPaper`: whether people also voted on paper, if that is known.
+ */
 export function numbersText(question: NumbersQuestion, ballots: Numbers, hasPaper?: boolean): string {
   const text = partsText(explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaper))
   if (hasPaper !== undefined) return text

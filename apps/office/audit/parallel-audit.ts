@@ -1,6 +1,7 @@
 /**
- * An audit on several cores. This thread opens the archive while the others check the roll. Then all examine ballots: each thread takes the next few when it is free, so
- * all of them end at about the same time, even if one started late.
+ * An audit on several cores. This thread opens the archive while the others check the roll. Then all examine
+ * ballots: each thread takes the next few when it is free, so all of them end at about the same time, even if
+ * one started late.
  */
 import type { Audit, AuditReport, BallotsSeen, Progress } from '../../../core/election/audit/index.ts'
 import {
@@ -23,7 +24,10 @@ export interface Beside {
   readonly proofs?: Uint8Array | undefined
 }
 
-/** Audits an archive with the help of `threads`, and stops them at the end. This thread does the work of a thread that fails. */
+/**
+ * Audits an archive with the help of `threads`, and stops them at the end. This thread does the work of a
+ * thread that fails.
+ */
 export async function auditWith(
   threads: AuditThreads,
   archive: SharedArchive,

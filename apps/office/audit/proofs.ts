@@ -3,7 +3,9 @@ import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { readInput, replaceFile, unwritable } from '../files.ts'
 
-/** Maximum length that is read. The audit refuses a shorter file that is still too long; its code loads later. */
+/**
+ * Maximum length that is read. The audit refuses a shorter file that is still too long; its code loads later.
+ */
 const PROOFS_BYTES_MAX: number = 1024 * 1024
 
 /** The file for the proofs of an archive: `election.proofs` beside `election.bel`. */
@@ -12,8 +14,8 @@ export function proofsPath(archive: string): string {
 }
 
 /**
- * Writes the proofs beside an archive, and returns their path. If there are none, removes the file of an earlier
- * archive with this name, which an audit would take for this one's.
+ * Writes the proofs beside an archive, and returns their path. If there are none, removes the file of an
+ * earlier archive with this name, which an audit would take for this one's.
  */
 export async function writeProofs(
   archive: string,

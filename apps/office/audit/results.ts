@@ -4,7 +4,10 @@ import { resultTable } from '../result-table.ts'
 import { indent, oneLine, toInteger } from '../text.ts'
 import type { NumbersResult } from './numbers-results.ts'
 
-/** Formats the votes for each question that has some. `hasPaper`: whether people also voted on paper, if known. */
+/**
+ * Formats the votes for each question that has some. `hasPaper`: whether people also voted on paper, if
+ * known.
+ */
 export async function resultsText(outcomes: readonly QuestionOutcome[], hasPaper?: boolean): Promise<string> {
   return (await Promise.all(outcomes.map((outcome) => outcomeText(outcome, hasPaper)))).join('\n\n')
 }

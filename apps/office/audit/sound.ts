@@ -3,7 +3,9 @@ import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { OfficeError } from '../error.ts'
 import { count, oneLine } from '../text.ts'
 
-/** Fails with `audit-failed` if a check has failed, and with `archive-malformed` if the file is no archive. */
+/**
+ * Fails with `audit-failed` if a check has failed, and with `archive-malformed` if the file is no archive.
+ */
 export function requireSound(file: string, { ok, election, checks }: AuditReport): void {
   if (ok) return
   const failed = checks.filter((check) => !check.ok)

@@ -1,6 +1,6 @@
 /**
- * A temporary file for an archive that a command examines and does not keep. On most systems the file loses its name at once,
- * so the system removes it even if the process is killed.
+ * A temporary file for an archive that a command examines and does not keep. On most systems the file loses
+ * its name at once, so the system removes it even if the process is killed.
  */
 import { mkdtemp, open, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

@@ -1,6 +1,6 @@
 /**
- * Fetches the whole public record of an election and runs every check of an audit on it. Peers may lie, so the record is
- * certified first: its last event must be the one that a quorum of the validators signed.
+ * Fetches the whole public record of an election and runs every check of an audit on it. Peers may lie, so
+ * the record is certified first: its last event must be the one that a quorum of the validators signed.
  */
 
 import { type CertifiedExport, differenceOf, proofsFileOf, type Urn } from '../../../client/index.ts'

@@ -1,4 +1,7 @@
-/** The result of a ranked or graded question in a Belenios archive. It is taken as the archive states it: `psephos audit` proves it. */
+/**
+ * The result of a ranked or graded question in a Belenios archive. It is taken as the archive states it:
+ * `psephos audit` proves it.
+ */
 
 import { fromUtf8, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
 import {
@@ -30,7 +33,10 @@ interface Ranked {
   readonly rows: unknown
 }
 
-/** Reads the votes for one question, by its number from 1. It need not be given if only one question is ranked or graded. */
+/**
+ * Reads the votes for one question, by its number from 1. It need not be given if only one question is ranked
+ * or graded.
+ */
 export function readArchivedRankings(
   bytes: Uint8Array,
   number: number | undefined,

@@ -1,6 +1,7 @@
 /**
- * The BLT format of programs for the single transferable vote (I. Hill, B. Wichmann and D. Woodall, "Algorithm 123", 1987), with what OpenSTV, OpaVote and Scotland's
- * councils made of it: equal places (`2=3`), places left out (`-`), comments, and names without quotation marks.
+ * The BLT format of programs for the single transferable vote (I. Hill, B. Wichmann and D. Woodall,
+ * "Algorithm 123", 1987), with what OpenSTV, OpaVote and Scotland's councils made of it: equal places
+ * (`2=3`), places left out (`-`), comments, and names without quotation marks.
  *
  *     4 2              4 answers, 2 seats
  *     -3               answer 3 has withdrawn

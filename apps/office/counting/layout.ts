@@ -18,7 +18,10 @@ export interface Table {
   readonly reader: CellReader
 }
 
-/** Divides the column whose cells have a whole ranking, if there is one: "Ann > Bob = Cy", "Ann;Bob;", or "Ann, Bob" in a list without other columns. */
+/**
+ * Divides the column whose cells have a whole ranking, if there is one: "Ann > Bob = Cy", "Ann;Bob;", or
+ * "Ann, Bob" in a list without other columns.
+ */
 export function withDividedCells({ rows }: Sheet): readonly Row[] {
   const counted = withCounts(rows)
   if (counted !== undefined) return counted

@@ -11,7 +11,10 @@ const ORDINALS = 'first second third fourth fifth sixth seventh eighth ninth ten
 const MARK = /^(?:x|✓|✔|☑|yes|true|ja|oui|sí|si|sim)$/i
 const NO_MARK = /^(?:[-–—]*|no|false|nein|non|não|☐)$/i
 
-/** Returns the number in a cell: 0 if it is empty, 1 for a mark. `grades` are words, best first, that stand for 1, 2, 3 and so on. Returns undefined for other texts. */
+/**
+ * Returns the number in a cell: 0 if it is empty, 1 for a mark. `grades` are words, best first, that stand
+ * for 1, 2, 3 and so on. Returns undefined for other texts.
+ */
 function numberIn(cell: string, grades: readonly string[] = []): number | undefined {
   const text = cell.normalize('NFKC').trim()
   const grade = grades.findIndex((word) => wordKey(word) === wordKey(text))

@@ -39,12 +39,18 @@ export function rowsOf(json: unknown): readonly Ballot[] | undefined {
 
 const TALLY_LINE = /^V: ([-0-9A-Z]+)\s+\S+\s*$/gm
 
-/** Whether a text is a tally sheet of Debian: lines such as `V: 21-3 <hash>`, with a character for the place of each answer. */
+/**
+ * Whether a text is a tally sheet of Debian: lines such as `V: 21-3 <hash>`, with a character for the place
+ * of each answer.
+ */
 export function isTallySheet(text: string): boolean {
   return text.search(TALLY_LINE) !== -1
 }
 
-/** Reads a tally sheet of Debian. After the ninth place, the places are letters. Lines above the ballots name the answers: `Option 2--->: Ann`. */
+/**
+ * Reads a tally sheet of Debian. After the ninth place, the places are letters. Lines above the ballots name
+ * the answers: `Option 2--->: Ann`.
+ */
 export function readTallySheet(text: string): ReadRankings {
   const rows = [...text.matchAll(TALLY_LINE)].map(([, places = '']) =>
     [...places].map((place) => (place === '-' ? 0 : Number.parseInt(place, 36))),

@@ -1,10 +1,12 @@
 /**
- * The formats of the library PrefLib (www.preflib.org): .soc, .soi, .toc, .toi with rankings, and .cat with grades.
+ * The formats of the library PrefLib (www.preflib.org): .soc, .soi, .toc, .toi with rankings, and .cat with
+ * grades.
  *
  *     # ALTERNATIVE NAME 1: Ann
  *     12: 1,{2,3}          12 ballots rank Ann first, and answers 2 and 3 in the second place
  *
- * Files from before 2022 have the number of answers, a line `1,Ann` for each, a line with three sums, and lines such as `12,1,{2,3}`.
+ * Files from before 2022 have the number of answers, a line `1,Ann` for each, a line with three sums, and
+ * lines such as `12,1,{2,3}`.
  */
 import { ok, refuse } from '../../../core/base/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../limits.ts'

@@ -30,13 +30,18 @@ export interface RankingOptions extends ReadOptions {
 export type RankingsRefusal = Refusal<string>
 export type ReadRankings = Result<Rankings, RankingsRefusal>
 
-/** A ballot that a file writes once for several voters: the answers in each place, from the first place on. */
+/**
+ * A ballot that a file writes once for several voters: the answers in each place, from the first place on.
+ */
 export interface CountedRanking {
   readonly count: number
   readonly places: readonly (readonly number[])[]
 }
 
-/** Writes each ranking as often as it was cast. Equal ballots are the same array, so that millions fit into memory. */
+/**
+ * Writes each ranking as often as it was cast. Equal ballots are the same array, so that millions fit into
+ * memory.
+ */
 export function ballotsOf(rankings: readonly CountedRanking[], answers: number): readonly Ballot[] {
   return rankings.flatMap(({ count, places }) => {
     const ballot = Array.from({ length: answers }, () => 0)

@@ -1,4 +1,7 @@
-/** Reads rankings in any form that people have: lists from spreadsheet programs, the formats BLT and PrefLib, JSON, tally sheets of Debian, and Belenios archives. */
+/**
+ * Reads rankings in any form that people have: lists from spreadsheet programs, the formats BLT and PrefLib,
+ * JSON, tally sheets of Debian, and Belenios archives.
+ */
 import type { Result } from '../../../core/base/index.ts'
 import { readList } from '../reading/read.ts'
 import { readTextBytes } from '../reading/text.ts'

@@ -1,6 +1,6 @@
 /**
- * Drafts an election together with its exchanges. The exchanges come first, so that nobody ever reads the election without them: a device would hand in a
- * credential whose owner registrars know.
+ * Drafts an election together with its exchanges. The exchanges come first, so that nobody ever reads the
+ * election without them: a device would hand in a credential whose owner registrars know.
  */
 import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../core/election/any/index.ts'
@@ -55,7 +55,10 @@ export async function planExchanged(
   return planned!
 }
 
-/** Plans the exchanges of elections with the same times, such as those of a poll. All exchanges then have the same times, too. */
+/**
+ * Plans the exchanges of elections with the same times, such as those of a poll. All exchanges then have the
+ * same times, too.
+ */
 export async function planAll(
   connection: Connection,
   pen: Pen,
@@ -100,7 +103,10 @@ async function draftedTimes(
   return number === 0 || exchangeIn(record.draft.questions)?.isReserve ? record.draft : undefined
 }
 
-/** Drafts whatever does not exist yet, and waits until everything is final. Returns the height of the election. */
+/**
+ * Drafts whatever does not exist yet, and waits until everything is final. Returns the height of the
+ * election.
+ */
 export async function draftExchanged(
   connection: Connection,
   exchanged: ExchangedDraft,
@@ -124,7 +130,10 @@ export async function draftExchanged(
   return final?.height ?? 0
 }
 
-/** Drafts the exchanges that do not exist yet, and waits until they are final. Returns the uuids that the network had before. */
+/**
+ * Drafts the exchanges that do not exist yet, and waits until they are final. Returns the uuids that the
+ * network had before.
+ */
 export async function draftExchanges(
   connection: Connection,
   all: readonly ExchangedDraft[],

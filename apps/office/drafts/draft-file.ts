@@ -1,6 +1,7 @@
 /**
- * The file of `psephos election draft FILE`: YAML or JSON that a person writes, with names instead of keys and with times as people type them. Every optional
- * field has a default, and an error names each unknown field.
+ * The file of `psephos election draft FILE`: YAML or JSON that a person writes, with names instead of keys
+ * and with times as people type them. Every optional field has a default, and an error names each unknown
+ * field.
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'

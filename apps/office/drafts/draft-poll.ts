@@ -1,4 +1,7 @@
-/** Drafts a poll over several electorates. Each of them can have exchanges of its own, all of which are held at the same times. */
+/**
+ * Drafts a poll over several electorates. Each of them can have exchanges of its own, all of which are held
+ * at the same times.
+ */
 import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
 import type { ElectionDraft, IdentifiedPoll } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
@@ -79,8 +82,9 @@ function byElectorate(
 }
 
 /**
- * Drafts all electorates that do not exist yet, after their exchanges. Their uuids are derived from the content of the file. After an interruption, the same command
- * drafts only those that are missing. This needs absolute times in the file, because "+10m" would be another time, and so another poll.
+ * Drafts all electorates that do not exist yet, after their exchanges. Their uuids are derived from the
+ * content of the file. After an interruption, the same command drafts only those that are missing. This needs
+ * absolute times in the file, because "+10m" would be another time, and so another poll.
  */
 export async function draftPoll(
   connection: Connection,
@@ -127,7 +131,9 @@ async function requireOwnId({ client }: Connection, id: string, pen: Pen): Promi
   )
 }
 
-/** Fails if an existing electorate is not this one. A poll's id does not cover its parties or its description. */
+/**
+ * Fails if an existing electorate is not this one. A poll's id does not cover its parties or its description.
+ */
 async function requireSame({ client }: Connection, draft: ElectionDraft, pen: Pen): Promise<void> {
   const { record } = orFail(await client.election(draft.uuid))
   if (!equalBytes(record.administrator, pen.publicKey)) throw idTaken(record)

@@ -1,7 +1,8 @@
 /**
- * The trustees of a draft file. Trustees of the network are given by name, others by their card: `{"name", "publicKey"}` as `psephos
- * trustee init` prints it, or the signed card of `psephos init`. If the file has no `trustees`, the default is all trustees of the network
- * that are not mandatory. A trustee in both lists is an error.
+ * The trustees of a draft file. Trustees of the network are given by name, others by their card:
+ * `{"name", "publicKey"}` as `psephos trustee init` prints it, or the signed card of `psephos init`. If the
+ * file has no `trustees`, the default is all trustees of the network that are not mandatory. A trustee in
+ * both lists is an error.
  */
 
 import { quorum } from '../../../consensus/index.ts'
@@ -10,7 +11,10 @@ import { isStrictPublicKey, PUBLIC_KEY_BYTES } from '../../../core/crypto/index.
 import type { ElectionDraft, Genesis, Party } from '../../../core/ledger/index.ts'
 import { type TrusteeCard, trusteeOf } from '../../../node/home/card.ts'
 
-/** A trustee in a file: the name of one of the network's, or the card of another. The signature of a signed card is not verified yet. */
+/**
+ * A trustee in a file: the name of one of the network's, or the card of another. The signature of a signed
+ * card is not verified yet.
+ */
 export type TrusteeItem = string | TrusteeCard | { readonly office: 'validator' }
 
 /** The fields of a draft file that name trustees. */
@@ -102,7 +106,8 @@ function cardParty(field: string, item: Exclude<TrusteeItem, string>): Result<Pa
     )
   const { name, publicKey } = card
   const key = fromHex(publicKey.toLowerCase(), PUBLIC_KEY_BYTES)
-  // Half of all mistyped keys are invalid, so this check finds them now. Otherwise the trustee would be missing in the key ceremony.
+  // Half of all mistyped keys are invalid, so this check finds them now. Otherwise the trustee would be
+  // missing in the key ceremony.
   return key !== undefined && isStrictPublicKey(key)
     ? ok({ name, publicKey: key })
     : refuse(

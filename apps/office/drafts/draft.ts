@@ -1,4 +1,7 @@
-/** Drafts an election with its exchanges, or a poll over several electorates, from a file that an administrator wrote. */
+/**
+ * Drafts an election with its exchanges, or a poll over several electorates, from a file that an
+ * administrator wrote.
+ */
 
 import { type Custody, custodyOf } from '../../../client/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
@@ -51,7 +54,10 @@ export interface Drafted {
 /** Stands for the uuid of a draft that names none and has exchanges, until its contents are known. */
 const UNNAMED = '11111111111111'
 
-/** Reads the file, shows it in words, signs its drafts, and waits until all are final. Returns undefined after a dry run. */
+/**
+ * Reads the file, shows it in words, signs its drafts, and waits until all are final. Returns undefined after
+ * a dry run.
+ */
 export async function draftFromFile(
   file: string,
   options: DraftOptions,

@@ -1,4 +1,6 @@
-/** The drafts of an election's exchanges, and what an administrator has to know of them before they are fixed. */
+/**
+ * The drafts of an election's exchanges, and what an administrator has to know of them before they are fixed.
+ */
 import { bigEndian, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
@@ -17,8 +19,9 @@ const NAME_CHARACTERS_MAX = 200
 const UUID_LENGTH = 14
 
 /**
- * The uuid of an election with exchanges whose draft names none. It follows from the contents of the file, so that the same command, repeated after an
- * interruption, drafts the same exchanges. This needs absolute times in the file.
+ * The uuid of an election with exchanges whose draft names none. It follows from the contents of the file, so
+ * that the same command, repeated after an interruption, drafts the same exchanges. This needs absolute times
+ * in the file.
  */
 export function uuidOfContents(
   draft: ElectionDraft,
@@ -37,7 +40,10 @@ export function contentOf({ questions, ...draft }: ElectionDraft): string {
   return `${JSON.stringify(fields, (_, value: unknown) => (isBytes(value) ? toHex(value) : value))}${anyQuestionsJson(questions)}`
 }
 
-/** The drafts of all exchanges, in the order of their numbers: first those that are held in any case, then those in reserve. */
+/**
+ * The drafts of all exchanges, in the order of their numbers: first those that are held in any case, then
+ * those in reserve.
+ */
 export function exchangeDrafts(
   election: ElectionDraft,
   { sizes, first, reserve }: ExchangePlan,

@@ -1,6 +1,7 @@
 /**
- * The field `exchange` of a draft file: whether voters exchange their tickets for credentials before the election, so that nobody learns who voted. In a poll, each
- * electorate has exchanges of its own, and can say how many voters it has.
+ * The field `exchange` of a draft file: whether voters exchange their tickets for credentials before the
+ * election, so that nobody learns who voted. In a poll, each electorate has exchanges of its own, and can say
+ * how many voters it has.
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
@@ -72,7 +73,9 @@ export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal
   return ok({ draft: { ...draft, electorates }, exchange, ofElectorates })
 }
 
-/** Takes the sizes out of an electorate. They replace those of the poll, and the times are the same for all. */
+/**
+ * Takes the sizes out of an electorate. They replace those of the poll, and the times are the same for all.
+ */
 function ofElectorate(
   electorate: unknown,
   { voters, weights, ...times }: ExchangeFields,

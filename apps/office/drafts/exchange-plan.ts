@@ -1,6 +1,6 @@
 /**
- * Plans the exchanges of an election out of what its draft file says (`exchange-field.ts`): one for each weight and group of voters, and the same again in reserve. See
- * `core/election/any/exchange.ts`.
+ * Plans the exchanges of an election out of what its draft file says (`exchange-field.ts`): one for each
+ * weight and group of voters, and the same again in reserve. See `core/election/any/exchange.ts`.
  */
 
 import { EXCHANGES_MAX } from '../../../client/index.ts'
@@ -37,7 +37,9 @@ export interface ExchangePlan {
   readonly sizes: readonly ExchangeSize[]
   readonly first: ExchangeTimes
   readonly reserve?: ExchangeTimes
-  /** Present if silent trustees could keep the election from opening: an opening that leaves time for them. */
+  /**
+   * Present if silent trustees could keep the election from opening: an opening that leaves time for them.
+   */
   readonly safeOpensAt?: number
   /** Present if the file opens the exchange too soon for a second key ceremony: a time that would do. */
   readonly safeExchangeAt?: number
@@ -68,7 +70,8 @@ export interface ExchangeSurroundings {
 
 /**
  * Plans the exchanges of an election. Refuses times that leave no room for the shuffles, or for registrars to
- * sign the election's roll. Default times also leave room for missed turns, unless the election opens too soon.
+ * sign the election's roll. Default times also leave room for missed turns, unless the election opens too
+ * soon.
  */
 export function planExchange(
   exchange: ExchangeFields,
@@ -190,7 +193,9 @@ function defaultFirst(
   return { opensAt: opens, closesAt: opens + length }
 }
 
-/** Opens after a third of the time from the first exchange to the election, or earlier to close by `closesBy`. */
+/**
+ * Opens after a third of the time from the first exchange to the election, or earlier to close by `closesBy`.
+ */
 function defaultReserve(first: ExchangeTimes, { opensAt }: ElectionDraft, closesBy: number): ExchangeTimes {
   const length = first.closesAt - first.opensAt
   const usual = first.opensAt + Math.floor((opensAt - first.opensAt) / 3)
@@ -298,7 +303,10 @@ function sizesOf(
   )
 }
 
-/** How long the trustees need from the closing of an exchange to its credentials, if no validator is late; and at most, as long as they are honest. */
+/**
+ * How long the trustees need from the closing of an exchange to its credentials, if no validator is late; and
+ * at most, as long as they are honest.
+ */
 export function mixingTimes(
   election: Pick<ElectionDraft, 'mandatoryTrustees' | 'trusteeThreshold'>,
   sizes: readonly ExchangeSize[],

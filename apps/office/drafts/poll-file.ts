@@ -1,6 +1,7 @@
 /**
- * The draft file of a poll: the draft of an election with a list of `electorates`. Each is a name, or an object with a name and its own registrars, trustees
- * and thresholds. Questions, texts and times are the same for all.
+ * The draft file of a poll: the draft of an election with a list of `electorates`. Each is a name, or an
+ * object with a name and its own registrars, trustees and thresholds. Questions, texts and times are the same
+ * for all.
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'

@@ -99,7 +99,10 @@ function issueOf({ issues }: z.ZodError): string {
   return place === '' ? message : `"${place}": ${message}`
 }
 
-/** Finds questions and answers that voters could not tell apart or could not read. The ledger accepts them, but nobody can change a draft. */
+/**
+ * Finds questions and answers that voters could not tell apart or could not read. The ledger accepts them,
+ * but nobody can change a draft.
+ */
 function faultOfTexts(questions: readonly AnyQuestion[]): string | undefined {
   for (const [i, { question, answers }] of questions.entries()) {
     const place = `question ${i + 1}`

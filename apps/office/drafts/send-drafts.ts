@@ -1,4 +1,7 @@
-/** Signs drafts and sends them. A command that was interrupted can be repeated: drafts that exist already are not sent again. */
+/**
+ * Signs drafts and sends them. A command that was interrupted can be repeated: drafts that exist already are
+ * not sent again.
+ */
 
 import type { CertifiedElection } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
@@ -31,7 +34,8 @@ export async function knownUuids({ client }: Pick<Connection, 'client'>): Promis
 }
 
 /**
- * Sends these drafts and waits until all are final. Fails if the network has another election under one of their uuids.
+ * Sends these drafts and waits until all are final. Fails if the network has another election under one of
+ * their uuids.
  */
 export async function sendDrafts(
   connection: Connection,

@@ -1,4 +1,7 @@
-/** The translations in a draft file: for each language, texts by their originals. The draft certifies their hash (`client/questions/translations.ts`). */
+/**
+ * The translations in a draft file: for each language, texts by their originals. The draft certifies their
+ * hash (`client/questions/translations.ts`).
+ */
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -19,7 +22,10 @@ export interface Texts {
   readonly questions: readonly AnyQuestion[]
 }
 
-/** Returns the description that certifies the translations. Refuses translations of texts that the election does not have. */
+/**
+ * Returns the description that certifies the translations. Refuses translations of texts that the election
+ * does not have.
+ */
 export function certifiedDescription(
   { name, description, questions }: Texts,
   translations: Translations | undefined,
@@ -63,7 +69,10 @@ function isLanguage(tag: string): boolean {
   }
 }
 
-/** Writes the translations of a draft file into a node's home, whose pages serve them. Returns the path; undefined if there are none. */
+/**
+ * Writes the translations of a draft file into a node's home, whose pages serve them. Returns the path;
+ * undefined if there are none.
+ */
 export async function saveTranslations(json: unknown, home: string): Promise<string | undefined> {
   const parsed = z.looseObject({ translations: TRANSLATIONS_FIELD }).safeParse(json)
   const translations = parsed.success ? parsed.data.translations : undefined

@@ -19,7 +19,10 @@ interface OtherRoll {
   readonly entries: ExchangedRoll['entries']
 }
 
-/** Fails if the election has exchanges and this is not the roll that follows from them. Returns false if it has none. */
+/**
+ * Fails if the election has exchanges and this is not the roll that follows from them. Returns false if it
+ * has none.
+ */
 export async function requireExchanged(
   client: Client,
   uuid: string,
@@ -107,8 +110,8 @@ function showExchanges({ exchanges }: ExchangedRoll, prompter: Prompter): void {
 }
 
 /**
- * Fails if the roll is for an exchange that does not count for its election, or has a ticket of another group. Warns of
- * a small group.
+ * Fails if the roll is for an exchange that does not count for its election, or has a ticket of another
+ * group. Warns of a small group.
  */
 async function requireSoundExchange(
   client: Client,

@@ -1,6 +1,6 @@
 /**
- * The roll that follows from the exchanges of an election. Anybody can compute it: from the archives of the exchanges, whose last events a quorum certified, and
- * in which every proof is verified again.
+ * The roll that follows from the exchanges of an election. Anybody can compute it: from the archives of the
+ * exchanges, whose last events a quorum certified, and in which every proof is verified again.
  */
 
 import type { CertifiedExchange } from '../../../client/index.ts'
@@ -21,7 +21,10 @@ import { abandonedTexts, type Listed, uncountedTexts } from './lost.ts'
 import { type ExchangeView, exchangeView } from './view.ts'
 
 export interface ExchangeOptions extends VerifyOptions {
-  /** Whether to go on without the voters of exchanges that have no ballots, or were abandoned with their reserve. */
+  /**
+   * Whether to go on without the voters of exchanges that have no ballots, or were abandoned with their
+   * reserve.
+   */
   readonly withoutAbandoned?: boolean
 }
 
@@ -48,7 +51,9 @@ export interface ExchangedRoll {
   readonly exchanges: readonly HeldExchange[]
 }
 
-/** Computes the roll of an election from its exchanges. Fails if one of them has no result yet, or no ballots. */
+/**
+ * Computes the roll of an election from its exchanges. Fails if one of them has no result yet, or no ballots.
+ */
 export async function exchangedRoll(
   uuid: string,
   all: readonly CertifiedExchange[],
@@ -74,8 +79,8 @@ export async function exchangedRoll(
       ballots: certified.record.voted,
       credentials: exchanged.length,
     })
-    // A voter of a reserve can hand in a credential that an earlier exchange has made public. It keeps its owner's
-    // weight: with the other one, the result could show the owner's vote.
+    // A voter of a reserve can hand in a credential that an earlier exchange has made public. It keeps its
+    // owner's weight: with the other one, the result could show the owner's vote.
     const { closesAt } = draft
     for (const credential of exchanged) {
       const key = toHex(credential)
@@ -114,7 +119,10 @@ export function rollHash({ entries, isWeighted }: Pick<ExchangedRoll, 'entries' 
   return payloadHash(publicCredentialsJson(entries, isWeighted))
 }
 
-/** For each weight and group, the exchange that has a result: the first one, or its reserve if that was abandoned. */
+/**
+ * For each weight and group, the exchange that has a result: the first one, or its reserve if that was
+ * abandoned.
+ */
 function heldAmong(
   uuid: string,
   all: readonly CertifiedExchange[],
@@ -149,7 +157,10 @@ function heldAmong(
     })
 }
 
-/** Says how many people and credentials there are at each step. Each number can only be as large as the one before. */
+/**
+ * Says how many people and credentials there are at each step. Each number can only be as large as the one
+ * before.
+ */
 export function sizesText({ exchanges, entries }: ExchangedRoll, eligible?: number): string {
   const sum = (of: 'tickets' | 'ballots'): number => exchanges.reduce((all, one) => all + one[of], 0)
   const steps = [

@@ -1,11 +1,11 @@
 /**
- * Compares the people of an exchange with those of the election's other exchanges, so that no person has tickets in two
- * groups. An exchange and its reserve are one group.
+ * Compares the people of an exchange with those of the election's other exchanges, so that no person has
+ * tickets in two groups. An exchange and its reserve are one group.
  *
- * The people of another exchange are known from its register, if that is given, or from the time when this registrar
- * signed its roll. The folder `KEY.people` has a file for each such roll, with an HMAC under the key for each person,
- * and a file with its tickets.
- * Its file `compared` has a line for each set of rolls in which this registrar found no person twice.
+ * The people of another exchange are known from its register, if that is given, or from the time when this
+ * registrar signed its roll. The folder `KEY.people` has a file for each such roll, with an HMAC under the
+ * key for each person, and a file with its tickets. Its file `compared` has a line for each set of rolls in
+ * which this registrar found no person twice.
  *
  * Only an accepted roll makes an exchange known: a roll that is only published can still be replaced.
  */
@@ -143,7 +143,9 @@ function markOf({ pen }: Signer, { election }: Exchange, voter: Voter): string {
   return createHmac('sha256', pen.privateKey).update(text).digest().toString('base64url', 0, 15)
 }
 
-/** Notes who has a ticket of this roll, and the rolls `compared`, unless the folder of the key is read-only. */
+/**
+ * Notes who has a ticket of this roll, and the rolls `compared`, unless the folder of the key is read-only.
+ */
 export async function noteHolders(
   signer: Signer,
   { uuid, hash, exchange, people, tickets }: Holders,
@@ -231,7 +233,10 @@ export async function requireOneGroupEach(
   return twice === undefined ? compared : []
 }
 
-/** Warns the signer of an election's roll who has not compared the people of all the exchanges that it comes from. */
+/**
+ * Warns the signer of an election's roll who has not compared the people of all the exchanges that it comes
+ * from.
+ */
 export async function warnOfUncomparedGroups(
   client: Client,
   uuid: string,
@@ -273,7 +278,10 @@ function twiceText(all: readonly Holders[]): string | undefined {
   )
 }
 
-/** Names a ticket that is in two groups. The ledger opens it in the first, whichever voter the registrars mean. */
+/**
+ * Names a ticket that is in two groups. The ledger opens it in the first, whichever voter the registrars
+ * mean.
+ */
 function sharedText(all: readonly Holders[]): string | undefined {
   const first = new Map<string, Holders>()
   for (const holders of all)

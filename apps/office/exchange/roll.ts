@@ -53,8 +53,8 @@ export async function writeExchangedRoll(
 }
 
 /**
- * Finds more tickets than people, in all or of one weight. If there is no such excess, the total weight of the roll is
- * at most that of the list.
+ * Finds more tickets than people, in all or of one weight. If there is no such excess, the total weight of
+ * the roll is at most that of the list.
  */
 function excessOver(
   voters: readonly { readonly weight: bigint }[],

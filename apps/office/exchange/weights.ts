@@ -1,7 +1,10 @@
 /** Finds voters whom no exchange of an election takes, because it has none for their number of votes. */
 import type { Exchange } from '../../../core/election/any/index.ts'
 
-/** Returns the weights for which there is no exchange, the smallest first. None if the election has no exchange at all. */
+/**
+ * Returns the weights for which there is no exchange, the smallest first. None if the election has no
+ * exchange at all.
+ */
 export function weightsWithoutExchange(
   exchanges: readonly Pick<Exchange, 'weight'>[],
   voters: readonly { readonly weight: bigint }[],

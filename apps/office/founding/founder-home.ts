@@ -1,4 +1,7 @@
-/** The home of an institution that founds or joins a network. It has keys and a card before there is a genesis file. */
+/**
+ * The home of an institution that founds or joins a network. It has keys and a card before there is a genesis
+ * file.
+ */
 
 import { readFile } from 'node:fs/promises'
 import { toHex } from '../../../core/base/index.ts'
@@ -59,7 +62,10 @@ export async function createFounderHome(
   return card
 }
 
-/** Appends the peer id to each address that has none. Fails with `address-invalid` if an address is invalid or has the peer id of another node. */
+/**
+ * Appends the peer id to each address that has none. Fails with `address-invalid` if an address is invalid or
+ * has the peer id of another node.
+ */
 function withPeerId(addresses: readonly string[], peerId: string): readonly string[] {
   const invalid = (why: string): NodeError => new NodeError('address-invalid', why)
   if (addresses.length === 0 || addresses.length > MAX_LISTEN_ADDRESSES)
@@ -74,7 +80,10 @@ function withPeerId(addresses: readonly string[], peerId: string): readonly stri
   })
 }
 
-/** Stores the genesis file if it contains the home's own card unchanged, or with `isNewcomer`, if the network already runs. */
+/**
+ * Stores the genesis file if it contains the home's own card unchanged, or with `isNewcomer`, if the network
+ * already runs.
+ */
 export async function joinNetwork(
   directory: string,
   genesisFile: Uint8Array,

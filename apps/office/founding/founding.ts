@@ -1,6 +1,7 @@
 /**
- * Makes a genesis file from the founders' cards. It depends only on the network's name, its protocol version and the set of cards. So every founder gets the same bytes from the
- * same cards, in any order, and no single founder has to be trusted. The genesis time is that of the newest card.
+ * Makes a genesis file from the founders' cards. It depends only on the network's name, its protocol version
+ * and the set of cards. So every founder gets the same bytes from the same cards, in any order, and no single
+ * founder has to be trusted. The genesis time is that of the newest card.
  */
 import { fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../../core/base/index.ts'
 import {
@@ -24,7 +25,10 @@ interface Choices {
 
 export type FoundingRefusal = Refusal<'card-expired' | 'card-early' | 'card-repeated' | 'genesis-invalid'>
 
-/** Makes the genesis from the cards. `now` (milliseconds since 1970) is only used to refuse cards that are too old or from the future. */
+/**
+ * Makes the genesis from the cards. `now` (milliseconds since 1970) is only used to refuse cards that are too
+ * old or from the future.
+ */
 export function foundNetwork(
   network: string,
   cards: readonly Card[],
@@ -59,7 +63,10 @@ export function foundNetwork(
   return checked.ok ? ok(genesis) : checked
 }
 
-/** Refuses a card that is too old to found or join a network, or that has a future time. `now` is in milliseconds since 1970. */
+/**
+ * Refuses a card that is too old to found or join a network, or that has a future time. `now` is in
+ * milliseconds since 1970.
+ */
 export function checkAge(
   { name, made }: Card,
   now: number,
@@ -74,7 +81,9 @@ export function checkAge(
     : ok(undefined)
 }
 
-/** Describes how a genesis file differs from a validator's card. Undefined if it contains the card unchanged. */
+/**
+ * Describes how a genesis file differs from a validator's card. Undefined if it contains the card unchanged.
+ */
 export function differenceTo({ validators, trustees }: Genesis, card: ValidatorCard): string | undefined {
   const { name, publicKey, addresses, trustee } = card
   const same = (key: string) => (party: Party) => party.name === name || equal(party, key)
@@ -94,7 +103,10 @@ const party = (name: string, publicKey: string): Party => ({
 
 const equal = ({ publicKey }: Party, key: string): boolean => toHex(publicKey) === key
 
-/** Sorts by name with numbers by value: node-2 before node-10. Compares code units, so the order does not depend on a language. */
+/**
+ * Sorts by name with numbers by value: node-2 before node-10. Compares code units, so the order does not
+ * depend on a language.
+ */
 function byName(a: Card, b: Card): number {
   const [x, y] = [a, b].map(({ name }) =>
     name.replace(/\d+/g, (digits) => digits.padStart(MAX_NAME_LENGTH, '0')),

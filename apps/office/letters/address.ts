@@ -52,15 +52,20 @@ export function addressLines(
   const isEnglish = /^en\b/.test(language)
   const isRussian = /^ru\b/.test(language)
   return [
-    ...[name, cell('extra')],
+    name,
+    cell('extra'),
     ...cell('whole').split(/\r?\n/),
     order(cell('street'), cell('number'), isEnglish || /^fr\b/.test(language)),
     ...(isRussian ? [cell('city'), cell('postcode')] : [order(cell('postcode'), cell('city'), isEnglish)]),
-    ...[cell('region'), cell('country')],
+    cell('region'),
+    cell('country'),
   ].filter((line) => line !== '')
 }
 
-/** From the postcode to the name, which has an honorific. The parts between them keep the order of the list, and have no blanks. */
+/**
+ * From the postcode to the name, which has an honorific. The parts between them keep the order of the list,
+ * and have no blanks.
+ */
 function japaneseLines(
   name: string,
   parts: readonly AddressPart[],
@@ -71,7 +76,8 @@ function japaneseLines(
   return [
     postcode === '' || postcode.startsWith('〒') ? postcode : `〒${postcode}`,
     ...place.join(/\p{Script=Han}/u.test(place.join('')) ? '' : ' ').split(/\r?\n/),
-    ...[cell('extra'), cell('country')],
+    cell('extra'),
+    cell('country'),
     `${name} 様`,
   ].filter((line) => line !== '')
 }

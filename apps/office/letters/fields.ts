@@ -14,7 +14,10 @@ export const FIELDS = {
   where: 'what --where says; without it, the same as {page}',
 } as const
 
-/** Fields that came after templates were in use. If the list of voters has a column of this name, older templates mean the column. */
+/**
+ * Fields that came after templates were in use. If the list of voters has a column of this name, older
+ * templates mean the column.
+ */
 export const LATER_FIELDS = ['page', 'contact'] as const
 
 export type Field = keyof typeof FIELDS

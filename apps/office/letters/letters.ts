@@ -1,8 +1,9 @@
 /**
- * Prints voters' private credentials as letters. Before it writes a letter, it compares the credential with the public roll, because a credential for another
- * election could not vote.
+ * Prints voters' private credentials as letters. Before it writes a letter, it compares the credential with
+ * the public roll, because a credential for another election could not vote.
  *
- * The file is written letter by letter, so memory does not grow with the number of voters. It is as secret as the credentials.
+ * The file is written letter by letter, so memory does not grow with the number of voters. It is as secret as
+ * the credentials.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -76,7 +77,10 @@ export async function readLetters(
   return { content, voters, roll }
 }
 
-/** Writes the letters for the credentials in a directory. Returns their number, their files, and what all of them say. */
+/**
+ * Writes the letters for the credentials in a directory. Returns their number, their files, and what all of
+ * them say.
+ */
 export async function writeLetters(
   directory: string,
   options: LettersOptions,
@@ -98,7 +102,9 @@ export async function writeLetters(
   return { ...content, letters: voters.length, files }
 }
 
-/** Which default letter: for any place to vote, for a voters' page that its QR code opens, or for an exchange. */
+/**
+ * Which default letter: for any place to vote, for a voters' page that its QR code opens, or for an exchange.
+ */
 export type LetterKind = 'plain' | 'page' | 'exchange'
 
 /** The default letter in this language, which a city can change. */
@@ -128,8 +134,12 @@ async function readContent(
     lines.flat().some((part) => 'column' in part && [...(address?.values() ?? [])].includes(part.column)),
   )
   return {
-    ...{ language, template, ...election, where },
-    ...{ opens: writeTime(opensAt), closes: writeTime(closesAt) },
+    language,
+    template,
+    ...election,
+    where,
+    opens: writeTime(opensAt),
+    closes: writeTime(closesAt),
     ...(pages && { pages }),
     ...(contact !== undefined && { contact }),
     ...(address && !isPlaced && { address }),
@@ -255,7 +265,10 @@ async function readElection(path: string): Promise<
   }
 }
 
-/** Yields a file with some of the letters in pieces, from number `from` (counted from 0) to before `upTo`. Fails at a credential that is not on the roll. */
+/**
+ * Yields a file with some of the letters in pieces, from number `from` (counted from 0) to before `upTo`.
+ * Fails at a credential that is not on the roll.
+ */
 export function* lettersOf(
   { content, voters, roll }: ReadyLetters,
   { from, upTo }: { readonly from: number; readonly upTo: number },

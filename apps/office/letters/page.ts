@@ -1,6 +1,7 @@
 /**
- * Letters as one HTML file, each on a page of its own. The file has no script, no link and no external content, and its content security policy forbids them.
- * Names are untrusted text and are escaped. On a screen, a notice above the letters warns that they are private; it is not printed.
+ * Letters as one HTML file, each on a page of its own. The file has no script, no link and no external
+ * content, and its content security policy forbids them. Names are untrusted text and are escaped. On a
+ * screen, a notice above the letters warns that they are private; it is not printed.
  */
 import { encodeQR } from 'qr'
 import { letterLink } from '../../../client/index.ts'
@@ -35,7 +36,10 @@ export interface LetterContent {
   readonly contact?: string
   /** The columns with the voters' addresses, unless the template has them itself. */
   readonly address?: AddressColumns
-  /** What a screen shows above the letters, for the person who prints them. Default: that the file is private, in English. */
+  /**
+   * What a screen shows above the letters, for the person who prints them. Default: that the file is private,
+   * in English.
+   */
   readonly notice?: Notice
   /** Marks the file, which has one letter, as a trial. The QR code is then also a link. */
   readonly trial?: string
@@ -149,7 +153,10 @@ function own(text: string): Html {
   return html`${text.split(DIRECTION_MARK).map((part) => (DIRECTION_MARK.test(part) ? new Html(part) : part))}`
 }
 
-/** Draws a QR code that stays readable after a fold or a stain, because a quarter of it may be lost. Each run of dark modules is a rectangle. */
+/**
+ * Draws a QR code that stays readable after a fold or a stain, because a quarter of it may be lost. Each run
+ * of dark modules is a rectangle.
+ */
 function qrPicture(text: string): Html {
   const rows = encodeQR(text, 'raw', { ecc: 'quartile', border: 4 })
   const runs = rows.flatMap((row, y) =>
@@ -164,8 +171,9 @@ function qrPicture(text: string): Html {
 }
 
 /**
- * An address is printed from 55 to 85 mm below the top and 25 mm from the left, where the windows of DIN 680 and BS 4264 show it, also if the letter is written from right
- * to left. Japanese envelopes have the window near the top.
+ * An address is printed from 55 to 85 mm below the top and 25 mm from the left, where the windows of DIN 680
+ * and BS 4264 show it, also if the letter is written from right to left. Japanese envelopes have the window
+ * near the top.
  */
 const STYLE = `
 @page { margin: 20mm 22mm }
@@ -190,8 +198,8 @@ code { font: 9.5pt "Liberation Mono", Consolas, monospace }
 `
 
 /**
- * An address that does not fit into the rest of a line begins the next one, so that a line break never seems to be a part of it. A QR code that is alone in its
- * paragraph has the next ones beside it, up to a heading.
+ * An address that does not fit into the rest of a line begins the next one, so that a line break never seems
+ * to be a part of it. A QR code that is alone in its paragraph has the next ones beside it, up to a heading.
  */
 const PAGES_STYLE = `.page { display: inline-block; max-width: 100%; font-weight: bold }
 svg:only-child { float: left; margin-inline-end: 2mm }

@@ -1,6 +1,7 @@
 /**
- * The template of a letter, which a city can write itself. It is plain text with fields in braces, also the columns of the list of voters. A line that begins with `# ` is a heading, an empty line
- * ends a paragraph, and other line breaks stay. There is no markup, so a template cannot load or run anything.
+ * The template of a letter, which a city can write itself. It is plain text with fields in braces, also the
+ * columns of the list of voters. A line that begins with `# ` is a heading, an empty line ends a paragraph,
+ * and other line breaks stay. There is no markup, so a template cannot load or run anything.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { headingKey } from '../reading/headings.ts'
@@ -14,7 +15,9 @@ export interface Block {
   readonly lines: readonly (readonly Part[])[]
 }
 
-/** Parses a template into blocks. `columns` are the headings of the list of voters. An error names the line. */
+/**
+ * Parses a template into blocks. `columns` are the headings of the list of voters. An error names the line.
+ */
 export function readTemplate(
   text: string,
   columns: readonly string[] = [],
@@ -54,7 +57,8 @@ export function withoutLinesOf(blocks: readonly Block[], field: Field): readonly
 }
 
 /**
- * Splits a line into text and fields. An unknown field stays text with its braces, which {@link faultOf} then refuses.
+ * Splits a line into text and fields. An unknown field stays text with its braces, which {@link faultOf} then
+ * refuses.
  */
 function partsOf(line: string, columns: readonly string[]): readonly Part[] {
   return line

@@ -1,4 +1,7 @@
-/** The addresses of the voters' page that letters and lists name (`--page`): the first one is in links and QR codes, and people can type all of them. */
+/**
+ * The addresses of the voters' page that letters and lists name (`--page`): the first one is in links and QR
+ * codes, and people can type all of them.
+ */
 import { domainToUnicode } from 'node:url'
 import { parsePageAddress } from '../../../client/index.ts'
 import { usageError } from '../error.ts'
@@ -29,7 +32,8 @@ export function readPages(given: readonly string[]): VotersPages {
 }
 
 /**
- * Keeps `https://`, because older browsers first try http without it. A path keeps its last `/`, because not every server adds it.
+ * Keeps `https://`, because older browsers first try http without it. A path keeps its last `/`, because not
+ * every server adds it.
  */
 function printedAddress(page: string): string {
   const { protocol, hostname, port, pathname } = new URL(page)

@@ -4,14 +4,20 @@ import { ADDRESS_LENGTH_MAX } from './limits.ts'
 /** A local part and a domain with a dot. Quoted local parts are valid (RFC 5321), but nobody has them. */
 const ADDRESS = /^[^\s@<>()[\]\\,;:"\p{C}]+@(?:[\p{L}\p{M}\p{N}-]+\.)+[\p{L}\p{M}\p{N}-]{2,}$/u
 
-/** Returns the address in a cell such as `Ada <ada@athens.example>`; undefined if there is none, or more than one. */
+/**
+ * Returns the address in a cell such as `Ada <ada@athens.example>`; undefined if there is none, or more than
+ * one.
+ */
 export function addressIn(cell: string): string | undefined {
   const text = cell.trim().replace(/^mailto:/i, '')
   const address = (/^[^<>@]*<([^<>]*)>$/.exec(text)?.[1] ?? text).trim()
   return ADDRESS.test(address) && address.length <= ADDRESS_LENGTH_MAX ? address : undefined
 }
 
-/** Returns the same text for two spellings of an address. In theory capitals count before the `@`; in practice they do not. */
+/**
+ * Returns the same text for two spellings of an address. In theory capitals count before the `@`; in practice
+ * they do not.
+ */
 export function addressKey(address: string): string {
   return address.normalize('NFC').toLowerCase()
 }

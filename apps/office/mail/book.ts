@@ -1,6 +1,7 @@
 /**
- * The book of all e-mails of an election: a file that only grows, with one JSON object a line. An entry is on the disk before the e-mail leaves and after the server has
- * answered. So a desk that is killed leaves at most one e-mail in doubt, and two desks with the same folder send none twice.
+ * The book of all e-mails of an election: a file that only grows, with one JSON object a line. An entry is on
+ * the disk before the e-mail leaves and after the server has answered. So a desk that is killed leaves at
+ * most one e-mail in doubt, and two desks with the same folder send none twice.
  */
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
@@ -88,7 +89,10 @@ export class MailBook {
     })
   }
 
-  /** Notes that an e-mail is about to leave. Returns false if it does not wait any more, because another pass was faster. */
+  /**
+   * Notes that an e-mail is about to leave. Returns false if it does not wait any more, because another pass
+   * was faster.
+   */
   async claim(mailing: Mailing, voter: string, run: string): Promise<boolean> {
     const record = await this.note({ what: 'sending', mailing, voter, run })
     const state = record.stateOf(mailing, voter)
@@ -120,7 +124,8 @@ export class MailBook {
     try {
       json = JSON.parse(line)
     } catch {
-      // The line was broken off before its e-mail left, or before its answer was noted. The entries around it tell which.
+      // The line was broken off before its e-mail left, or before its answer was noted. The entries around it
+      // tell which.
       return
     }
     const entry = ENTRY.safeParse(json)

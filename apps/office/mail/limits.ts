@@ -1,8 +1,13 @@
 /** Limits of the e-mails to voters, each with its reason. */
 
-/** E-mails over one connection. Then comes a pause, so that the server has time for other people's e-mails. */
+/**
+ * E-mails over one connection. Then comes a pause, so that the server has time for other people's e-mails.
+ */
 export const BATCH_MAILS = 10
-/** E-mails a minute, unless the clerk says otherwise: Microsoft 365 takes no more from one sender (learn.microsoft.com, "SMTP submission improvements"). */
+/**
+ * E-mails a minute, unless the clerk says otherwise: Microsoft 365 takes no more from one sender
+ * (learn.microsoft.com, "SMTP submission improvements").
+ */
 export const MAILS_PER_MINUTE = 30
 /** What a small mail server of an office can take. */
 export const MAILS_PER_MINUTE_MAX = 6_000
@@ -18,7 +23,10 @@ export const CONNECT_TIMEOUT_MS = 20_000
 export const ANSWER_TIMEOUT_MS = 120_000
 /** Milliseconds that the e-mail in flight gets when the desk stops. */
 export const STOP_TIMEOUT_MS = 5_000
-/** So many refused voters, one after the other, show that the server refuses this desk and not single addresses. */
+/**
+ * So many refused voters, one after the other, show that the server refuses this desk and not single
+ * addresses.
+ */
 export const REFUSED_IN_A_ROW_MAX = 10
 /** So many broken connections, one after the other, show that the server is in trouble. */
 export const LOST_IN_A_ROW_MAX = 3

@@ -1,4 +1,7 @@
-/** The voters of an election as recipients of e-mails. Their addresses stand in the register, which has no secret, so only e-mails with voting codes need the private credentials. */
+/**
+ * The voters of an election as recipients of e-mails. Their addresses stand in the register, which has no
+ * secret, so only e-mails with voting codes need the private credentials.
+ */
 import { access } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
@@ -32,7 +35,10 @@ export function registerIn(directory: string): Promise<string> {
 /** A page asks every second how far a mailing is. */
 const last = lastRead<readonly Recipient[]>()
 
-/** Reads the voters in the register of a directory with credentials, in its order. The list is empty if the register was deleted. `corrected` has newer addresses. */
+/**
+ * Reads the voters in the register of a directory with credentials, in its order. The list is empty if the
+ * register was deleted. `corrected` has newer addresses.
+ */
 export async function readRecipients(
   directory: string,
   corrected: ReadonlyMap<string, string> = new Map(),
@@ -58,7 +64,8 @@ async function readRegister(path: string): Promise<readonly Recipient[]> {
   return holders.map(({ name, id, email, credential }) =>
     recipientAt(
       {
-        ...{ name, voter: credential.toLowerCase() },
+        name,
+        voter: credential.toLowerCase(),
         ...(id !== undefined && { id }),
         ...(email !== undefined && { email }),
       },
@@ -93,8 +100,8 @@ export class Codes {
   }
 
   /**
-   * Returns the private credential that belongs to a public one. Public credentials are derived one by one, and both files usually have the same order, so that
-   * each search ends at the next line.
+   * Returns the private credential that belongs to a public one. Public credentials are derived one by one,
+   * and both files usually have the same order, so that each search ends at the next line.
    */
   async of({ voter }: Pick<Recipient, 'voter'>): Promise<string> {
     while (!this.#found.has(voter) && this.#next < this.#holders.length) {

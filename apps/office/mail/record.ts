@@ -1,10 +1,14 @@
 /**
- * What happened to the e-mails of an election: a record that follows from the entries of its book, one after the other. Nobody knows whether an e-mail was delivered,
- * so the last good state is "handed over" to the office's mail server.
+ * What happened to the e-mails of an election: a record that follows from the entries of its book, one after
+ * the other. Nobody knows whether an e-mail was delivered, so the last good state is "handed over" to the
+ * office's mail server.
  */
 import type { Mailing } from './text.ts'
 
-/** A line of the book. `voter` is a public credential in hexadecimal, `run` names one pass of one desk, and `at` is in milliseconds since 1970. */
+/**
+ * A line of the book. `voter` is a public credential in hexadecimal, `run` names one pass of one desk, and
+ * `at` is in milliseconds since 1970.
+ */
 export type MailEntry = { readonly at: number } & (
   | {
       /** An e-mail is about to leave. */
@@ -38,7 +42,9 @@ export type MailEntry = { readonly at: number } & (
   | { readonly what: 'reached'; readonly voter: string }
 )
 
-/** How the e-mail of one mailing to one voter stands. `sending` without a running pass means: perhaps sent. */
+/**
+ * How the e-mail of one mailing to one voter stands. `sending` without a running pass means: perhaps sent.
+ */
 export interface MailState {
   readonly what: 'waiting' | 'sending' | 'handed' | 'refused' | 'returned'
   readonly run?: string
@@ -78,7 +84,9 @@ export class MailRecord {
     return this.#rounds.get(mailing) ?? 0
   }
 
-  /** How many e-mails of a mailing have left or failed, and how many there are. Both are 0 until it begins. */
+  /**
+   * How many e-mails of a mailing have left or failed, and how many there are. Both are 0 until it begins.
+   */
   progressOf(mailing: Mailing): { readonly settled: number; readonly voters: number } {
     const states = [...(this.#states.get(mailing)?.values() ?? [])]
     const settled = states.filter(({ what }) => what !== 'waiting' && what !== 'sending').length

@@ -1,4 +1,7 @@
-/** Sends a mailing to voters, one e-mail after the other, in small batches with pauses. It can be stopped at any moment, and the next pass goes on where it was. */
+/**
+ * Sends a mailing to voters, one e-mail after the other, in small batches with pauses. It can be stopped at
+ * any moment, and the next pass goes on where it was.
+ */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import { OfficeError } from '../error.ts'
@@ -30,7 +33,10 @@ export interface Ends {
   readonly stop: AbortSignal
 }
 
-/** Returns the voters who still get the mailing. Nobody is written to without an address, or at one to which e-mails do not get through. */
+/**
+ * Returns the voters who still get the mailing. Nobody is written to without an address, or at one to which
+ * e-mails do not get through.
+ */
 export function waitingAmong(
   recipients: readonly Recipient[],
   mailing: Mailing,
@@ -80,7 +86,9 @@ class Pass {
     this.#stop = stop
   }
 
-  /** Sends some e-mails over one connection. After anything but a success, the next one gets a new connection. */
+  /**
+   * Sends some e-mails over one connection. After anything but a success, the next one gets a new connection.
+   */
   async sendBatch(batch: readonly Recipient[], connect: () => Promise<MailConnection>): Promise<void> {
     let connection: MailConnection | undefined
     try {
@@ -112,7 +120,9 @@ class Pass {
     else if (outcome.what !== 'unknown')
       await book.note({
         what: outcome.what === 'refused' ? 'refused' : 'waiting',
-        ...{ mailing, voter, reason: outcome.reason },
+        mailing,
+        voter,
+        reason: outcome.reason,
       })
     this.#count(outcome)
     return outcome.what

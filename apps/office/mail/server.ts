@@ -1,4 +1,7 @@
-/** The office's own mail server: its settings, a connection to it, and what its answers mean for one e-mail (RFC 5321). */
+/**
+ * The office's own mail server: its settings, a connection to it, and what its answers mean for one e-mail
+ * (RFC 5321).
+ */
 import { isIP } from 'node:net'
 import { Readable } from 'node:stream'
 import MailComposer from 'nodemailer/lib/mail-composer'
@@ -24,7 +27,10 @@ export interface MailServer {
   readonly pace: number
 }
 
-/** What became of an e-mail. The server has certainly not taken one that is `lost`, but perhaps one that is `unknown`. */
+/**
+ * What became of an e-mail. The server has certainly not taken one that is `lost`, but perhaps one that is
+ * `unknown`.
+ */
 export type Outcome =
   | { readonly what: 'handed' }
   | { readonly what: 'refused' | 'later'; readonly reason: string }
@@ -37,15 +43,22 @@ export function isThisMachine(host: string): boolean {
   return host.toLowerCase() === 'localhost' || (isIP(host) === 4 && host.startsWith('127.')) || host === '::1'
 }
 
-/** Returns how to connect. Only a server on this machine may be without the encryption that the clerk has chosen. */
+/**
+ * Returns how to connect. Only a server on this machine may be without the encryption that the clerk has
+ * chosen.
+ */
 export function connectionOptions({ host, port, encryption }: MailServer): SMTPConnection.Options {
   const isOptional = encryption === 'starttls' && isThisMachine(host)
   return {
-    ...{ host, port, secure: encryption === 'tls' },
+    host,
+    port,
+    secure: encryption === 'tls',
     requireTLS: encryption === 'starttls' && !isOptional,
     ignoreTLS: encryption === 'none' || isOptional,
-    ...{ connectionTimeout: CONNECT_TIMEOUT_MS, greetingTimeout: CONNECT_TIMEOUT_MS },
-    ...{ dnsTimeout: CONNECT_TIMEOUT_MS, socketTimeout: ANSWER_TIMEOUT_MS },
+    connectionTimeout: CONNECT_TIMEOUT_MS,
+    greetingTimeout: CONNECT_TIMEOUT_MS,
+    dnsTimeout: CONNECT_TIMEOUT_MS,
+    socketTimeout: ANSWER_TIMEOUT_MS,
   }
 }
 
@@ -97,15 +110,22 @@ export class MailConnection {
     })
   }
 
-  /** Sends an e-mail to one address. Fails if the server refuses the sender, so that all other e-mails would fail, too. */
+  /**
+   * Sends an e-mail to one address. Fails if the server refuses the sender, so that all other e-mails would
+   * fail, too.
+   */
   async send(to: string, { subject, text }: MailText, signal?: AbortSignal): Promise<Outcome> {
     const { from, name, replyTo } = this.#server
     const message = new MailComposer({
-      ...{ from: { name, address: from }, to: { name: '', address: to }, subject, text },
+      from: { name, address: from },
+      to: { name: '', address: to },
+      subject,
+      text,
       ...(replyTo !== '' && { replyTo: { name: '', address: replyTo } }),
       // Absence notes should not answer (RFC 3834).
       headers: { 'Auto-Submitted': 'auto-generated' },
-      ...{ disableFileAccess: true, disableUrlAccess: true },
+      disableFileAccess: true,
+      disableUrlAccess: true,
     }).compile()
     const bytes = await message.build()
     let isUnderWay = false

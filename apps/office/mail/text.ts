@@ -1,9 +1,13 @@
-/** What e-mails to voters say: plain text with a few fields in braces. A field's value is never read again, so a voter called "{code}" gets no code. */
+/**
+ * What e-mails to voters say: plain text with a few fields in braces. A field's value is never read again, so
+ * a voter called "{code}" gets no code.
+ */
 import { cleanName } from '../voters/names.ts'
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './limits.ts'
 
 /**
- * What can be sent to the voters: a notice before the vote, the voting codes themselves, a reminder to everybody, and one to those who have not voted.
+ * What can be sent to the voters: a notice before the vote, the voting codes themselves, a reminder to
+ * everybody, and one to those who have not voted.
  */
 export const MAILINGS = ['notice', 'codes', 'reminder', 'absent'] as const
 export type Mailing = (typeof MAILINGS)[number]
@@ -15,7 +19,10 @@ export interface MailText {
   readonly text: string
 }
 
-/** The values of the fields. Only the mailing `codes` has a code, and a link that opens the voting page with it. */
+/**
+ * The values of the fields. Only the mailing `codes` has a code, and a link that opens the voting page with
+ * it.
+ */
 export interface MailFields {
   readonly voter: string
   readonly code?: string
@@ -28,8 +35,8 @@ export type TextFault = 'missing' | 'long' | 'code-missing' | 'code-outside' | '
 const FIELD = /\{(voter|code|link)\}/g
 
 /**
- * Prepares another party's words for the text of an e-mail. A field in them would be filled in, so the name of
- * an election could put each voter's code into a web address.
+ * Prepares another party's words for the text of an e-mail. A field in them would be filled in, so the name
+ * of an election could put each voter's code into a web address.
  */
 export function withoutFields(words: string): string {
   return words.replace(FIELD, '($1)')

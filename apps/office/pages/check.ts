@@ -1,4 +1,7 @@
-/** Compares the pages that web servers send with those of this release. The settings of a site may differ, and the headers that follow from them. */
+/**
+ * Compares the pages that web servers send with those of this release. The settings of a site may differ, and
+ * the headers that follow from them.
+ */
 
 import { parsePageAddress } from '../../../client/index.ts'
 import { equalBytes, fromJson, toHex } from '../../../core/base/index.ts'
@@ -45,7 +48,10 @@ export async function checkServer(
   }
 }
 
-/** Follows redirects from the address to the pages. A server that sends visitors to another site differs from one that has the pages. */
+/**
+ * Follows redirects from the address to the pages. A server that sends visitors to another site differs from
+ * one that has the pages.
+ */
 async function findPages(
   address: string,
   signal: AbortSignal,
@@ -141,7 +147,10 @@ function compareFile({ name, content, headers }: SiteFile, answer: Answer): File
   return { name, is: isSame ? 'same' : 'other', headers: headerFaults(headers, answer.headers) }
 }
 
-/** Returns how the settings of several servers contradict each other. The id of a network is the hash of its genesis file, so that file is the same, too. */
+/**
+ * Returns how the settings of several servers contradict each other. The id of a network is the hash of its
+ * genesis file, so that file is the same, too.
+ */
 export function contradictions(reports: readonly ServerReport[]): readonly string[] {
   const known = reports.flatMap(({ address, site }) => (site === undefined ? [] : [{ address, site }]))
   if (new Set(known.map(({ site }) => site.network)).size < 2) return []

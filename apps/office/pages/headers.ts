@@ -1,4 +1,7 @@
-/** Compares the headers of a server's answer with those that the pages need. A server may be stricter, and write them in another way. */
+/**
+ * Compares the headers of a server's answer with those that the pages need. A server may be stricter, and
+ * write them in another way.
+ */
 
 /** A header that is missing, weaker than it must be, or not allowed. */
 export interface HeaderFault {

@@ -1,4 +1,7 @@
-/** The pages of this release, as the build made them, and the manifest that names the release (`scripts/build/pages.ts`). */
+/**
+ * The pages of this release, as the build made them, and the manifest that names the release
+ * (`scripts/build/pages.ts`).
+ */
 import { fromJson, reasonOf } from '../../../core/base/index.ts'
 import { type SiteFile, type SiteOptions, siteFiles } from '../../../node/web/index.ts'
 import { OfficeError } from '../error.ts'
@@ -6,14 +9,19 @@ import { OfficeError } from '../error.ts'
 /** The name of the manifest, beside the pages. */
 export const MANIFEST_FILE = 'manifest.json'
 
-/** Returns the files of a site with the pages of this release. Fails with `pages-missing` in a checkout that was not built. */
+/**
+ * Returns the files of a site with the pages of this release. Fails with `pages-missing` in a checkout that
+ * was not built.
+ */
 export async function releasedFiles(options: SiteOptions): Promise<ReadonlyMap<string, SiteFile>> {
   return siteFiles(options).catch((error: unknown) => {
     throw new OfficeError('pages-missing', reasonOf(error), error)
   })
 }
 
-/** Returns the release that a manifest names. Undefined if the bytes are no manifest, or one without a name. */
+/**
+ * Returns the release that a manifest names. Undefined if the bytes are no manifest, or one without a name.
+ */
 export function releaseIn(manifest: Uint8Array | undefined): string | undefined {
   const { release } = ((manifest && fromJson(manifest)) ?? {}) as { readonly release?: unknown }
   return typeof release === 'string' && /^[\w.+-]{1,64}$/.test(release) ? release : undefined

@@ -1,6 +1,7 @@
 /**
- * The headers of an exported site, written for the web servers that many institutions have: a `.htaccess` for Apache, a `_headers` file as Netlify and Cloudflare
- * Pages read it, and lines for the configuration of nginx.
+ * The headers of an exported site, written for the web servers that many institutions have: a `.htaccess` for
+ * Apache, a `_headers` file as Netlify and Cloudflare Pages read it, and lines for the configuration of
+ * nginx.
  */
 import type { SiteFile } from '../../../node/web/index.ts'
 

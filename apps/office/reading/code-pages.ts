@@ -1,6 +1,6 @@
 /**
- * The code pages of text that is not Unicode, with the alphabets of the languages that they were made for. A page whose
- * letters fit none of its languages is not the page of a text.
+ * The code pages of text that is not Unicode, with the alphabets of the languages that they were made for. A
+ * page whose letters fit none of its languages is not the page of a text.
  */
 
 /** A code page. */
@@ -19,7 +19,10 @@ export interface CodePage {
 
 /** õ stands before e in Portuguese, ñ before a vowel in Spanish, and ï beside one in French. */
 const NOT_WESTERN = /õ(?!e)|ñ(?![aeiouáéíóú])|(?<![aeiou])ï(?![aeiou])/i
-/** ń does not stand before a vowel in Polish, nor ă before o or e in Romanian, nor ő and ů beside another vowel. */
+/**
+ * ń does not stand before a vowel in Polish, nor ă before o or e in Romanian, nor ő and ů beside another
+ * vowel.
+ */
 const NOT_CENTRAL = /ń[aeiouyó]|ă[oe]|[őů][aeiou]|[aeiou][őů]/i
 
 const WESTERN: readonly string[] = [
@@ -84,11 +87,12 @@ export const SINGLE_BYTE_PAGES: readonly CodePage[] = [
 ]
 
 /**
- * Pages with two bytes for most characters. `usual` matches the pairs of bytes (as one character each, written in Latin-1) that
- * encode the characters that names and addresses consist of.
+ * Pages with two bytes for most characters. `usual` matches the pairs of bytes (as one character each,
+ * written in Latin-1) that encode the characters that names and addresses consist of.
  */
 export const DOUBLE_BYTE_PAGES: readonly { readonly name: string; readonly usual: RegExp }[] = [
-  // Kana, signs, Cyrillic, and the kanji of the first level of JIS X 0208; half-width katakana are single bytes.
+  // Kana, signs, Cyrillic, and the kanji of the first level of JIS X 0208; half-width katakana are single
+  // bytes.
   {
     name: 'shift_jis',
     usual: /(?:[\x81-\x83\x88-\x97][\x40-\xfc]|\x98[\x40-\x72]|\x84[\x40-\x91])|[\xa6-\xdf]/g,

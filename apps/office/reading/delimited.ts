@@ -1,6 +1,6 @@
 /**
- * Reads CSV (RFC 4180) and its relatives: separated by commas, semicolons, tabs or bars, with any line end, and with the line `sep=;` of some programs. The separator
- * is the one that makes a heading, or else columns.
+ * Reads CSV (RFC 4180) and its relatives: separated by commas, semicolons, tabs or bars, with any line end,
+ * and with the line `sep=;` of some programs. The separator is the one that makes a heading, or else columns.
  */
 import { ok, plainCell, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { CELL_LENGTH_MAX, COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
@@ -58,7 +58,10 @@ function isWideHeading({ cells }: Row): boolean {
   return cells.length > 1 && isHeading(cells)
 }
 
-/** Whether a line with one comma is a name such as "Weiß, Jörg", which German spreadsheets write without quotation marks. */
+/**
+ * Whether a line with one comma is a name such as "Weiß, Jörg", which German spreadsheets write without
+ * quotation marks.
+ */
 function isNameWithComma({ cells: [last = '', first = '', ...more] }: Row): boolean {
   return more.length === 0 && /^[^\d@]+$/.test(last) && /^[^\d@]+$/.test(first)
 }

@@ -1,7 +1,9 @@
 /** The words that head the columns of people's lists, in the languages of the world's spreadsheets. */
 import { normalised } from '../../../core/base/index.ts'
 
-/** What a column has. `first` and `last` are the halves of a name; `person` has names if no other column does. */
+/**
+ * What a column has. `first` and `last` are the halves of a name; `person` has names if no other column does.
+ */
 export type ColumnKind = 'name' | 'person' | 'first' | 'last' | 'id' | 'email' | 'weight'
 
 const WORDS: Readonly<Record<ColumnKind, string>> = {
@@ -61,7 +63,10 @@ export function kindOf(heading: string): ColumnKind | undefined {
   return KINDS.get(headingKey(heading))
 }
 
-/** Whether a row is a heading: it has the heading of a name, an id or an e-mail address, and no cell that only data have. */
+/**
+ * Whether a row is a heading: it has the heading of a name, an id or an e-mail address, and no cell that only
+ * data have.
+ */
 export function isHeading(cells: readonly string[]): boolean {
   const kinds = cells.map(kindOf)
   return (

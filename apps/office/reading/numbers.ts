@@ -1,7 +1,10 @@
 /** Writes the numbers of cells as text. */
 
 const DAY_MS = 86_400_000
-/** Day 0 of each calendar. The one of 1900 counts a 29 February that did not exist, so that it only holds from 1 March 1900 on. */
+/**
+ * Day 0 of each calendar. The one of 1900 counts a 29 February that did not exist, so that it only holds from
+ * 1 March 1900 on.
+ */
 const DAY_ZERO_1900 = Date.UTC(1899, 11, 30)
 const DAY_ZERO_1904 = Date.UTC(1904, 0, 1)
 
@@ -9,8 +12,8 @@ const DAY_ZERO_1904 = Date.UTC(1904, 0, 1)
 const FORMAT_LENGTH_MAX = 255
 
 /**
- * Writes a number as a cell shows it: dates and times by their format, leading zeros of numbers such as postal codes, and otherwise the number itself with at
- * most 15 digits, as programs store it.
+ * Writes a number as a cell shows it: dates and times by their format, leading zeros of numbers such as
+ * postal codes, and otherwise the number itself with at most 15 digits, as programs store it.
  */
 export function numberText(value: string, format: string, is1904: boolean): string {
   const number = Number(value)

@@ -1,6 +1,7 @@
 /**
- * Finds rows that quotation marks have swallowed. A cell can have several lines, as an address has. But if one
- * person's text opens a quotation mark and a later text closes it, the rows between them become such a cell.
+ * Finds rows that quotation marks have swallowed. A cell can have several lines, as an address has. But if
+ * one person's text opens a quotation mark and a later text closes it, the rows between them become such a
+ * cell.
  */
 
 /** Collects the cells in quotation marks and the widths of the rows of a text. */

@@ -1,7 +1,8 @@
 /**
  * Looks at the lines of a file without reading it as a table. A file that is joined from the texts of several
- * people has no structure that can be trusted: one person's heading, quotation mark or byte-order mark changes
- * how the lines of the others are read. Codes, credentials and proofs are ASCII, so the bytes always show them.
+ * people has no structure that can be trusted: one person's heading, quotation mark or byte-order mark
+ * changes how the lines of the others are read. Codes, credentials and proofs are ASCII, so the bytes always
+ * show them.
  */
 
 /** Splits bytes at line ends. ASCII is right in any encoding, also if UTF-16 begins in the middle. */
@@ -13,8 +14,8 @@ export function rawLines(bytes: Uint8Array): readonly string[] {
 }
 
 /**
- * Returns the number of the first line with a value that a reader has missed, or undefined. `valuesIn` finds the
- * values of a line. Each value in `read` accounts for one of them; capitals do not count.
+ * Returns the number of the first line with a value that a reader has missed, or undefined. `valuesIn` finds
+ * the values of a line. Each value in `read` accounts for one of them; capitals do not count.
  */
 export function firstUnread(
   lines: readonly string[],

@@ -1,6 +1,7 @@
 /**
- * The one reader of lists that people bring: workbooks (.xlsx, .ods), CSV with any separator, tab-separated and pasted cells, in any usual encoding. It says what it
- * understood, and refuses what it would have to guess.
+ * The one reader of lists that people bring: workbooks (.xlsx, .ods), CSV with any separator, tab-separated
+ * and pasted cells, in any usual encoding. It says what it understood, and refuses what it would have to
+ * guess.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { readDelimited } from './delimited.ts'

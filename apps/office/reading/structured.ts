@@ -1,4 +1,7 @@
-/** Reads files with fields that people write: YAML 1.2 or JSON, with the quotation marks that word processors put in. */
+/**
+ * Reads files with fields that people write: YAML 1.2 or JSON, with the quotation marks that word processors
+ * put in.
+ */
 import { isNode, isScalar, type Scalar, visit } from 'yaml'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { parseYaml } from '../../../node/home/yaml-file.ts'
@@ -6,10 +9,21 @@ import { readTextBytes } from './text.ts'
 
 type FieldsRefusal = Refusal<'file-malformed' | 'file-unreadable'>
 
-/** Fields whose values are numbers or truth values. All others are texts, also an answer such as 2027 or true. */
+/**
+ * Fields whose values are numbers or truth values. All others are texts, also an answer such as 2027 or true.
+ */
 const NO_TEXTS: ReadonlySet<string> = new Set([
-  ...['min', 'max', 'blank', 'registrarThreshold', 'trusteeThreshold'],
-  ...['ballots', 'result', 'weights', 'seats', 'points', 'exchange'],
+  'min',
+  'max',
+  'blank',
+  'registrarThreshold',
+  'trusteeThreshold',
+  'ballots',
+  'result',
+  'weights',
+  'seats',
+  'points',
+  'exchange',
 ])
 
 /** Returns the value of a file. An error names the line. */
@@ -51,8 +65,8 @@ export function readStructured(bytes: Uint8Array): Result<unknown, FieldsRefusal
 }
 
 /**
- * Returns a number or truth value as people write them: "12", １２, yes. A text that is not clear stays a text, so that it is refused: 1.000 is one to some people, and a
- * thousand to others.
+ * Returns a number or truth value as people write them: "12", １２, yes. A text that is not clear stays a text,
+ * so that it is refused: 1.000 is one to some people, and a thousand to others.
  */
 function plainValue({ value, source }: Scalar): unknown {
   const text = (typeof value === 'string' ? value : (source ?? '')).normalize('NFKC').trim()

@@ -21,8 +21,8 @@ export interface Sheet {
 export class TooManyCells extends Error {}
 
 /**
- * The memory of all sheets together, in cells. A few bytes of a workbook can repeat a row, or a long text, any
- * number of times.
+ * The memory of all sheets together, in cells. A few bytes of a workbook can repeat a row, or a long text,
+ * any number of times.
  */
 const ROOM = 4 * CELLS_MAX
 const ROW_CELLS = 8

@@ -1,6 +1,7 @@
 /**
- * Decodes the text of people's files: UTF-8 and UTF-16 with and without a mark, and the code pages of older spreadsheet programs. A text that
- * several code pages explain equally well is refused with its readings, never guessed.
+ * Decodes the text of people's files: UTF-8 and UTF-16 with and without a mark, and the code pages of older
+ * spreadsheet programs. A text that several code pages explain equally well is refused with its readings,
+ * never guessed.
  */
 import {
   ok,
@@ -72,11 +73,15 @@ function decodeAs(bytes: Uint8Array, given: string): Result<Text, TextRefusal> {
 }
 
 const KNOWN = [
-  ...['utf-8', 'utf-16le'],
+  'utf-8',
+  'utf-16le',
   ...[...SINGLE_BYTE_PAGES, ...DOUBLE_BYTE_PAGES].map(({ name }) => name),
 ].join(', ')
 
-/** Decodes bytes; undefined if they are not valid in the encoding. Throws a `RangeError` if the encoding is unknown. */
+/**
+ * Decodes bytes; undefined if they are not valid in the encoding. Throws a `RangeError` if the encoding is
+ * unknown.
+ */
 function decode(bytes: Uint8Array, { name, high }: Pick<CodePage, 'name' | 'high'>): string | undefined {
   if (high !== undefined)
     return withPlainLineEnds(latin1(bytes)).replace(
@@ -104,7 +109,10 @@ function unicodeOf(bytes: Uint8Array): Text | undefined {
   return japanese === undefined ? { ...unicode, text } : { text: japanese, encoding: 'iso-2022-jp' }
 }
 
-/** Refuses a text in UTF-8 that has a few damaged bytes: `share` is the least number of intact letters beyond ASCII for each damaged one. */
+/**
+ * Refuses a text in UTF-8 that has a few damaged bytes: `share` is the least number of intact letters beyond
+ * ASCII for each damaged one.
+ */
 function damaged(bytes: Uint8Array, share: number): Result<never, TextRefusal> | undefined {
   const text = withPlainLineEnds(new TextDecoder().decode(bytes))
   const lost = text.match(/\ufffd+/g)?.length ?? 0
@@ -118,7 +126,8 @@ function damaged(bytes: Uint8Array, share: number): Result<never, TextRefusal> |
 }
 
 /**
- * Refuses a text that another program has decoded wrongly and saved again ("MÃ¼ller"). Its letters are no longer those of the names, although the file is valid.
+ * Refuses a text that another program has decoded wrongly and saved again ("MÃ¼ller"). Its letters are no
+ * longer those of the names, although the file is valid.
  */
 function garbled({ text }: Text): Result<never, TextRefusal> | undefined {
   const lost = text.indexOf('\ufffd')
@@ -127,7 +136,8 @@ function garbled({ text }: Text): Result<never, TextRefusal> | undefined {
       'file-unreadable',
       `line ${lineAt(text, lost)}: letters were lost when the file was saved (${around(text, lost)}); save it again from its source as "CSV UTF-8" or .xlsx`,
     )
-  // A UTF-8 sequence of two or three bytes, read as windows-1252. Quotation marks, dashes and no-break blanks also follow correct letters, as in "marché »".
+  // A UTF-8 sequence of two or three bytes, read as windows-1252. Quotation marks, dashes and no-break blanks
+  // also follow correct letters, as in "marché »".
   const twice =
     /[ÂÃÄÅÎÏÐÑ](?![\u00a0»«“”‘’…–—])[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]|(?<!\p{Lu})[ÂÃ]\u00a0|[ãäåæçèé](?![\u00a0»«“”‘’…–—]{2})[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]{2}/u.exec(
       text,
@@ -153,7 +163,9 @@ function around(text: string, index: number): string {
 const WAY_OUT =
   'save it in UTF-8 (in Excel as "CSV UTF-8" or .xlsx). The encoding of a list of voters can also be given with --encoding'
 
-/** A reading of a text in one code page, and how well it fits: 1 if every word is one of the page's languages. */
+/**
+ * A reading of a text in one code page, and how well it fits: 1 if every word is one of the page's languages.
+ */
 interface Reading extends Text {
   readonly fit: number
 }
@@ -163,7 +175,9 @@ const FIT_MIN = 0.65
 const LEAD_MIN = 0.1
 /** How far a page that few files use stays behind, if there is enough text to judge. */
 const RARE_LAG = 0.15
-/** Different words with letters beyond a to z that are enough to choose a common page instead of a rare one. */
+/**
+ * Different words with letters beyond a to z that are enough to choose a common page instead of a rare one.
+ */
 const EVIDENCE_MIN = 3
 
 /** Finds the code page of a text by its letters. */
@@ -223,7 +237,10 @@ function doubt(best: Reading, rival: Reading): string {
   return `its encoding is unclear: a cell reads "${a[at] ?? ''}" in ${best.encoding} and "${b[at] ?? ''}" in ${rival.encoding}; ${WAY_OUT}`
 }
 
-/** The share of words with foreign letters that fit the language of most of them; words of the page's other languages count half. */
+/**
+ * The share of words with foreign letters that fit the language of most of them; words of the page's other
+ * languages count half.
+ */
 function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): number {
   // Plain words match, too. Otherwise the search would begin again at each of their letters.
   const all = text.match(/[\p{L}\p{M}'’]*[^\p{ASCII}\s]+[\p{L}\p{M}'’]*|[A-Za-z']+/gu) ?? []
@@ -252,7 +269,10 @@ function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): numbe
 
 const VOWELS = 'aeiouyàáâãäåæèéêëìíîïòóôõöøùúûüýÿœāăąēėęěīįıőūůűų'
 
-/** Whether a word has its capitals at the beginning only (or only capitals), and foreign vowels beside consonants and the reverse. */
+/**
+ * Whether a word has its capitals at the beginning only (or only capitals), and foreign vowels beside
+ * consonants and the reverse.
+ */
 function hasPlainShape(word: string): boolean {
   if (/[\u0080-\u009f]|(?:\p{L}[“”„‘«»§№€·]*|^)[–—…]+\p{L}|\p{L}[“”„‘«»§№€·]+\p{L}/u.test(word)) return false
   // Names in scripts with capitals begin with one.
@@ -277,7 +297,10 @@ function isShort(raw: string): boolean {
   return (raw.match(/[\x80-\xff]/g)?.length ?? 0) < 4 * EVIDENCE_MIN
 }
 
-/** Whether a text in an Asian page has words in Cyrillic or Greek with a capital at their beginning, as no wrong reading has. */
+/**
+ * Whether a text in an Asian page has words in Cyrillic or Greek with a capital at their beginning, as no
+ * wrong reading has.
+ */
 function hasAlphabet(text: string): boolean {
   return /\p{Lu}(?<=[\p{Script=Cyrillic}\p{Script=Greek}])[\p{Script=Cyrillic}\p{Script=Greek}]{2}/u.test(
     text,
@@ -285,8 +308,8 @@ function hasAlphabet(text: string): boolean {
 }
 
 /**
- * Whether a text in the Korean page is Korean. Its syllables are also common Chinese characters in another page, but hardly any Chinese text consists of characters
- * that are all Korean syllables.
+ * Whether a text in the Korean page is Korean. Its syllables are also common Chinese characters in another
+ * page, but hardly any Chinese text consists of characters that are all Korean syllables.
  */
 function isKorean(page: string, text: string): boolean {
   return page === 'euc-kr' && new Set(text.match(/\p{Script=Hangul}/gu)).size >= 2 * EVIDENCE_MIN

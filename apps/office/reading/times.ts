@@ -1,6 +1,6 @@
 /**
- * Reads dates and times as people type them: "2027-05-02 08:00", "2 May 2027, 8 am", "2.5.2027 8:00", "2027年5月2日 8時". A text that can be read in two ways is refused with
- * both.
+ * Reads dates and times as people type them: "2027-05-02 08:00", "2 May 2027, 8 am", "2.5.2027 8:00",
+ * "2027年5月2日 8時". A text that can be read in two ways is refused with both.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { isTimeZone, localTimeText, momentsOf } from '../local-time.ts'
@@ -35,7 +35,8 @@ const LANGUAGES = [
 const UNIT_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }
 
 /**
- * Returns milliseconds since 1970. `+10m` counts from `now`; ISO 8601 with an offset stands for itself; other times need a zone, which is never guessed.
+ * Returns milliseconds since 1970. `+10m` counts from `now`; ISO 8601 with an offset stands for itself; other
+ * times need a zone, which is never guessed.
  */
 export function readTime(text: string, now: number, timeZone?: string): Result<number, TimeRefusal> {
   const unclear = (detail: string): Result<never, TimeRefusal> =>

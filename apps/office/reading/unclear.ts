@@ -1,4 +1,7 @@
-/** Refusals of lists that an option of the reader settles. Commands name the option in their text; pages ask with buttons instead. */
+/**
+ * Refusals of lists that an option of the reader settles. Commands name the option in their text; pages ask
+ * with buttons instead.
+ */
 import type { Refusal } from '../../../core/base/index.ts'
 
 export type ListOption = 'encoding' | 'sheet' | 'nameColumn' | 'weightColumn' | 'hiddenRows'

@@ -74,7 +74,10 @@ function readStrings(part: Uint8Array | undefined): readonly string[] {
   return strings
 }
 
-/** Passes on the text of `t` elements, except pronunciations (`rPh`), which Japanese workbooks keep beside names. */
+/**
+ * Passes on the text of `t` elements, except pronunciations (`rPh`), which Japanese workbooks keep beside
+ * names.
+ */
 function textOfItems(add: (piece: string) => void): {
   open(name: string): void
   text(piece: string): void
@@ -116,7 +119,10 @@ function readFormats(part: Uint8Array | undefined): readonly string[] {
   return formats
 }
 
-/** The formats of dates and times that have no code in the file (ECMA-376, 18.8.30), those of East Asian versions included. */
+/**
+ * The formats of dates and times that have no code in the file (ECMA-376, 18.8.30), those of East Asian
+ * versions included.
+ */
 function builtIn(id: number): string {
   if (id === 22) return 'yyyy-mm-dd hh:mm'
   if ((id >= 14 && id <= 17) || (id >= 27 && id <= 31) || id === 36 || (id >= 50 && id <= 58))

@@ -1,4 +1,7 @@
-/** Reads XML as a stream of events, without loading external entities. Names come without their namespace prefix. */
+/**
+ * Reads XML as a stream of events, without loading external entities. Names come without their namespace
+ * prefix.
+ */
 import { SaxesParser } from 'saxes'
 
 export interface XmlEvents {

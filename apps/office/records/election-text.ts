@@ -1,4 +1,6 @@
-/** Describes one election as a quorum certified it, as text and as JSON, with the parties that it waits for. */
+/**
+ * Describes one election as a quorum certified it, as text and as JSON, with the parties that it waits for.
+ */
 
 import { explainNumbers, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
 import { custodyLines, holderText } from '../../../client/custody/index.ts'
@@ -159,7 +161,10 @@ export function electionText(
   return [pairs(known), ...before, '', indent(people), '', ...dangers, ...facts, ...questions].join('\n')
 }
 
-/** For each question, who wins by its counting method; nothing for votes that are added up. `election result` explains the count. */
+/**
+ * For each question, who wins by its counting method; nothing for votes that are added up. `election result`
+ * explains the count.
+ */
 function winnerLines(record: ElectionRecord): readonly (readonly string[])[] {
   const figures = recordFigures(record)
   const { questions, numbers } = figures

@@ -38,7 +38,8 @@ export function lastTotals(
  * - `agreed`: they are the result on paper.
  * - `waiting`: no totals are agreed yet.
  * - `challenging`: other totals are agreed. These replace them if enough registrars newly state them.
- * - `overruled`: other totals were agreed after this statement. It counts again only if the registrar repeats it.
+ * - `overruled`: other totals were agreed after this statement. It counts again only if the registrar repeats
+ *   it.
  * - `over-roll`: they exceed the roll, so they never count. Only older networks have such statements.
  */
 export type Fate = 'agreed' | 'waiting' | 'challenging' | 'overruled' | 'over-roll'
@@ -76,8 +77,8 @@ export function paperStanding(record: ElectionRecord): PaperStanding {
 }
 
 /**
- * Whether totals show how each voter on paper has voted: there is one ballot, or all have the same answer to a
- * question.
+ * Whether totals show how each voter on paper has voted: there is one ballot, or all have the same answer to
+ * a question.
  */
 export function revealsVotes({ ballots, counts }: PaperTotals): boolean {
   const reveals = (row: readonly bigint[]): boolean => {
@@ -91,7 +92,10 @@ export function revealsVotes({ ballots, counts }: PaperTotals): boolean {
 export type Doubt =
   /** The network refuses them, because so many ballots cannot give so many votes. */
   | { readonly kind: 'impossible'; readonly question: number }
-  /** More answers, or fewer, than the ballots that are not blank can have. Fewer are right if some ballots were empty or invalid. */
+  /**
+   * More answers, or fewer, than the ballots that are not blank can have. Fewer are right if some ballots
+   * were empty or invalid.
+   */
   | { readonly kind: 'too-many' | 'too-few'; readonly question: number }
   /** The network refuses them, because the roll has fewer voters or votes. */
   | { readonly kind: 'over-roll' }
@@ -104,7 +108,10 @@ function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'
   return isLists(question) ? { blank: false, min: 2, max: choiceCount(question) } : question
 }
 
-/** Compares totals with the rules of the questions and with the voters struck off. Without weights, each ballot is one vote. */
+/**
+ * Compares totals with the rules of the questions and with the voters struck off. Without weights, each
+ * ballot is one vote.
+ */
 export function doubtsAbout(record: ElectionRecord, totals: PaperTotals): readonly Doubt[] {
   const { draft, roll } = record
   const { ballots, counts } = totals

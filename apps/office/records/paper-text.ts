@@ -1,4 +1,7 @@
-/** Shows the paper side of an election, as text and as JSON: voters struck off, and the count of the paper ballots. */
+/**
+ * Shows the paper side of an election, as text and as JSON: voters struck off, and the count of the paper
+ * ballots.
+ */
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import {
   agreedTotals,
@@ -105,7 +108,10 @@ function countText(record: ElectionRecord): string {
         `which count only if ${registrarThreshold} agree on them.`
 }
 
-/** Tells a registrar what became of the totals that it has just stated, if they do not count and more is to say. */
+/**
+ * Tells a registrar what became of the totals that it has just stated, if they do not count and more is to
+ * say.
+ */
 export function fateText({ draft, safeguards }: ElectionRecord, fate: Fate): readonly string[] {
   if (fate === 'over-roll')
     return ['Your totals exceed the roll, so they cannot count. State the right ones.']

@@ -25,7 +25,10 @@ export async function pollOf(client: Client, id: string): Promise<CertifiedPoll 
   return orFail(poll)
 }
 
-/** Finds elections that seem to belong to one poll, in the order of their first ones. Only {@link pollOf} verifies it. */
+/**
+ * Finds elections that seem to belong to one poll, in the order of their first ones. Only {@link pollOf}
+ * verifies it.
+ */
 export function pollsAmong(
   elections: readonly ElectionSummary[],
   administrators: readonly string[],
@@ -99,7 +102,10 @@ export function pollJson(poll: CertifiedPoll, genesis: CertifiedGenesis): object
   }
 }
 
-/** Describes the sum, what is missing in it, and the result of each electorate; fails if no electorate has a result. */
+/**
+ * Describes the sum, what is missing in it, and the result of each electorate; fails if no electorate has a
+ * result.
+ */
 export function pollResultText(poll: CertifiedPoll, genesis: CertifiedGenesis): string {
   const { name, electorates } = poll
   const sum = pollFigures(poll)

@@ -1,4 +1,7 @@
-/** The votes of an election or a poll, question by question, as text and as JSON. Rankings and grades are counted, and explained. */
+/**
+ * The votes of an election or a poll, question by question, as text and as JSON. Rankings and grades are
+ * counted, and explained.
+ */
 
 import { explainNumbers, numbersView, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
 import { type Figures, hasPaperBallots } from '../../../client/index.ts'
@@ -9,7 +12,10 @@ import { indent, oneLine } from '../text.ts'
 
 type Votes = Pick<Figures, 'questions' | 'result' | 'numbers' | 'paper'>
 
-/** Formats a table or an explained count for each question. With paper votes, tables also have these and the sum. */
+/**
+ * Formats a table or an explained count for each question. With paper votes, tables also have these and the
+ * sum.
+ */
 export function votesText(votes: Votes): string {
   const { questions, result = [], numbers = [], paper } = votes
   const onPaper = paper?.totals?.counts

@@ -1,4 +1,7 @@
-/** Reads an archive for reports: everything about the election except ballots and result. It does not verify the archive; the audit does. */
+/**
+ * Reads an archive for reports: everything about the election except ballots and result. It does not verify
+ * the archive; the audit does.
+ */
 import { createHash } from 'node:crypto'
 import { fromUtf8, toHex } from '../../../core/base/index.ts'
 import { type AnyElection, parseAnyElection } from '../../../core/election/any/index.ts'
@@ -27,7 +30,10 @@ export interface ArchiveFacts {
   readonly head?: { readonly height: number; readonly hash: string }
 }
 
-/** Events at the end to search for the tally. After it come only the shuffles and decryptions of at most 256 trustees each, and the result. */
+/**
+ * Events at the end to search for the tally. After it come only the shuffles and decryptions of at most 256
+ * trustees each, and the result.
+ */
 const LAST_EVENTS = 520
 
 /** Reads the first event and the files that it names, and the weight of the tally. */

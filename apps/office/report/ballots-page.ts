@@ -1,6 +1,7 @@
 /**
- * The ballots of a ranked or graded question as an HTML file that people print and count by hand: instructions first, then each ballot on a page of its own. Like
- * reports, the file loads nothing, and its content security policy forbids it.
+ * The ballots of a ranked or graded question as an HTML file that people print and count by hand:
+ * instructions first, then each ballot on a page of its own. Like reports, the file loads nothing, and its
+ * content security policy forbids it.
  */
 import type { Method } from '../../../core/election/counting/index.ts'
 import type { Rankings } from '../counting/rankings.ts'
@@ -15,13 +16,19 @@ export interface BallotsContent extends Pick<Rankings, 'answers' | 'ballots' | '
   readonly question: string
   /** The number of the question, from 1, if several are ranked or graded. */
   readonly number?: number
-  /** Missing if the question names no method that psephos knows. Its ballots then show the numbers as voters gave them. */
+  /**
+   * Missing if the question names no method that psephos knows. Its ballots then show the numbers as voters
+   * gave them.
+   */
   readonly method?: Method
   /** SHA-256 of the public record, hexadecimal. */
   readonly record: string
 }
 
-/** Yields a file with some of the ballots in pieces, from number `from` (counted from 0) to before `upTo`. Only the first file has the instructions. */
+/**
+ * Yields a file with some of the ballots in pieces, from number `from` (counted from 0) to before `upTo`.
+ * Only the first file has the instructions.
+ */
 export function* ballotsFile(content: BallotsContent, from: number, upTo: number): Generator<string> {
   const { election, ballots } = content
   const head = pageHead({ language: 'en', direction: 'ltr', title: `Ballots: ${election}`, style: STYLE })

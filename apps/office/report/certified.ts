@@ -1,4 +1,7 @@
-/** Writes the reports of elections and polls that a network has certified, with every act and an audit of every ballot. */
+/**
+ * Writes the reports of elections and polls that a network has certified, with every act and an audit of
+ * every ballot.
+ */
 import {
   type CertifiedExport,
   type CertifiedPoll,
@@ -45,8 +48,8 @@ export async function reportElection(
 }
 
 /**
- * Writes the report of an election, and the archive that the report describes with its proofs. All replace earlier
- * files.
+ * Writes the report of an election, and the archive that the report describes with its proofs. All replace
+ * earlier files.
  */
 export async function keepRecord(
   uuid: string,
@@ -120,7 +123,10 @@ function contentOf(
 /** More often than an election changes its state while it is read. */
 const TRIES_MAX = 5
 
-/** Reads the acts of an election, and writes the archive of the same state to a file. There is no archive before the opening. */
+/**
+ * Reads the acts of an election, and writes the archive of the same state to a file. There is no archive
+ * before the opening.
+ */
 async function readAtOnce(
   client: Client,
   uuid: string,

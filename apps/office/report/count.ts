@@ -10,7 +10,10 @@ import {
 import { exchangeIn, type NumbersQuestion } from '../../../core/election/any/index.ts'
 import { foreign, type Html, html } from '../html.ts'
 
-/** Counts the ballots for a question, and explains the result. `hasPaper` is undefined if only an archive is known. */
+/**
+ * Counts the ballots for a question, and explains the result. `hasPaper` is undefined if only an archive is
+ * known.
+ */
 export function countHtml(question: NumbersQuestion, ballots: Numbers, hasPaper: boolean | undefined): Html {
   const apart =
     hasPaper === undefined && exchangeIn([question]) === undefined
@@ -55,7 +58,9 @@ function dividedTable({ caption, head, rows, texts }: TablePart): readonly Html[
   return tables
 }
 
-/** A bar for each answer, darkest for the best grade, with the grades' numbers in it. A line marks the middle. */
+/**
+ * A bar for each answer, darkest for the best grade, with the grades' numbers in it. A line marks the middle.
+ */
 function pictureHtml({ caption, rows }: PicturePart): Html {
   const bars = rows.map(({ answer, counts }) => {
     const all = counts.reduce((sum, count) => sum + count, 0)

@@ -12,7 +12,9 @@ export function custodyHtml(custody: Custody, words?: CustodyWords): Html {
   return html`${warnings}${sentences}`
 }
 
-/** Turns the marks of direction that `words` put around names into tags, because templates replace such marks. */
+/**
+ * Turns the marks of direction that `words` put around names into tags, because templates replace such marks.
+ */
 export function lineHtml(line: string): Html {
   return html`${line.split(/[\u2068\u2069]/).map((part, i) => (i % 2 === 1 ? foreign(part) : part))}`
 }

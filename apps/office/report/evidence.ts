@@ -1,4 +1,7 @@
-/** What a later reader needs to verify a report again: hashes, commands, keys, certified blocks, and one complete certificate. */
+/**
+ * What a later reader needs to verify a report again: hashes, commands, keys, certified blocks, and one
+ * complete certificate.
+ */
 
 import type { ElectionRecords } from '../../../client/index.ts'
 import { decodeCertificate } from '../../../consensus/index.ts'
@@ -75,7 +78,9 @@ function blocks({ blocks: all }: ElectionRecords): Html {
     <tbody>${rows}</tbody></table>`
 }
 
-/** The complete certificate of the last block, which covers the state of the election after all reported acts. */
+/**
+ * The complete certificate of the last block, which covers the state of the election after all reported acts.
+ */
 function lastCertificate({ blocks: all }: ElectionRecords): Html | undefined {
   const last = all.at(-1)
   const certificate = last && decodeCertificate(last.head.certificate)

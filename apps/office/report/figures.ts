@@ -1,4 +1,7 @@
-/** The figures of a report: questions, number of voters, turnout and result. They come from the network's record or from an archive. */
+/**
+ * The figures of a report: questions, number of voters, turnout and result. They come from the network's
+ * record or from an archive.
+ */
 import {
   allVoters,
   allVotes,
@@ -59,8 +62,8 @@ export function figuresOf({ chain, board }: ReportContent): Figures {
 }
 
 /**
- * Formats a table for each question, with the votes if there is a result. With paper votes, it also has these and the sum. Rankings and grades are counted, and
- * explained.
+ * Formats a table for each question, with the votes if there is a result. With paper votes, it also has these
+ * and the sum. Rankings and grades are counted, and explained.
  */
 export function questionSection(figures: Figures, isArchiveOnly = false): Html {
   const { questions, result, numbers, roll, paper } = figures

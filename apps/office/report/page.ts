@@ -1,6 +1,7 @@
 /**
- * The report of an election as one HTML file for the archives. It has no script, no link and no external font or picture, and its content security policy
- * forbids them. It prints on A4 and Letter in black and white, with page numbers and repeated headings.
+ * The report of an election as one HTML file for the archives. It has no script, no link and no external font
+ * or picture, and its content security policy forbids them. It prints on A4 and Letter in black and white,
+ * with page numbers and repeated headings.
  */
 import type { Figures } from '../../../client/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'

@@ -1,4 +1,7 @@
-/** The report of a poll over several electorates: the sum first, then each electorate. Like the report in `page.ts`, it is one file for the archives. */
+/**
+ * The report of a poll over several electorates: the sum first, then each electorate. Like the report in
+ * `page.ts`, it is one file for the archives.
+ */
 
 import { addFigures, custodyOf, type Figures } from '../../../client/index.ts'
 import { assert } from '../../../core/base/index.ts'

@@ -1,4 +1,7 @@
-/** Writes the ballots of a ranked or graded question for people who count by hand, from the public record of an election, which is audited first. */
+/**
+ * Writes the ballots of a ranked or graded question for people who count by hand, from the public record of
+ * an election, which is audited first.
+ */
 import { auditFile } from '../audit/audit-file.ts'
 import { requireSound } from '../audit/sound.ts'
 import { readArchivedRankings } from '../counting/archive.ts'
@@ -31,7 +34,11 @@ export async function printBallots(
   const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
   const { title = '', answers, ballots, grades, method } = ofFile(file, readArchivedRankings(bytes, question))
   const content: BallotsContent = {
-    ...{ election: report.name, uuid: report.election, question: title, answers, ballots },
+    election: report.name,
+    uuid: report.election,
+    question: title,
+    answers,
+    ballots,
     ...(question !== undefined && { number: question }),
     ...(grades !== undefined && { grades }),
     ...(method !== undefined && { method }),

@@ -1,4 +1,7 @@
-/** The style of reports, made for paper: dark text on white, and lines instead of colours, so that a black-and-white printer loses nothing. */
+/**
+ * The style of reports, made for paper: dark text on white, and lines instead of colours, so that a
+ * black-and-white printer loses nothing.
+ */
 
 /** The common style of everything that is printed. */
 export const BASE_STYLE = `* { box-sizing: border-box }
@@ -6,7 +9,10 @@ html { background: #fff; color: #111; font: 10.5pt/1.45 "Liberation Sans", Arial
 body { margin: 0 }
 `
 
-/** Returns the style sheet. Each page shows the uuid of the election at its foot; a uuid has only letters and digits, so it needs no escaping. */
+/**
+ * Returns the style sheet. Each page shows the uuid of the election at its foot; a uuid has only letters and
+ * digits, so it needs no escaping.
+ */
 export function styleOf(uuid: string): string {
   return `
 @page { margin: 18mm 16mm 20mm; @bottom-left { content: "Report of election ${uuid}"; font: 8pt sans-serif; color: #333 }

@@ -1,6 +1,7 @@
 /**
- * Runs the trustee of a home without a validator (`psephos trustee run`), with data from peers. It holds the lock of the home's database, as a daemon does, so
- * only one process runs in a home. A second database has the newest verified head. A new validator set needs signatures of a quorum of the known one (T22).
+ * Runs the trustee of a home without a validator (`psephos trustee run`), with data from peers. It holds the
+ * lock of the home's database, as a daemon does, so only one process runs in a home. A second database has
+ * the newest verified head. A new validator set needs signatures of a quorum of the known one (T22).
  */
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -42,7 +43,10 @@ interface TrusteeProcess extends Pick<Lifetime, 'stop' | 'done'> {
   readonly publicKey: Uint8Array
 }
 
-/** Runs the trustee of a home until the signal is aborted or `stop` is called. Rejects with a `NodeError` if it cannot start. */
+/**
+ * Runs the trustee of a home until the signal is aborted or `stop` is called. Rejects with a `NodeError` if
+ * it cannot start.
+ */
 export async function startTrustee(given: Options): Promise<TrusteeProcess> {
   const { home, peers } = given
   const options = { ...given, logger: given.logger.child({ trustee: home.settings.name }) }
@@ -80,7 +84,8 @@ function connectTo({ home, peers, logger }: Options, path: string): Promise<Conn
       canDial: (address) => !isWebSocket(address),
     },
     {
-      // Uses a new peer id for each run. The home's peer id belongs to a daemon, and peers need not know who sends the requests.
+      // Uses a new peer id for each run. The home's peer id belongs to a daemon, and peers need not know who
+      // sends the requests.
       createTransport: createClientTransport,
       openDatabase: () => openLevelDatabase(path),
       onWarning: (warning) => logger.warn('a peer', { warning }),
@@ -101,7 +106,10 @@ async function run(
   const clock = systemClock
   const publicKey = trusteePublicKey(seed)
   let closing: Promise<void> | undefined
-  /** Stops in the reverse order of starting, with one exception: the transport stops before the trustee, to end requests to peers that do not answer. */
+  /**
+   * Stops in the reverse order of starting, with one exception: the transport stops before the trustee, to
+   * end requests to peers that do not answer.
+   */
   const close = async (): Promise<void> => {
     stopPolling()
     stopFollowing()
@@ -126,7 +134,12 @@ async function run(
     client,
     clock,
     checkTally: createRecount({
-      ...{ networkId: home.networkId, transport, peers, client, clock, startVerifier },
+      networkId: home.networkId,
+      transport,
+      peers,
+      client,
+      clock,
+      startVerifier,
       checkShuffle: shuffleCheck(mixOnThread),
     }),
     onPeers: (areThere, reason) => {
@@ -142,7 +155,10 @@ async function run(
   )
   const stopPolling = every(pollMs, () => trustee.look())
   let followed: Promise<unknown> = Promise.resolve()
-  /** Stores the newest head, so that a restart continues from there. Errors are ignored here, because the next read reports a fork. */
+  /**
+   * Stores the newest head, so that a restart continues from there. Errors are ignored here, because the next
+   * read reports a fork.
+   */
   const follow = (): void => {
     followed = followed.then(() => client.light.sync()).catch(() => undefined)
   }

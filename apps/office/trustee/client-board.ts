@@ -1,10 +1,12 @@
 /**
- * The board of a trustee without a validator. It reads from two peers at a time, other ones for each request (T24), and accepts only data that a quorum
- * certified. So peers can delay the trustee but not mislead it. It recounts the tally itself (`recount.ts`, T22).
+ * The board of a trustee without a validator. It reads from two peers at a time, other ones for each request
+ * (T24), and accepts only data that a quorum certified. So peers can delay the trustee but not mislead it. It
+ * recounts the tally itself (`recount.ts`, T22).
  *
- * Lists of elections may come from a peer that is behind. So the trustee reads its own elections in every pass, whatever the lists contain, until it is
- * certified that they are over. Of a long list it reads only the end in most passes. Administrators take turns, and
- * each has its own lanes (`reads.ts`), so the many or large drafts of one do not hide those of another.
+ * Lists of elections may come from a peer that is behind. So the trustee reads its own elections in every
+ * pass, whatever the lists contain, until it is certified that they are over. Of a long list it reads only
+ * the end in most passes. Administrators take turns, and each has its own lanes (`reads.ts`), so the many or
+ * large drafts of one do not hide those of another.
  */
 
 import {
@@ -51,7 +53,10 @@ export function createClientBoard(
 ): TrusteeBoard {
   /** This trustee's elections that are not over, each as read at the greatest height. */
   const own = new Map<string, CertifiedElection>()
-  /** Whether these elections got their roll from an exchange. Then registrars can strike off tickets at any time until the closing. */
+  /**
+   * Whether these elections got their roll from an exchange. Then registrars can strike off tickets at any
+   * time until the closing.
+   */
   const hasExchange = new Map<string, boolean>()
   const settled = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
   /** The administrators of the listed live elections that were not read yet. */
@@ -68,7 +73,10 @@ export function createClientBoard(
     areThere = now
   }
 
-  /** Whether no peer answers now. Throws for a fork or an outdated release, because the trustee must then stop. All other errors are temporary. */
+  /**
+   * Whether no peer answers now. Throws for a fork or an outdated release, because the trustee must then
+   * stop. All other errors are temporary.
+   */
   const isAlone = (error: ClientError): boolean => {
     if (error.code === 'fork' || error.code === 'upgrade-needed')
       throw new NodeError(error.code, error.detail)
@@ -122,7 +130,9 @@ export function createClientBoard(
 
   const ownRecords = (): ElectionRecord[] => [...own.values()].map(({ record }) => record)
 
-  /** Learns which elections got their roll from an exchange. No exchange can be added once the roll is there. */
+  /**
+   * Learns which elections got their roll from an exchange. No exchange can be added once the roll is there.
+   */
   const lookForExchanges = (): Promise<boolean> => {
     for (const uuid of hasExchange.keys()) if (!own.has(uuid)) hasExchange.delete(uuid)
     const unknown = ownRecords().filter(
@@ -198,7 +208,8 @@ export function createClientBoard(
     },
     checkTally,
     transaction: async (id) => {
-      // Some peers may be one block behind the peer that named the transaction. Each question goes to different peers.
+      // Some peers may be one block behind the peer that named the transaction. Each question goes to
+      // different peers.
       for (let question = 0; question < MAX_TRANSACTION_QUESTIONS; question++) {
         const read = await client.transaction(id)
         if (!read.ok) return undefined
@@ -217,7 +228,8 @@ export function createClientBoard(
         refusals.find(({ code }) => code !== 'busy') ?? { code: 'busy', detail: 'all peers are too busy' }
       )
     },
-    // It is unknown whether the peers' pools still have the transaction. The trustee submits it again after a while.
+    // It is unknown whether the peers' pools still have the transaction. The trustee submits it again after a
+    // while.
     isWaiting: () => false,
   }
 }
@@ -260,7 +272,10 @@ function listInPasses(client: Pick<Client, 'elections'>): () => ReturnType<Clien
   }
 }
 
-/** Returns at most `most` elections for each call. Their administrators take turns, and so do the elections of each. */
+/**
+ * Returns at most `most` elections for each call. Their administrators take turns, and so do the elections of
+ * each.
+ */
 function inTurn(
   most: number,
   reads: Reads,

@@ -1,4 +1,7 @@
-/** Reads in the administrators' lanes. Slow reads go on in the background, and a later pass uses what they find. */
+/**
+ * Reads in the administrators' lanes. Slow reads go on in the background, and a later pass uses what they
+ * find.
+ */
 import type { Clock } from '../../../node/clock.ts'
 import { TRUSTEE_READ_WAIT_MS } from '../../../node/limits.ts'
 import { Lanes } from '../../../node/trustee/lanes.ts'
@@ -23,7 +26,10 @@ export class Reads {
     return this.#lanes.isBusy(administrator)
   }
 
-  /** Starts the reads and waits a short time for them. False if no peer answers. Rejects once any read has thrown. */
+  /**
+   * Starts the reads and waits a short time for them. False if no peer answers. Rejects once any read has
+   * thrown.
+   */
   async run(reads: readonly Read[]): Promise<boolean> {
     let isAnswered = true
     const started = reads

@@ -1,6 +1,7 @@
 /**
- * The home of a trustee that is not a validator (for example a notary or a university), and moving a trustee to another machine. Two machines with the same
- * seed would both act as this trustee, so `psephos trustee restore` asks the operator to confirm that the first one has stopped for good.
+ * The home of a trustee that is not a validator (for example a notary or a university), and moving a trustee
+ * to another machine. Two machines with the same seed would both act as this trustee, so
+ * `psephos trustee restore` asks the operator to confirm that the first one has stopped for good.
  */
 import { readFile } from 'node:fs/promises'
 import { toHex } from '../../../core/base/index.ts'
@@ -39,7 +40,10 @@ export interface TrusteeHomeContent {
   readonly seed?: Uint8Array
 }
 
-/** Creates the home of a trustee that is not a validator. Its node does not listen and only connects to validators and peers. */
+/**
+ * Creates the home of a trustee that is not a validator. Its node does not listen and only connects to
+ * validators and peers.
+ */
 export async function createTrusteeHome(
   directory: string,
   { genesisFile, name, peers, seed }: TrusteeHomeContent,
@@ -56,7 +60,10 @@ export async function createTrusteeHome(
   return { home, card: trusteeCard(name, keys.trusteeSeed) }
 }
 
-/** Encrypts a backup of a home's trustee with its own passphrase. Fails with `trustee-missing` if the home has no trustee. */
+/**
+ * Encrypts a backup of a home's trustee with its own passphrase. Fails with `trustee-missing` if the home has
+ * no trustee.
+ */
 export async function backupTrustee(
   { directory, settings, networkId, keys }: Home,
   protection: Protection,

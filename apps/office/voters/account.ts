@@ -1,4 +1,7 @@
-/** Says in words what was understood of a list of voters, so that a person can compare it with the list before anything is made from it. */
+/**
+ * Says in words what was understood of a list of voters, so that a person can compare it with the list before
+ * anything is made from it.
+ */
 import type { VoterList } from './voter-list.ts'
 
 /** Lines left out that the account quotes. */

@@ -1,6 +1,7 @@
 /**
- * The list of who has voted, for the places where the law asks for one. It has the names and the way of voting, without times, and only the people who voted. Whoever
- * reads it can press those who are missing, so it is never made by itself.
+ * The list of who has voted, for the places where the law asks for one. It has the names and the way of
+ * voting, without times, and only the people who voted. Whoever reads it can press those who are missing, so
+ * it is never made by itself.
  */
 
 import { orFail } from '../error.ts'
@@ -30,7 +31,10 @@ export interface AttendanceTexts {
 }
 
 const ENGLISH: AttendanceTexts = {
-  ...{ name: 'name', number: 'number', email: 'email', way: 'voted' },
+  name: 'name',
+  number: 'number',
+  email: 'email',
+  way: 'voted',
   ways: { electronic: 'electronically', paper: 'on paper' },
 }
 
@@ -42,7 +46,10 @@ export interface Attendance {
   readonly paper: number
 }
 
-/** Fails if the register is not the one with which the holder of `key` signed the roll. Warns if that is not known. */
+/**
+ * Fails if the register is not the one with which the holder of `key` signed the roll. Warns if that is not
+ * known.
+ */
 export async function checkAttendanceRegister(
   uuid: string,
   { key, register, ...network }: AttendanceOptions & { readonly key?: string },

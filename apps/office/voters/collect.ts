@@ -1,9 +1,9 @@
 /**
- * Builds the roll from the entries that voters handed in (`psephos credentials enrol`). The same entries and voters give the
- * same roll on every machine, so each registrar can build it alone and sign only that result.
+ * Builds the roll from the entries that voters handed in (`psephos credentials enrol`). The same entries and
+ * voters give the same roll on every machine, so each registrar can build it alone and sign only that result.
  *
- * One run names every refused entry, with its place and what to do. A voter without an entry is also a fault, unless the
- * registrar chooses what happens to such voters.
+ * One run names every refused entry, with its place and what to do. A voter without an entry is also a fault,
+ * unless the registrar chooses what happens to such voters.
  */
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import type { Enrolment, RollEntry } from '../../../core/election/index.ts'
@@ -193,7 +193,10 @@ function faultOfSight(name: string, isHidden: boolean): string | undefined {
   )
 }
 
-/** Says what is wrong with an entry of a voter on the list. `earlier` is another entry of the same voter; `owner` is another voter with the same credential. */
+/**
+ * Says what is wrong with an entry of a voter on the list. `earlier` is another entry of the same voter;
+ * `owner` is another voter with the same credential.
+ */
 function faultOf(
   uuid: string,
   enrolment: Enrolment,

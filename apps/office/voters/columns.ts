@@ -135,7 +135,10 @@ function columnsOf({ number, cells }: Row, options: ColumnOptions): Result<Colum
   })
 }
 
-/** Finds the names: a column of their own, or first and last names. "Nom, Prénom" and "Nombre, Apellidos" call one half a name. */
+/**
+ * Finds the names: a column of their own, or first and last names. "Nom, Prénom" and "Nombre, Apellidos" call
+ * one half a name.
+ */
 function namesAmong(at: (kind: ColumnKind) => readonly number[]): readonly number[] {
   const [first, last, whole] = [at('first'), at('last'), at('name')]
   if (first.length === 1 && last.length === 1) return [first[0]!, last[0]!]

@@ -1,6 +1,7 @@
 /**
- * Compares a roll with a registrar's own list of voters. A roll has no names, so people can only be compared through a
- * register: it must have exactly the credentials of the roll, and exactly the people of the list, with their weights.
+ * Compares a roll with a registrar's own list of voters. A roll has no names, so people can only be compared
+ * through a register: it must have exactly the credentials of the roll, and exactly the people of the list,
+ * with their weights.
  *
  * This does not prove that a person has received the credential that the register names.
  */
@@ -68,8 +69,8 @@ export interface ComparedPeople {
 }
 
 /**
- * Compares the people, and throws if they differ. An exchange has only the voters who have enrolled for it, and
- * so has a roll that `mayOmit`.
+ * Compares the people, and throws if they differ. An exchange has only the voters who have enrolled for it,
+ * and so has a roll that `mayOmit`.
  */
 export function comparePeople(
   entries: readonly RollEntry[],

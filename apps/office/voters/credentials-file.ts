@@ -1,6 +1,7 @@
 /**
- * Reads who has which credential: `credentials.csv` with private and `register.csv` with public ones, also after a spreadsheet program has saved them in a way of its own. The heading
- * names the columns; without one, the first two are the name and the credential.
+ * Reads who has which credential: `credentials.csv` with private and `register.csv` with public ones, also
+ * after a spreadsheet program has saved them in a way of its own. The heading names the columns; without one,
+ * the first two are the name and the credential.
  */
 import { access } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -80,7 +81,10 @@ interface Layout {
 /** Rows at the beginning that can have the heading; those above it are titles. */
 const HEADING_ROWS_MAX = 10
 
-/** Finds the columns by the heading, because people insert and move columns. Without a heading, the first two count. */
+/**
+ * Finds the columns by the heading, because people insert and move columns. Without a heading, the first two
+ * count.
+ */
 function layoutIn(sheets: readonly Sheet[]): Layout {
   for (const { rows } of sheets)
     for (const [i, { cells: heading }] of rows.slice(0, HEADING_ROWS_MAX).entries()) {

@@ -1,8 +1,11 @@
 /**
- * Makes voters' private credentials and the public roll. All private files have mode 0600, in a directory of mode 0700:
- * - `credentials.csv` has voter, credential and weight, and with `--page` the link that opens the voters' page with this credential.
+ * Makes voters' private credentials and the public roll. All private files have mode 0600, in a directory of
+ * mode 0700:
+ * - `credentials.csv` has voter, credential and weight, and with `--page` the link that opens the voters'
+ *   page with this credential.
  * - `voters/` has a file for each voter, with only the credential.
- * - `register.csv` says which voter has which public credential. Nobody can vote with it; registrars need it to strike off voters who vote on paper.
+ * - `register.csv` says which voter has which public credential. Nobody can vote with it; registrars need it
+ *   to strike off voters who vote on paper.
  *
  * `roll.json` is public. It is sorted, so its order does not reveal which credential belongs to which voter.
  */
@@ -101,7 +104,11 @@ export async function generateCredentials(
     inReserve && (await writeRoll(join(out, 'reserve'), entriesOf(voters, inReserve), isWeighted))
   const totalWeight = voters.reduce((sum, { weight }) => sum + weight, 0n)
   return {
-    ...{ voters: voters.length, totalWeight, isWeighted, roll, files },
+    voters: voters.length,
+    totalWeight,
+    isWeighted,
+    roll,
+    files,
     ...(reserveRoll !== undefined && { reserveRoll }),
     weights: warnOfWeights(voters, prompter),
   }
@@ -179,7 +186,10 @@ export async function writeRoll(
   return roll
 }
 
-/** Writes private credentials into a directory, in files that only their owner can read. The columns of the list follow those of psephos. */
+/**
+ * Writes private credentials into a directory, in files that only their owner can read. The columns of the
+ * list follow those of psephos.
+ */
 export async function writeIssued(
   directory: string,
   { voters, isWeighted, headings, otherColumns }: VoterTable,
@@ -224,7 +234,9 @@ export async function writeIssued(
       ...otherColumns,
     ],
     (voter, i) => [
-      ...[voter.name, credentials[i]!, ...(isWeighted ? [`${voter.weight}`] : [])],
+      voter.name,
+      credentials[i]!,
+      ...(isWeighted ? [`${voter.weight}`] : []),
       ...(linkOf ? [linkOf(credentials[i]!)] : []),
       ...personal(voter),
       ...(voter.others ?? []),

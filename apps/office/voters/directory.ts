@@ -17,7 +17,10 @@ export class Directory<T extends Person> {
         if (key !== '') this.#people.set(key, this.#people.has(key) ? 'several' : person)
   }
 
-  /** Returns the person; `several` if the text does not tell two of them apart. A number or an address decides before the name. */
+  /**
+   * Returns the person; `several` if the text does not tell two of them apart. A number or an address decides
+   * before the name.
+   */
   find({ name, id = '', email = '' }: Person): T | 'several' | undefined {
     const found = [id, email, name]
       .filter((text) => text !== '')

@@ -1,4 +1,7 @@
-/** Finds people who put a paper ballot into the box, but were not struck off in time, so that an electronic ballot from them counts, too. */
+/**
+ * Finds people who put a paper ballot into the box, but were not struck off in time, so that an electronic
+ * ballot from them counts, too.
+ */
 
 import type { Client } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
@@ -15,7 +18,9 @@ export interface StruckKeys {
   readonly tickets: ReadonlySet<string>
 }
 
-/** Returns the credentials and tickets, in hexadecimal, that enough registrars have named to strike them off. */
+/**
+ * Returns the credentials and tickets, in hexadecimal, that enough registrars have named to strike them off.
+ */
 export async function struckKeys(client: Client, uuid: string): Promise<StruckKeys> {
   const struck = { credentials: new Set(orFail(await client.struckOff(uuid))), tickets: new Set<string>() }
   if (orFail(await client.election(uuid)).record.tickets === undefined) return struck
@@ -34,7 +39,10 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
   return struck
 }
 
-/** Returns those of the voters whose electronic ballot counts. Fails if only their tickets are known, because then nobody can tell. */
+/**
+ * Returns those of the voters whose electronic ballot counts. Fails if only their tickets are known, because
+ * then nobody can tell.
+ */
 export function votedTwice(
   uuid: string,
   voters: readonly (PaperVoter & { readonly isTicket?: boolean | undefined })[],

@@ -1,6 +1,6 @@
 /**
- * The entries that voters hand in for the roll, as `psephos credentials enrol` writes them: CSV (name, public credential, proof), or JSON with an object per
- * line or a list. Files of single voters can be concatenated.
+ * The entries that voters hand in for the roll, as `psephos credentials enrol` writes them: CSV (name, public
+ * credential, proof), or JSON with an object per line or a list. Files of single voters can be concatenated.
  */
 import * as z from 'zod'
 import {
@@ -46,13 +46,18 @@ export function enrolmentLine(enrolment: Enrolment): string {
   return csvLine([name, credential, proof])
 }
 
-/** Verifies an entry. A spreadsheet program may have changed the blanks of the name, which the proof includes. */
+/**
+ * Verifies an entry. A spreadsheet program may have changed the blanks of the name, which the proof includes.
+ */
 export function isProven(uuid: string, enrolment: Enrolment): boolean {
   const names = [enrolment.name, cleanName(enrolment.name)]
   return names.some((name) => verifyEnrolment(uuid, { ...enrolment, name }).ok)
 }
 
-/** Parses the entries of a file. A malformed entry does not affect the others; text that is neither CSV nor JSON is an error. */
+/**
+ * Parses the entries of a file. A malformed entry does not affect the others; text that is neither CSV nor
+ * JSON is an error.
+ */
 export function readEnrolments(
   bytes: Uint8Array,
 ): Result<readonly EnrolmentEntry[], Refusal<'enrolments-invalid'>> {
@@ -70,7 +75,10 @@ export function readEnrolments(
   return fault === undefined ? entries : refuse('enrolments-invalid', fault)
 }
 
-/** Reads an object per line, or a list. Objects that go over several lines, and commas too many, are what editors and other programs make of them. */
+/**
+ * Reads an object per line, or a list. Objects that go over several lines, and commas too many, are what
+ * editors and other programs make of them.
+ */
 function entriesInJson(text: string): readonly EnrolmentEntry[] {
   const whole = jsonOf(text)
   if (Array.isArray(whole))
@@ -97,7 +105,10 @@ function objectsIn(text: string): readonly { readonly text: string; readonly lin
   })
 }
 
-/** Reads CSV or a workbook, in which clerks may have collected the entries with a heading and more columns, or each entry in one cell. */
+/**
+ * Reads CSV or a workbook, in which clerks may have collected the entries with a heading and more columns, or
+ * each entry in one cell.
+ */
 function entriesInList(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
   const list = readList(bytes)
   if (!list.ok) return refuse('enrolments-invalid', list.error.detail)
@@ -128,8 +139,8 @@ function isHeadingOfEntries(cells: readonly string[]): boolean {
 }
 
 /**
- * A row is malformed if it has a second credential, or another name beside the credential. A clerk who looks at the
- * file would read it otherwise than the program.
+ * A row is malformed if it has a second credential, or another name beside the credential. A clerk who looks
+ * at the file would read it otherwise than the program.
  */
 function ofRow(cells: readonly string[], nameAt: number): Enrolment | undefined {
   const entry = ofCells(cells, nameAt)
@@ -146,7 +157,10 @@ function ofRow(cells: readonly string[], nameAt: number): Enrolment | undefined 
 /** The end of a cell that has a whole entry. */
 const WHOLE_ENTRY = /,[\da-f]{64},[\da-f]{128}$/i
 
-/** The credential and the proof show by their lengths what they are. Without a heading, the name is the only other cell, or the one before them. */
+/**
+ * The credential and the proof show by their lengths what they are. Without a heading, the name is the only
+ * other cell, or the one before them.
+ */
 function ofCells(cells: readonly string[], nameAt: number): Enrolment | undefined {
   const line = cells.find((cell) => WHOLE_ENTRY.test(cell))
   if (line !== undefined) {

@@ -1,9 +1,10 @@
 /**
- * Remembers which register a registrar compared when it signed a roll with a command, so that a strike uses the same
- * one. A register that arrives later could give a paper voter's name to another voter's credential.
+ * Remembers which register a registrar compared when it signed a roll with a command, so that a strike uses
+ * the same one. A register that arrives later could give a paper voter's name to another voter's credential.
  *
- * The notes are in `KEY.registers`, beside the registrar's key. Each line has an election, the hash of its roll and the
- * fingerprint of a register. The fingerprint is an HMAC under the key, so the file says nothing about voters.
+ * The notes are in `KEY.registers`, beside the registrar's key. Each line has an election, the hash of its
+ * roll and the fingerprint of a register. The fingerprint is an HMAC under the key, so the file says nothing
+ * about voters.
  */
 import { createHmac } from 'node:crypto'
 import { access, constants, stat } from 'node:fs/promises'
@@ -21,14 +22,17 @@ import { personKey } from './directory.ts'
 import type { Registered } from './register.ts'
 
 /**
- * Returns whether a register can still be fixed: before the opening. A strike does not end that time, because one
- * registrar alone can send it.
+ * Returns whether a register can still be fixed: before the opening. A strike does not end that time, because
+ * one registrar alone can send it.
  */
 export function mayFixRegister({ phase }: ElectionRecord): boolean {
   return phase === 'draft' || phase === 'frozen'
 }
 
-/** Whether the key's folder takes new files. Keys are often on read-only media. Root heeds a folder's mode, too. */
+/**
+ * Whether the key's folder takes new files. Keys are often on read-only media. Root heeds a folder's mode,
+ * too.
+ */
 export function canNote(key: string): Promise<boolean> {
   return Promise.all([stat(dirname(key)), access(dirname(key), constants.W_OK)]).then(
     ([{ mode }]) => (mode & 0o222) !== 0,
@@ -36,7 +40,10 @@ export function canNote(key: string): Promise<boolean> {
   )
 }
 
-/** Returns a fingerprint that stays the same if a spreadsheet program sorts the register or saves it in another way. */
+/**
+ * Returns a fingerprint that stays the same if a spreadsheet program sorts the register or saves it in
+ * another way.
+ */
 export function fingerprintOf(register: readonly Registered[], { privateKey }: Pen): string {
   const lines = register.map((person) => `${toHex(person.credentialOf())}\n${personKey(person)}\n`)
   const hmac = createHmac('sha256', privateKey).update('psephos/register-fingerprint\n')
@@ -50,8 +57,8 @@ async function notesOf(key: string): Promise<readonly string[]> {
 }
 
 /**
- * Notes the fingerprints of the registers of a roll, or warns that it cannot. The first ones stay, and others are
- * refused. `key` is the path of the registrar's key.
+ * Notes the fingerprints of the registers of a roll, or warns that it cannot. The first ones stay, and others
+ * are refused. `key` is the path of the registrar's key.
  */
 export async function fixRegisters(
   key: string,

@@ -27,7 +27,9 @@ const LOSS = `What is lost for good:
 ${LOST_REGISTER}What is not deleted: roll.json, which is public; copies in other places, such as backups, a printer's memory, or letters that were written
 to another directory; and traces of deleted files that the disk may keep.`
 
-/** Finds the files with voting codes in a directory, letters included, or a directory that has nothing else. */
+/**
+ * Finds the files with voting codes in a directory, letters included, or a directory that has nothing else.
+ */
 export async function codesIn(directory: string): Promise<readonly string[]> {
   if (!(await exists(directory))) return []
   const { lists, single } = await privateFilesOf(directory, true)

@@ -17,7 +17,10 @@ export interface NewCredentials {
 export interface IssueTask {
   readonly uuid: string
   readonly count: number
-  /** If there are several exchanges: the one whose tickets are wanted. Credentials with other tickets are dropped. */
+  /**
+   * If there are several exchanges: the one whose tickets are wanted. Credentials with other tickets are
+   * dropped.
+   */
   readonly among?: {
     readonly group: number
     readonly groups: number
@@ -32,7 +35,10 @@ export const POINT_BYTES = 32
 const BATCH = 1000
 /** Fewer credentials are drawn before threads have started. */
 const THREADS_FROM = 4 * BATCH
-/** Random bytes that are fetched at a time, for about 200 credentials. To fetch each part alone takes as long as the rest of the work. */
+/**
+ * Random bytes that are fetched at a time, for about 200 credentials. To fetch each part alone takes as long
+ * as the rest of the work.
+ */
 const RANDOM_BYTES = 4096
 
 /** Draws credentials on this thread, and returns those that are wanted. */

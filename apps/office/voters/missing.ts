@@ -28,8 +28,8 @@ export async function missingBeside(registers: readonly string[]): Promise<reado
 }
 
 /**
- * Reads the people of the other exchanges' registers beside these. A voter with a ticket for the reserve alone is
- * neither missing nor in the register of the exchange that was held, but can have a namesake there.
+ * Reads the people of the other exchanges' registers beside these. A voter with a ticket for the reserve
+ * alone is neither missing nor in the register of the exchange that was held, but can have a namesake there.
  */
 export async function enrolledBeside(registers: readonly string[]): Promise<readonly Voter[]> {
   const given = registers.map((path) => resolve(path))

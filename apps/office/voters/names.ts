@@ -2,7 +2,10 @@
 import { normalised } from '../../../core/base/index.ts'
 import { VOTER_NAME_LENGTH_MAX } from '../limits.ts'
 
-/** Marks of direction and of byte order: programs put them into cells, and nobody sees them. Joiners stay, because they belong to the spelling of names. */
+/**
+ * Marks of direction and of byte order: programs put them into cells, and nobody sees them. Joiners stay,
+ * because they belong to the spelling of names.
+ */
 const UNSEEN = /[\u061c\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff\u00ad]/g
 
 /** Writes a name with single blanks, composed accents and without marks that nobody sees. */
@@ -19,7 +22,10 @@ export function isTurnedRound(name: string): boolean {
   return name.includes('\u202e') || (name.includes('\u202d') && hasRightToLeft)
 }
 
-/** Returns the same text for all spellings of a name: blanks, capitals, width, accents, joiners and apostrophes do not count. */
+/**
+ * Returns the same text for all spellings of a name: blanks, capitals, width, accents, joiners and
+ * apostrophes do not count.
+ */
 export function nameKey(name: string): string {
   return normalised(cleanName(name), 'NFKC')
     .replace(/[\s\u200c\u200d]+/gu, '')

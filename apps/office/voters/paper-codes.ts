@@ -1,4 +1,7 @@
-/** Reads the codes with which voters give up their credentials at a polling station (`core/election/paper-code.ts`). A telephone shows them, and the station scans them. */
+/**
+ * Reads the codes with which voters give up their credentials at a polling station
+ * (`core/election/paper-code.ts`). A telephone shows them, and the station scans them.
+ */
 import { isPaperCode, parsePaperCode, plainStation, verifyPaperCode } from '../../../core/election/index.ts'
 
 /** Where a code must be from. */

@@ -1,7 +1,7 @@
 /**
- * Says which voters the rows of a polling station's list mean, for the command and the desk. A wrong match takes
- * out another person's ballot, and a lost row lets a voter vote twice. So each row that can mean a voter has
- * either one voter or a doubt.
+ * Says which voters the rows of a polling station's list mean, for the command and the desk. A wrong match
+ * takes out another person's ballot, and a lost row lets a voter vote twice. So each row that can mean a
+ * voter has either one voter or a doubt.
  */
 import { fromHex } from '../../../core/base/index.ts'
 import type { Row } from '../reading/table.ts'
@@ -46,7 +46,8 @@ export function electorateWithMissing<T extends Person>(
   missing: readonly Voter[],
 ): Electorate<T & Enrolled> {
   const find = finderOf(missing)
-  // A letter's register has the cells of this list. Namesakes can share an address, or differ by a number alone.
+  // A letter's register has the cells of this list. Namesakes can share an address, or differ by a number
+  // alone.
   const marksOf = ({ id, email }: Person): string => keysOf([id, email]).join('\n')
   const isSame = (person: Person, voter: Voter | undefined): boolean =>
     voter !== undefined && marksOf(person) === marksOf(voter)
@@ -55,8 +56,8 @@ export function electorateWithMissing<T extends Person>(
 }
 
 /**
- * Why a row has no voter. `differs`: its number or address is not that of the voter with this name. `absent`: the
- * voter is in no register. `note`: the row reads as a title, heading or sum, but names a voter.
+ * Why a row has no voter. `differs`: its number or address is not that of the voter with this name. `absent`:
+ * the voter is in no register. `note`: the row reads as a title, heading or sum, but names a voter.
  */
 export type Doubt = 'unknown' | 'several' | 'differs' | 'absent' | 'note'
 
@@ -73,8 +74,9 @@ const LOOKS_MAX = 10_000_000
 const FEW_PEOPLE = 30
 
 /**
- * Looks up all rows of a list, in their order. Titles, headings and sums that name no voter are left out. With
- * `isWhole`, the electorate has every voter, so a name that one voter has is clear also beside an unknown number.
+ * Looks up all rows of a list, in their order. Titles, headings and sums that name no voter are left out.
+ * With `isWhole`, the electorate has every voter, so a name that one voter has is clear also beside an
+ * unknown number.
  */
 export function matchPaperList<T extends Enrolled>(
   list: VoterList,

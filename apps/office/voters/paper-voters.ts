@@ -1,6 +1,7 @@
 /**
- * The list of voters who voted on paper, as the polling station writes it: one voter per line, by the name or id on the list of voters, or by public
- * credential, or by the code with which the voter's telephone gives up the credential.
+ * The list of voters who voted on paper, as the polling station writes it: one voter per line, by the name or
+ * id on the list of voters, or by public credential, or by the code with which the voter's telephone gives up
+ * the credential.
  */
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
@@ -31,7 +32,10 @@ export interface PaperVoter {
   readonly name: string
   /** The public credential, or a ticket. */
   readonly credential: Uint8Array
-  /** Those in other registers: a voter has a ticket for each exchange, also for one in reserve. Absent if there are none. */
+  /**
+   * Those in other registers: a voter has a ticket for each exchange, also for one in reserve. Absent if
+   * there are none.
+   */
   readonly others?: readonly Uint8Array[]
   /** How the register calls the voter, if the file does not have this name, or if that is unconfirmed. */
   readonly registered?: string
@@ -51,11 +55,17 @@ export interface PaperVoter {
 export interface PaperOptions extends VoterOptions {
   /** The name or number of the polling station, if the file has codes. It must then have nothing else. */
   readonly station?: string | undefined
-  /** The path of the list of all voters. Without it, the lists of missing voters beside the registers are read. */
+  /**
+   * The path of the list of all voters. Without it, the lists of missing voters beside the registers are
+   * read.
+   */
   readonly voters?: string | undefined
 }
 
-/** Reads the voters of a file, each once, and looks them up in the registers by number, e-mail address or name. */
+/**
+ * Reads the voters of a file, each once, and looks them up in the registers by number, e-mail address or
+ * name.
+ */
 export async function readPaperVoters(
   uuid: string,
   file: string,
@@ -186,8 +196,8 @@ function byCredential(credential: Uint8Array, holder: Person | undefined): Paper
 }
 
 /**
- * Returns a function that finds the holder of a credential. The table is made at the first call, because that can be
- * slow.
+ * Returns a function that finds the holder of a credential. The table is made at the first call, because that
+ * can be slow.
  */
 function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => Person | undefined {
   let holders: ReadonlyMap<string, Person> | undefined
@@ -211,7 +221,10 @@ interface Found extends Registered {
   readonly others: Registered[]
 }
 
-/** Reads all registers. People of one name are one person if they have the same number or address, but not within a register. */
+/**
+ * Reads all registers. People of one name are one person if they have the same number or address, but not
+ * within a register.
+ */
 async function readRegisters(uuid: string, files: readonly string[]): Promise<readonly Found[]> {
   const people: Found[] = []
   const known = new Map<string, Found>()

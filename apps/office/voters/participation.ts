@@ -1,6 +1,7 @@
 /**
- * Who has taken part in an election, and how: joins a register with the certified board and the registrars' lists of voters on paper. The result says nothing about
- * times. It names people, so it belongs to the office that keeps the register, and to nobody else.
+ * Who has taken part in an election, and how: joins a register with the certified board and the registrars'
+ * lists of voters on paper. The result says nothing about times. It names people, so it belongs to the office
+ * that keeps the register, and to nobody else.
  */
 
 import { archivedBallots, type Client } from '../../../client/index.ts'
@@ -25,7 +26,10 @@ export interface Participant extends Person {
   readonly way: Way
 }
 
-/** Reads how each voter of a register has taken part until now, in the order of the register. `register` is the path of its file. */
+/**
+ * Reads how each voter of a register has taken part until now, in the order of the register. `register` is
+ * the path of its file.
+ */
 export async function readParticipation(
   uuid: string,
   register: string,
@@ -52,7 +56,10 @@ export async function readParticipation(
   })
 }
 
-/** Milliseconds that a closed election may take to take the ballots of voters on paper off its board: some blocks. */
+/**
+ * Milliseconds that a closed election may take to take the ballots of voters on paper off its board: some
+ * blocks.
+ */
 const SORTING_TIMEOUT_MS = 60_000
 
 /** The public credentials, in hexadecimal, that have a ballot on the board. Empty before the opening. */

@@ -1,6 +1,7 @@
 /**
- * A *register* says which voter has which credential. It is the `register.csv` or `credentials.csv` of `credentials generate`, or the entries that voters handed in
- * (`credentials enrol`); each has a name and a credential per line.
+ * A *register* says which voter has which credential. It is the `register.csv` or `credentials.csv` of
+ * `credentials generate`, or the entries that voters handed in (`credentials enrol`); each has a name and a
+ * credential per line.
  */
 import { fromHex } from '../../../core/base/index.ts'
 import {
@@ -20,7 +21,10 @@ import { openSeal, SEAL_COLUMN, type SealedFor, sealedLine } from './seal.ts'
 
 /** A voter in a register. */
 export interface Registered extends Person {
-  /** Returns the public credential. It is derived from a private one only when it is needed, because that is slow. */
+  /**
+   * Returns the public credential. It is derived from a private one only when it is needed, because that is
+   * slow.
+   */
   credentialOf(): Uint8Array
   /** Whether the file has the private credential. */
   readonly isSecret?: boolean
@@ -51,7 +55,8 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   const text = readTextBytes(bytes)
   const isJson = text.ok && /^\s*[[{]/.test(text.value.text)
   const entries = readEnrolments(bytes)
-  // A voter's file is read as `credentials collect` reads it. A second reading could find another name or key.
+  // A voter's file is read as `credentials collect` reads it. A second reading could find another name or
+  // key.
   const isEntry = ({ enrolment }: EnrolmentEntry): boolean =>
     enrolment !== undefined && (uuid === '' || isProven(uuid, enrolment))
   if (isJson || (entries.ok && isEntry(entries.value[0]!))) {

@@ -31,7 +31,10 @@ import { votersIn } from './voters-in.ts'
 export interface ListOptions extends VoterOptions {
   /** The registrar's own list of voters. */
   readonly voters?: string
-  /** The files that say who has which credential of the roll. Without them, only numbers and weights are compared. */
+  /**
+   * The files that say who has which credential of the roll. Without them, only numbers and weights are
+   * compared.
+   */
   readonly register?: readonly string[]
   /** Accepts a roll that leaves out voters of the list, and names them. */
   readonly missing?: 'omit'
@@ -74,7 +77,9 @@ export async function withList<T extends ListOptions>(options: T, prompter: Prom
   return { ...options, listed: list?.voters }
 }
 
-/** Compares as much as the options allow, and throws if something differs. For a signer, notes the registers. */
+/**
+ * Compares as much as the options allow, and throws if something differs. For a signer, notes the registers.
+ */
 export async function compareWithList(
   roll: ComparedRoll,
   place: RollPlace | undefined,

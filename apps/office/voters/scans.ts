@@ -1,6 +1,6 @@
 /**
- * Reads the file into which a polling station scans the codes of voters. Voters choose what a scanner reads, so
- * the file is no table: each line is verified by itself, and only line 1 can be a heading.
+ * Reads the file into which a polling station scans the codes of voters. Voters choose what a scanner reads,
+ * so the file is no table: each line is verified by itself, and only line 1 can be a heading.
  */
 import { isPaperCode } from '../../../core/election/index.ts'
 import { OfficeError, ofFile } from '../error.ts'

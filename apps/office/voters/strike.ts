@@ -1,8 +1,9 @@
 /**
- * Strikes off voters who voted on paper. A registrar can repeat this with a longer list or after an interruption, because voters who are already struck off are
- * skipped.
+ * Strikes off voters who voted on paper. A registrar can repeat this with a longer list or after an
+ * interruption, because voters who are already struck off are skipped.
  *
- * If the roll comes from an exchange, registers have tickets, and nobody knows whose credential is whose. Then the trustees open the tickets (`core/ledger/tickets/tickets.ts`).
+ * If the roll comes from an exchange, registers have tickets, and nobody knows whose credential is whose.
+ * Then the trustees open the tickets (`core/ledger/tickets/tickets.ts`).
  */
 
 import type { CertifiedElection } from '../../../client/index.ts'
@@ -133,7 +134,10 @@ const RANKINGS =
 const STRIKE_ADVICE =
   'so no voter was struck off. Give that register. If you know why this one differs, add --despite-register'
 
-/** Fails if a register is not the one with which this registrar signed the roll. Returns what could not be checked. */
+/**
+ * Fails if a register is not the one with which this registrar signed the roll. Returns what could not be
+ * checked.
+ */
 export async function checkRegisters(
   { client }: Pick<Connection, 'client'>,
   election: CertifiedElection,
@@ -206,7 +210,10 @@ interface Named {
   readonly held: readonly ElectionRecord[]
 }
 
-/** Looks up which voters are on the roll itself. Only a roll from an exchange leaves others. Of several tickets of a voter, the one of an exchange that was held counts. */
+/**
+ * Looks up which voters are on the roll itself. Only a roll from an exchange leaves others. Of several
+ * tickets of a voter, the one of an exchange that was held counts.
+ */
 async function bothKinds(
   { client }: Pick<Connection, 'client'>,
   election: CertifiedElection,
@@ -294,7 +301,8 @@ async function strikeOff(
   let pending: List[] = []
   let record = before
   let doubt: DoubtfulRefusal | undefined
-  // No proof shows which voters one registrar has named. After a doubtful answer, the other lists are still sent.
+  // No proof shows which voters one registrar has named. After a doubtful answer, the other lists are still
+  // sent.
   const noteDoubt = (error: unknown): Awaited<ReturnType<typeof sendKnown>> => {
     if (!(error instanceof DoubtfulRefusal && error.code === 'already-struck')) throw error
     doubt = error
@@ -319,7 +327,10 @@ async function strikeOff(
 
 type List = Unsigned<TransactionOf<'rollStrike'>> | Unsigned<TransactionOf<'ticketStrike'>>
 
-/** Sends a list. If the network refuses it for a voter on no roll, looks up all its voters and sends the known ones. */
+/**
+ * Sends a list. If the network refuses it for a voter on no roll, looks up all its voters and sends the known
+ * ones.
+ */
 async function sendKnown(
   connection: Pick<Connection, 'client' | 'trust'>,
   list: List,

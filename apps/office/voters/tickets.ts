@@ -1,9 +1,11 @@
 /**
- * Letters for an election with exchanges. A letter has a ticket for one exchange: that for the voter's number of votes. If there are several, chance decides on one of
- * them, and the ticket must belong to it by its hash (`groupOf`), as those of voters who log in. The same letter is valid for the exchange in reserve.
+ * Letters for an election with exchanges. A letter has a ticket for one exchange: that for the voter's number
+ * of votes. If there are several, chance decides on one of them, and the ticket must belong to it by its hash
+ * (`groupOf`), as those of voters who log in. The same letter is valid for the exchange in reserve.
  *
- * Each exchange gets a directory with its id, which has the same files as one of `generateCredentials`, and `exchange.json`, from which letters are printed. The
- * directory of an exchange in reserve has only the roll; its register is `reserve-register.csv` in that of the first one.
+ * Each exchange gets a directory with its id, which has the same files as one of `generateCredentials`, and
+ * `exchange.json`, from which letters are printed. The directory of an exchange in reserve has only the roll;
+ * its register is `reserve-register.csv` in that of the first one.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -36,8 +38,11 @@ export type TicketsOptions = Omit<CredentialsOptions, 'election' | 'reserve' | '
 const LISTED = z.object({
   uuid: z.string().refine(isUuid),
   weight: z.int().min(1).transform(BigInt),
-  ...{ group: z.int(), groups: z.int().min(1), isReserve: z.boolean() },
-  ...{ opensAt: z.string(), closesAt: z.string() },
+  group: z.int(),
+  groups: z.int().min(1),
+  isReserve: z.boolean(),
+  opensAt: z.string(),
+  closesAt: z.string(),
 })
 const FILE = z.object({
   election: z.string().refine(isUuid),
@@ -58,7 +63,10 @@ export interface ExchangeLetters extends IssuedFiles {
   readonly reserve?: { readonly election: string; readonly roll: string }
 }
 
-/** Makes a ticket for each voter, and the rolls of all exchanges that have voters. The file is the output of `election show --json`. */
+/**
+ * Makes a ticket for each voter, and the rolls of all exchanges that have voters. The file is the output of
+ * `election show --json`.
+ */
 export async function generateTickets(
   file: string,
   options: TicketsOptions,
@@ -97,20 +105,20 @@ export async function generateTickets(
     const draft = join(directory, 'exchange.json')
     await writeNewFile(draft, draftText(name, election, exchange), 0o644)
     made.push({
-      ...{
-        election: exchange.uuid,
-        voters: voters.length,
-        ...files,
-        draft,
-        roll: await rollOf(exchange.uuid, pointsFor(exchange.uuid, issued.credentials)),
-      },
+      election: exchange.uuid,
+      voters: voters.length,
+      ...files,
+      draft,
+      roll: await rollOf(exchange.uuid, pointsFor(exchange.uuid, issued.credentials)),
       ...(reserve && { reserve: { election: reserve.uuid, roll: await rollOf(reserve.uuid, inReserve!) } }),
     })
   }
   return { election, exchanges: made }
 }
 
-/** Returns the first exchanges of the groups that `skip` does not name, by that exchange or by its reserve. */
+/**
+ * Returns the first exchanges of the groups that `skip` does not name, by that exchange or by its reserve.
+ */
 function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readonly Listed[] {
   const full = skip.map((uuid) => {
     const exchange = exchanges.find((one) => one.uuid === uuid)
@@ -168,7 +176,10 @@ function ticketsOf(tickets: NewCredentials): readonly RollEntry[] {
   return entriesOf(voters, tickets)
 }
 
-/** Voters are dealt to all groups of their weight, so those of a group without an exchange would get no letter. */
+/**
+ * Voters are dealt to all groups of their weight, so those of a group without an exchange would get no
+ * letter.
+ */
 function requireAllGroups(exchanges: readonly Listed[]): void {
   for (const { weight, groups } of exchanges) {
     const own = exchanges.filter((one) => one.weight === weight && one.groups === groups)

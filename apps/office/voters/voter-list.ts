@@ -1,6 +1,6 @@
 /**
- * The list of voters, as registers, clubs and town halls have it. The reader keeps an account of what it understood, so that a person can check it before
- * anything is made from the list.
+ * The list of voters, as registers, clubs and town halls have it. The reader keeps an account of what it
+ * understood, so that a person can check it before anything is made from the list.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
@@ -246,7 +246,10 @@ function faultOfAll(voters: readonly Voter[]): string | undefined {
   return `the voters have ${total} votes altogether; an election counts at most ${MAX_TOTAL_WEIGHT}. Divide all of them by the same number`
 }
 
-/** Finds a person who is on the list twice, perhaps in two spellings. Numbers and e-mail addresses tell people of one name apart. */
+/**
+ * Finds a person who is on the list twice, perhaps in two spellings. Numbers and e-mail addresses tell people
+ * of one name apart.
+ */
 function twice(
   voters: readonly Voter[],
   lines: readonly number[],

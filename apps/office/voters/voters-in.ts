@@ -7,7 +7,9 @@ import type { Prompter } from '../prompter.ts'
 import { accountOf } from './account.ts'
 import { readVoterList, type VoterList, type VoterOptions } from './voter-list.ts'
 
-/** Returns the voters in a file. Throws if it is not clear, or if the person says that it was misunderstood. */
+/**
+ * Returns the voters in a file. Throws if it is not clear, or if the person says that it was misunderstood.
+ */
 export async function votersIn(
   path: string,
   options: VoterOptions,

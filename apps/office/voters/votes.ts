@@ -2,8 +2,8 @@
 import { normalised, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 
 /**
- * Writes a number such as 2E+00 or 1.001E+03 without an exponent, as spreadsheets do not always. Returns undefined if digits are missing, as in 1.2E+11, and other
- * texts as they are.
+ * Writes a number such as 2E+00 or 1.001E+03 without an exponent, as spreadsheets do not always. Returns
+ * undefined if digits are missing, as in 1.2E+11, and other texts as they are.
  */
 export function withoutExponent(text: string): string | undefined {
   const [, whole, fraction = '', exponent] = /^(\d)(?:[.,](\d+))?E\+?(\d{1,2})$/i.exec(text) ?? []
@@ -39,7 +39,9 @@ export function readVotes(text: string): Result<bigint, Refusal<'votes-unclear'>
   return votes === 0n ? wrong('0 votes: delete the line of a voter who has none') : ok(votes)
 }
 
-/** Digits of other scripts have their values in order, beginning with a multiple of 16 or 10 from their zero. */
+/**
+ * Digits of other scripts have their values in order, beginning with a multiple of 16 or 10 from their zero.
+ */
 function asciiDigit(digit: string): string {
   if (digit >= '0' && digit <= '9') return digit
   let zero = digit.codePointAt(0)!

@@ -1,4 +1,7 @@
-/** Reports how much the weights of a roll reveal about individual votes, in numbers and in words, for the commands and pages that make rolls. */
+/**
+ * Reports how much the weights of a roll reveal about individual votes, in numbers and in words, for the
+ * commands and pages that make rolls.
+ */
 import { coarserWeights, isTooReadable, readableVotes, weightGroups } from '../../../core/election/index.ts'
 
 /** Maximum number of weights in the list of changes. The weights whose share changes most come first. */
@@ -8,7 +11,9 @@ const CHANGES_NAMED = 100
 export interface WeightReport {
   readonly voters: number
   readonly distinctWeights: number
-  /** Number of voters whose vote the totals are expected to reveal with a certainty of at least 95 percent. */
+  /**
+   * Number of voters whose vote the totals are expected to reveal with a certainty of at least 95 percent.
+   */
   readonly readableVotes: number
   /** Rounded weights that hide the votes better, if the original ones reveal too many. */
   readonly coarser?: {
@@ -16,7 +21,10 @@ export interface WeightReport {
     readonly step: number
     readonly distinctWeights: number
     readonly readableVotes: number
-    /** How each weight changes, and the percentage of all votes that its voters have together. The largest changes come first. */
+    /**
+     * How each weight changes, and the percentage of all votes that its voters have together. The largest
+     * changes come first.
+     */
     readonly changes: readonly {
       readonly weight: number
       readonly voters: number

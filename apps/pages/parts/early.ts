@@ -1,6 +1,7 @@
 /**
- * Asks the network while the client is still on its way, which takes a telephone longer than the answer. The client then gets the answers that are there, verifies
- * them like all others, and asks everything else by itself.
+ * Asks the network while the client is still on its way, which takes a telephone longer than the answer. The
+ * client then gets the answers that are there, verifies them like all others, and asks everything else by
+ * itself.
  */
 
 import type { Site } from '../../../client/site.ts'
@@ -18,7 +19,10 @@ interface Asked {
   readonly asking: AbortController
 }
 
-/** Asks about an election, or without an id for the list of them. Returns the `fetch` with which the client gets the answers. */
+/**
+ * Asks about an election, or without an id for the list of them. Returns the `fetch` with which the client
+ * gets the answers.
+ */
 export function askEarly(
   { network, hosts }: Site,
   election?: string,

@@ -1,14 +1,19 @@
 /** Makes elements of a page. Text only ever becomes text: nothing here reads HTML. */
 import { translationOf } from './original.ts'
 
-/** What an element can contain. Nothing stands for `undefined` and `false`, so that a part can be left out in place. */
+/**
+ * What an element can contain. Nothing stands for `undefined` and `false`, so that a part can be left out in
+ * place.
+ */
 export type Child = Node | string | undefined | false
 
 type Listeners = {
   readonly [K in keyof HTMLElementEventMap as `on${K}`]?: (event: HTMLElementEventMap[K]) => void
 }
 
-/** Attributes by their HTML names; `true` sets one without a value, and `undefined` and `false` leave it out. */
+/**
+ * Attributes by their HTML names; `true` sets one without a value, and `undefined` and `false` leave it out.
+ */
 export type Attributes = Readonly<Record<string, unknown>> & Listeners
 
 /** Creates an element. Attributes whose names begin with `on` are listeners. */
@@ -32,7 +37,10 @@ export function present(children: readonly Child[]): readonly (Node | string)[] 
   return children.filter((child) => child !== undefined && child !== false)
 }
 
-/** A text that an administrator wrote, after its certified translation if there is one. Browsers do not translate it, and it has its own direction. */
+/**
+ * A text that an administrator wrote, after its certified translation if there is one. Browsers do not
+ * translate it, and it has its own direction.
+ */
 export function foreign(text: string): HTMLElement {
   const original = element('span', { dir: 'auto', translate: 'no' }, inOrder(text))
   const translation = translationOf(text)
@@ -53,7 +61,10 @@ export function button(text: string, act: () => unknown, attributes: Attributes 
   return element('button', { type: 'button', onclick: once, ...attributes }, text)
 }
 
-/** A form that the page handles by itself, for the button in it with the type `submit`. The Enter key works, too. */
+/**
+ * A form that the page handles by itself, for the button in it with the type `submit`. The Enter key works,
+ * too.
+ */
 export function form(act: () => unknown, ...children: readonly Child[]): HTMLFormElement {
   const once = oneAtATime(act)
   const onsubmit = (event: Event): void => {

@@ -1,6 +1,7 @@
 /**
- * The frame of every page: the office's name, the choice of language, one screen at a time, and help in the same place on each. A new screen gets a new title
- * and the focus on its heading. A screen is drawn by a function, so that a change of language draws it again and loses no choice.
+ * The frame of every page: the office's name, the choice of language, one screen at a time, and help in the
+ * same place on each. A new screen gets a new title and the focus on its heading. A screen is drawn by a
+ * function, so that a change of language draws it again and loses no choice.
  */
 import type { Site } from '../../../client/site.ts'
 import { type Child, element, present } from './element.ts'
@@ -23,13 +24,22 @@ export type Draw = () => Screen
 export interface Frame {
   /** Shows a screen from its top, with the focus on its heading. */
   show(draw: Draw): void
-  /** Draws the current screen again. The focus and the position stay where they are, if the focused element has an id. */
+  /**
+   * Draws the current screen again. The focus and the position stay where they are, if the focused element
+   * has an id.
+   */
   redraw(): void
-  /** Tells people who listen to the page what happens, without moving the focus. Others do not see this text, so the screen must show it, too. */
+  /**
+   * Tells people who listen to the page what happens, without moving the focus. Others do not see this text,
+   * so the screen must show it, too.
+   */
   say(text: string): void
 }
 
-/** Puts the frame into the document. `onLanguage` loads the texts of another language before the screen is drawn again. */
+/**
+ * Puts the frame into the document. `onLanguage` loads the texts of another language before the screen is
+ * drawn again.
+ */
 export function createFrame(
   site: Pick<Site, 'office'>,
   language: () => Language,

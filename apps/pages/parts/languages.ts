@@ -1,6 +1,6 @@
 /**
- * The languages of the pages. To add one, add a line here, and the texts as `texts/TAG.ts` in `apps/pages/parts/` and in the folder of each page. The compiler names what is
- * missing.
+ * The languages of the pages. To add one, add a line here, and the texts as `texts/TAG.ts` in
+ * `apps/pages/parts/` and in the folder of each page. The compiler names what is missing.
  */
 
 /** The languages by their tags (BCP 47), each with its own name for itself. */
@@ -28,7 +28,10 @@ export function bestLanguage(wanted: readonly string[]): Language {
   return (found as Language | undefined) ?? 'en'
 }
 
-/** Returns the locale for dates and numbers: the reader's own country for the language, if the browser names one. */
+/**
+ * Returns the locale for dates and numbers: the reader's own country for the language, if the browser names
+ * one.
+ */
 export function localeOf(language: Language, wanted: readonly string[] = navigator.languages): string {
   return (
     wanted.find((tag) => tag.toLowerCase().startsWith(`${language}-`)) ??

@@ -28,7 +28,10 @@ export function connectEarly({ hosts }: Site): void {
     )
 }
 
-/** Returns a function that loads a part of the page once. After a failure, browsers do not load a part again, so only a new page helps. */
+/**
+ * Returns a function that loads a part of the page once. After a failure, browsers do not load a part again,
+ * so only a new page helps.
+ */
 export function laterPart<T>(load: () => Promise<T>): () => Promise<T> {
   let loading: Promise<T> | undefined
   let isMissing = false
@@ -42,7 +45,10 @@ export function laterPart<T>(load: () => Promise<T>): () => Promise<T> {
   }
 }
 
-/** The options are those with which `page.html` begins to load the same files, so that they are not loaded twice. */
+/**
+ * The options are those with which `page.html` begins to load the same files, so that they are not loaded
+ * twice.
+ */
 async function fetched(name: string): Promise<Response> {
   const response = await fetch(name).catch((cause: unknown) => {
     throw new PageError('no-peer', `${name} did not arrive`, cause)

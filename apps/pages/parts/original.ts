@@ -1,4 +1,7 @@
-/** Texts that administrators wrote, such as questions: in the reader's language if the election has certified a translation, and always also in the original. */
+/**
+ * Texts that administrators wrote, such as questions: in the reader's language if the election has certified
+ * a translation, and always also in the original.
+ */
 import type { Translations } from '../../../client/index.ts'
 
 let language = ''

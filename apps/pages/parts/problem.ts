@@ -1,4 +1,7 @@
-/** Shows errors: what happened and what to do, in the language of the page. The exact message is for the office that helps. */
+/**
+ * Shows errors: what happened and what to do, in the language of the page. The exact message is for the
+ * office that helps.
+ */
 import type { PsephosErrorCode } from '../../../client/pages.ts'
 import { element } from './element.ts'
 import type { CommonTexts } from './texts/en.ts'

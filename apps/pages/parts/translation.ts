@@ -1,6 +1,7 @@
 /**
- * The texts of a page in the chosen language. English is part of the page; other languages are loaded when somebody wants them. The choice is in the address
- * (`?lang=de`), so that a reload keeps it, a link can make it, and the device stores nothing.
+ * The texts of a page in the chosen language. English is part of the page; other languages are loaded when
+ * somebody wants them. The choice is in the address (`?lang=de`), so that a reload keeps it, a link can make
+ * it, and the device stores nothing.
  */
 import { bestLanguage, type Language, type Translations } from './languages.ts'
 import { speak } from './original.ts'
@@ -11,9 +12,14 @@ export interface Translation<T> {
   language(): Language
   /** The page's own texts. */
   texts(): T
-  /** Loads the texts of another language, then changes to it. Rejects if they cannot be loaded; the language then stays. */
+  /**
+   * Loads the texts of another language, then changes to it. Rejects if they cannot be loaded; the language
+   * then stays.
+   */
   choose(language: Language): Promise<void>
-  /** Adds the texts of a part of the page that is loaded later. From now on, they change with the language. */
+  /**
+   * Adds the texts of a part of the page that is loaded later. From now on, they change with the language.
+   */
   add<U>(english: U, others: Translations<U>): Promise<() => U>
 }
 

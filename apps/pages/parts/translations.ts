@@ -5,7 +5,10 @@ import { learn } from './original.ts'
 /** How many elections the page has begun to read. The file of an earlier one can arrive late. */
 let reads = 0
 
-/** Learns the translations that a description certifies, and returns the description without their line. Without the right file, the page shows originals. */
+/**
+ * Learns the translations that a description certifies, and returns the description without their line.
+ * Without the right file, the page shows originals.
+ */
 export async function learnTranslations(description: string): Promise<string> {
   const { text, file } = readDescription(description)
   const read = ++reads

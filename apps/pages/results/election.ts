@@ -1,4 +1,7 @@
-/** How one election stands: its phase, what is awaited and from whom, turnout, questions, dates, and who holds which office. */
+/**
+ * How one election stands: its phase, what is awaited and from whom, turnout, questions, dates, and who holds
+ * which office.
+ */
 
 import { custodyLines, holderText } from '../../../client/custody/index.ts'
 import {

@@ -1,4 +1,7 @@
-/** The list of all elections of the network, by what visitors look for. The electorates of a poll are one entry. */
+/**
+ * The list of all elections of the network, by what visitors look for. The electorates of a poll are one
+ * entry.
+ */
 import { exchangesAmong } from '../../../core/election/any/index.ts'
 import {
   type ElectionSummary,
@@ -99,8 +102,9 @@ export function entriesOf(listed: Listed): readonly Entry[] {
 }
 
 /**
- * Returns the poll's id for each uuid of an electorate. Electorates are numbered from 0 without a gap, and have
- * the same administrator, times and poll's name. Only the poll's own page verifies the id, which needs the records.
+ * Returns the poll's id for each uuid of an electorate. Electorates are numbered from 0 without a gap, and
+ * have the same administrator, times and poll's name. Only the poll's own page verifies the id, which needs
+ * the records.
  */
 function pollsAmong({ elections, administrators }: Listed): ReadonlyMap<string, string> {
   const common = new Map<string, string>()
@@ -171,7 +175,9 @@ function itemOf({ texts, format }: Words, entry: Entry): HTMLElement {
   )
 }
 
-/** What the visitor searches for. It outlives the drawing, because the list is drawn again from time to time. */
+/**
+ * What the visitor searches for. It outlives the drawing, because the list is drawn again from time to time.
+ */
 let searched = ''
 
 /** A field that hides all elections without the typed text in their names. */

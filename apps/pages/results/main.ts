@@ -1,6 +1,7 @@
 /**
- * The observers' pages: starts here. The part of the address after `#` names what is shown: nothing for the list, the id of an election or a poll, `ID/records`
- * for its acts, `ID/recount` for its recount, and `recount` for that of a file, which works without the network.
+ * The observers' pages: starts here. The part of the address after `#` names what is shown: nothing for the
+ * list, the id of an election or a poll, `ID/records` for its acts, `ID/recount` for its recount, and
+ * `recount` for that of a file, which works without the network.
  */
 
 import { CUSTODY_TEXTS } from '../../../client/custody/index.ts'

@@ -23,7 +23,9 @@ export interface Network {
   readonly trust: Trust
 }
 
-/** Opens the network of a site. Throws a `PsephosError` if the genesis file is not that of the site's network. */
+/**
+ * Opens the network of a site. Throws a `PsephosError` if the genesis file is not that of the site's network.
+ */
 export async function openNetwork(site: Site): Promise<Network> {
   const { genesis: file, peers = [], store = '' } = await clientOptions(site)
   const networkId = networkIdOf(file)

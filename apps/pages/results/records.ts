@@ -1,4 +1,6 @@
-/** Who did what in an election, and when. Ballots are only counted, by days of which quiet ones are merged. */
+/**
+ * Who did what in an election, and when. Ballots are only counted, by days of which quiet ones are merged.
+ */
 
 import { holderText } from '../../../client/custody/index.ts'
 import { type Act, actsForPeople, custodyOf, type ElectionRecords } from '../../../client/index.ts'

@@ -12,7 +12,10 @@ import { type Child, element, foreign } from '../parts/element.ts'
 import { countPlace } from './counting/place.ts'
 import { pairs, type Words } from './words.ts'
 
-/** The result: a table or an explained count for each question. With paper ballots, it has the electronic votes, those on paper, and the sum. */
+/**
+ * The result: a table or an explained count for each question. With paper ballots, it has the electronic
+ * votes, those on paper, and the sum.
+ */
 export function resultTables(words: Words, figures: Figures): readonly HTMLElement[] {
   const { texts } = words
   const { questions, result = [], numbers = [], roll, paper } = figures
@@ -45,8 +48,9 @@ export type Column = readonly [heading: string, votes: Counts]
 const WIDTH_MAX = 4
 
 /**
- * A table for each question, with a row for each answer. `whole` adds the share that the last column has of it. Where several columns do not fit, the numbers of an
- * answer stand below it (`style.css`). The roles are explicit, because some browsers take a table of that look for something else.
+ * A table for each question, with a row for each answer. `whole` adds the share that the last column has of
+ * it. Where several columns do not fit, the numbers of an answer stand below it (`style.css`). The roles are
+ * explicit, because some browsers take a table of that look for something else.
  */
 export function voteTables(
   { texts, format }: Words,
@@ -95,7 +99,10 @@ export function voteTables(
   })
 }
 
-/** The names in the rows of a table, each with its place in the counts. Those of lists stand out from their candidates. Blank votes come last, as on the ballot. */
+/**
+ * The names in the rows of a table, each with its place in the counts. Those of lists stand out from their
+ * candidates. Blank votes come last, as on the ballot.
+ */
 function labelsOf(question: AnyQuestion, blank: string): readonly (readonly [name: Child, place: number])[] {
   if (isLists(question))
     return question.answers
@@ -122,7 +129,10 @@ function bar(part: bigint, whole: bigint): HTMLElement {
   return element('span', { class: 'bar', 'aria-hidden': 'true' }, filled)
 }
 
-/** The turnout as a table. `isOpened`: whether anybody could vote yet. Undefined as long as the list of voters is not accepted. */
+/**
+ * The turnout as a table. `isOpened`: whether anybody could vote yet. Undefined as long as the list of voters
+ * is not accepted.
+ */
 export function turnoutTable(
   { texts, format }: Words,
   figures: Figures,

@@ -5,7 +5,9 @@ import { element, inOrder } from '../parts/element.ts'
 import { learned } from '../parts/original.ts'
 import { section, type Words } from './words.ts'
 
-/** Returns each original with its translation, language by language; undefined if the draft certifies none. */
+/**
+ * Returns each original with its translation, language by language; undefined if the draft certifies none.
+ */
 export function translationsSection(
   { texts }: Words,
   { draft, roll }: ElectionRecord,

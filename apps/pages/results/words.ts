@@ -1,4 +1,6 @@
-/** What every screen needs to write in the language of the page, and small parts that several screens have. */
+/**
+ * What every screen needs to write in the language of the page, and small parts that several screens have.
+ */
 import type { CustodyWords } from '../../../client/custody/index.ts'
 import { type Child, element } from '../parts/element.ts'
 import type { Language } from '../parts/languages.ts'
@@ -51,7 +53,10 @@ export function table(heads: readonly string[], rows: readonly (readonly Child[]
   )
 }
 
-/** The address of the voters' page in the current language. It opens the start of an election if its id is given. */
+/**
+ * The address of the voters' page in the current language. It opens the start of an election if its id is
+ * given.
+ */
 export function votingAddress(election?: string): string {
   return `./${location.search}${election === undefined ? '' : `#${election}`}`
 }

@@ -4,7 +4,10 @@ import type { Question } from '../../../client/pages.ts'
 import type { Office } from '../../../client/site.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 
-/** A question as the client shows it. The desk reads its counting method, so that the page needs no code of the client. */
+/**
+ * A question as the client shows it. The desk reads its counting method, so that the page needs no code of
+ * the client.
+ */
 export type TrialQuestion = Question & { readonly method?: QuestionMethod | undefined }
 
 /** A draft as voters will see it. */
@@ -22,7 +25,10 @@ export interface TrialFile {
   readonly office?: Office | undefined
 }
 
-/** The form tells the preview that the draft was saved, or which question the clerk is writing, from 0. -1 stands for the start. */
+/**
+ * The form tells the preview that the draft was saved, or which question the clerk is writing, from 0. -1
+ * stands for the start.
+ */
 export interface PreviewNews {
   readonly place?: number
 }

@@ -1,4 +1,7 @@
-/** Trials of drafts whose voters log in. When the vote begins, these voters have a key on their device. In a trial, the false voting code takes its place. */
+/**
+ * Trials of drafts whose voters log in. When the vote begins, these voters have a key on their device. In a
+ * trial, the false voting code takes its place.
+ */
 import type { Translation } from '../parts/translation.ts'
 import type { Enrolments } from '../vote/enrolment/part.ts'
 import { TEXTS } from '../vote/enrolment/texts/en.ts'

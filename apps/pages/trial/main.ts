@@ -1,6 +1,7 @@
 /**
- * The voters' page for drafts, which the clerk's desk serves: the screens, texts and steps of `apps/pages/vote/`, with a stand-in for the client. In a window it is the trial
- * run. In a frame beside the form of a draft it is the preview, which follows what the clerk writes.
+ * The voters' page for drafts, which the clerk's desk serves: the screens, texts and steps of
+ * `apps/pages/vote/`, with a stand-in for the client. In a window it is the trial run. In a frame beside the
+ * form of a draft it is the preview, which follows what the clerk writes.
  */
 import { createFrame } from '../parts/frame.ts'
 import { PageError } from '../parts/problem.ts'
@@ -41,7 +42,10 @@ const ownBallots = isPreview
 const voter = createTrialVoter(drafts, ownBallots)
 const enrolments = trialKeys(drafts, translation.add)
 const visit = createVisit({
-  ...{ language, texts, ownBallots, enrolments },
+  language,
+  texts,
+  ownBallots,
+  enrolments,
   common: () => commonTexts(language()),
   addTexts: translation.add,
   frame: createFrame(drafts(), language, translation.choose),

@@ -1,6 +1,6 @@
 /**
- * Stands in for the client while people try a draft. It has the answers that the network would give, and asks nobody. It encrypts nothing either, so there is no ballot
- * that could be sent.
+ * Stands in for the client while people try a draft. It has the answers that the network would give, and asks
+ * nobody. It encrypts nothing either, so there is no ballot that could be sent.
  */
 import type { CastOptions, Election, PreparedBallot, Standing } from '../../../client/pages.ts'
 import { PageError } from '../parts/problem.ts'

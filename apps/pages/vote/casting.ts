@@ -1,6 +1,7 @@
 /**
- * Casts the ballot of a visit, from one press of the button to one of three ends: it has arrived, it was refused, or nobody knows yet. The client keeps the signed
- * ballot until it is final, so a further attempt sends the same one.
+ * Casts the ballot of a visit, from one press of the button to one of three ends: it has arrived, it was
+ * refused, or nobody knows yet. The client keeps the signed ballot until it is final, so a further attempt
+ * sends the same one.
  */
 import type { CastProgress, PreparedBallot, PsephosErrorCode } from '../../../client/pages.ts'
 import { codeOf } from '../parts/problem.ts'

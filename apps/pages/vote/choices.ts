@@ -1,7 +1,10 @@
 /** What a voter has chosen for a question, and how a ballot says it. */
 import type { Question } from '../../../client/pages.ts'
 
-/** The choice for one question: places of answers, or a blank vote. Neither means that the question is skipped. */
+/**
+ * The choice for one question: places of answers, or a blank vote. Neither means that the question is
+ * skipped.
+ */
 export interface Choice {
   /** In the order of the question; in a ranking, the first choice first. */
   readonly answers: readonly number[]

@@ -1,4 +1,6 @@
-/** Draws who can decrypt, for voters: dangers in the open, and the rest behind a question. Loaded on demand. */
+/**
+ * Draws who can decrypt, for voters: dangers in the open, and the rest behind a question. Loaded on demand.
+ */
 import { CUSTODY_TEXTS, custodyLines } from '../../../client/custody/index.ts'
 import type { Custody } from '../../../client/pages.ts'
 import { CUSTODY_OTHERS, custodyWords } from '../parts/custody/languages.ts'

@@ -1,7 +1,7 @@
 /**
- * The way through the page: which screen comes when, and the browser's history. The page adds to it the names of
- * screens, the id of the election and a hash of the voting code, never a choice or the code. A screen whose choices are
- * gone, as after a reload, is replaced by the first one that is possible.
+ * The way through the page: which screen comes when, and the browser's history. The page adds to it the names
+ * of screens, the id of the election and a hash of the voting code, never a choice or the code. A screen
+ * whose choices are gone, as after a reload, is replaced by the first one that is possible.
  */
 import type { Election } from '../../../client/pages.ts'
 import type { Screen } from '../parts/frame.ts'
@@ -128,7 +128,10 @@ async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise
 
 const loadKinds = laterPart(() => import('./kinds/kinds.ts'))
 
-/** Reads an election, and loads what asks its questions if they are no ordinary choices. Nobody votes in an exchange, so this reads the election that it is for. */
+/**
+ * Reads an election, and loads what asks its questions if they are no ordinary choices. Nobody votes in an
+ * exchange, so this reads the election that it is for.
+ */
 export async function readElection(visit: Visit, voter: VotersClient, uuid: string): Promise<Election> {
   const named = await voter.election(uuid)
   const election = named.exchangeFor === undefined ? named : await voter.election(named.exchangeFor)
@@ -157,7 +160,10 @@ async function onlyElection(visit: Visit, voter: VotersClient): Promise<string |
   return visit.elections.length === 1 ? visit.elections[0]?.uuid : undefined
 }
 
-/** If the page was closed while a ballot was on its way, sends it again if the device still keeps it, and looks for some seconds whether it arrives. */
+/**
+ * If the page was closed while a ballot was on its way, sends it again if the device still keeps it, and
+ * looks for some seconds whether it arrives.
+ */
 async function findSent(visit: Visit, voter: VotersClient, election: string): Promise<boolean> {
   const { ownBallots } = visit
   const own = ownBallots.of(election, visit.owner) ?? ownBallots.of(election, UNKNOWN_OWNER)

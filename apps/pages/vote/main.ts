@@ -13,8 +13,8 @@ import { OTHERS } from './texts/others.ts'
 import type { Visit, VotersClient } from './visit.ts'
 
 /**
- * Takes the voting code of a letter's link out of the address and the tab's Back list. The election stays for a reload.
- * The browser's list of visited pages keeps the whole link, and no page can delete it there.
+ * Takes the voting code of a letter's link out of the address and the tab's Back list. The election stays for
+ * a reload. The browser's list of visited pages keeps the whole link, and no page can delete it there.
  */
 function takeLink(): string {
   const { hash, pathname, search } = location
@@ -23,7 +23,10 @@ function takeLink(): string {
 }
 
 const link = takeLink()
-/** Resolves when the browser has drawn the first screen, so that starting the client does not delay it. A page in the background draws nothing. */
+/**
+ * Resolves when the browser has drawn the first screen, so that starting the client does not delay it. A page
+ * in the background draws nothing.
+ */
 const isDrawn = (): Promise<unknown> =>
   new Promise((resolve) => {
     requestAnimationFrame(() => setTimeout(resolve))

@@ -3,12 +3,16 @@
 /** The form of a uuid, alone or before the voting code. */
 const NAMED = /^#([1-9A-HJ-NP-Za-km-z]{14,64})(\/|$)/
 /**
- * A voting code has 22 letters and digits, or some more or less if it was mistyped. Without its hyphens, it has the form of a uuid. The uuids that psephos makes have
- * 14, 22 or 30, and those of 22 belong to exchanges, for which nobody needs a link without a code.
+ * A voting code has 22 letters and digits, or some more or less if it was mistyped. Without its hyphens, it
+ * has the form of a uuid. The uuids that psephos makes have 14, 22 or 30, and those of 22 belong to
+ * exchanges, for which nobody needs a link without a code.
  */
 const LIKE_CODES = { from: 15, to: 29 }
 
-/** Returns the uuid. Undefined if the text could be a voting code, or hold one, because the nodes are asked about it. */
+/**
+ * Returns the uuid. Undefined if the text could be a voting code, or hold one, because the nodes are asked
+ * about it.
+ */
 export function namedElection(link: string): string | undefined {
   const [, election = '', end] = NAMED.exec(link) ?? []
   const isLikeCode = end === '' && election.length >= LIKE_CODES.from && election.length <= LIKE_CODES.to

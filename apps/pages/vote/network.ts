@@ -1,4 +1,7 @@
-/** The part of the page that is loaded while the first screen is already there: the client, with all cryptography. */
+/**
+ * The part of the page that is loaded while the first screen is already there: the client, with all
+ * cryptography.
+ */
 
 import { doubtsIn, methodOf, parseLetterLink } from '../../../client/index.ts'
 import { type LogInVoter, type OpenOptions, Voter } from '../../../client/pages.ts'
@@ -16,9 +19,14 @@ export { parseLetterLink }
 export type NetworkClient = VotersClient &
   LogInVoter &
   Pick<Voter, 'exchanges' | 'prepareExchange'> & {
-    /** Given out here, because a later part of the page that imported the client would split its script in two. */
+    /**
+     * Given out here, because a later part of the page that imported the client would split its script in
+     * two.
+     */
     readonly doubtsIn: typeof doubtsIn
-    /** Makes the code with which a voter gives up the credential at a polling station, to vote on paper there. */
+    /**
+     * Makes the code with which a voter gives up the credential at a polling station, to vote on paper there.
+     */
     paperCode(voter: {
       readonly election: string
       readonly credential: string
@@ -26,7 +34,10 @@ export type NetworkClient = VotersClient &
     }): string
   }
 
-/** Opens a voter's client. If the browser stores nothing, as in some private windows, the client keeps ballots only while the page is open. */
+/**
+ * Opens a voter's client. If the browser stores nothing, as in some private windows, the client keeps ballots
+ * only while the page is open.
+ */
 export async function openVoter(options: OpenOptions): Promise<NetworkClient> {
   const voter = await openStoredVoter(options)
   return {
@@ -40,7 +51,8 @@ export async function openVoter(options: OpenOptions): Promise<NetworkClient> {
     },
     election: async (uuid) => {
       const election = await voter.election(uuid)
-      // Pages never show the texts of an exchange, and its translations must not replace those of its election.
+      // Pages never show the texts of an exchange, and its translations must not replace those of its
+      // election.
       if (election.exchangeFor !== undefined) return election
       return { ...election, description: await learnTranslations(election.description) }
     },

@@ -1,6 +1,6 @@
 /**
- * What the page stores on the device: for each election and voter the receipt of the last ballot, and the tracker of a
- * ballot that was sent and may still arrive. Never the voting code, a choice or randomness.
+ * What the page stores on the device: for each election and voter the receipt of the last ballot, and the
+ * tracker of a ballot that was sent and may still arrive. Never the voting code, a choice or randomness.
  */
 
 /** A ballot that has arrived. */
@@ -22,7 +22,9 @@ export interface OwnBallot {
   readonly sent?: string | undefined
 }
 
-/** The ballots that were cast on this device. If the browser stores nothing, they last as long as the page. */
+/**
+ * The ballots that were cast on this device. If the browser stores nothing, they last as long as the page.
+ */
 export interface OwnBallots {
   /** Returns the ballots of this owner; without one, those that were stored last. */
   of(election: string, owner?: string): OwnBallot | undefined
@@ -33,7 +35,10 @@ export interface OwnBallots {
 
 /** Stands for the owner of ballots that were stored without one. */
 export const UNKNOWN_OWNER = ''
-/** Maximum number of voters whose receipts a device keeps for one election, so that its storage does not fill up. */
+/**
+ * Maximum number of voters whose receipts a device keeps for one election, so that its storage does not fill
+ * up.
+ */
 export const OWNERS_MAX = 20
 
 const NAME = 'psephos-receipts'

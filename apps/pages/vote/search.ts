@@ -1,4 +1,6 @@
-/** Searches several votes for a ballot, because voters who come back later may open the page of another vote. */
+/**
+ * Searches several votes for a ballot, because voters who come back later may open the page of another vote.
+ */
 import type { Visit, VotersClient } from './visit.ts'
 
 /** Each vote takes one or two questions to the network. */

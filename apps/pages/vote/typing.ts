@@ -1,6 +1,6 @@
 /**
- * Finds typing errors in a voting code before the network is asked, so that the page can name them in its language. `parseCredential` of `core/election/` decides what is a
- * code; a test compares the two.
+ * Finds typing errors in a voting code before the network is asked, so that the page can name them in its
+ * language. `parseCredential` of `core/election/` decides what is a code; a test compares the two.
  */
 
 /** What cannot be in any voting code. `group` counts from 1, as the letter prints the code. */

@@ -1,5 +1,6 @@
 /**
- * What the page knows while it is open: the way that the voter has come, the voting code and the choices. It is in memory alone, so it is gone when the page is closed.
+ * What the page knows while it is open: the way that the voter has come, the voting code and the choices. It
+ * is in memory alone, so it is gone when the page is closed.
  */
 import type { Election, ListedElection, PreparedBallot, Voter } from '../../../client/pages.ts'
 import type { Child } from '../parts/element.ts'
@@ -20,7 +21,10 @@ export type Step =
   | { readonly name: 'question'; readonly place: number; readonly isChange?: boolean }
   | { readonly name: 'enrolment'; readonly view: View }
 
-/** A text in the current language. Functions instead of texts, so that a change of language also changes what is on the screen. */
+/**
+ * A text in the current language. Functions instead of texts, so that a change of language also changes what
+ * is on the screen.
+ */
 export type Say = (texts: Texts) => string
 
 /** How the casting of a ballot stands. */
@@ -56,7 +60,10 @@ export interface Memory {
   hasJustArrived?: boolean
 }
 
-/** The id of an election, or a function that finds it out once the client is loaded. Without one, the election that is open. */
+/**
+ * The id of an election, or a function that finds it out once the client is loaded. Without one, the election
+ * that is open.
+ */
 export type Wanted = string | undefined | (() => Promise<string | undefined>)
 
 /** What the page asks of the client. */
@@ -80,7 +87,10 @@ export interface Visit {
   readonly addTexts: Translation<Texts>['add']
   readonly frame: Frame
   readonly ownBallots: OwnBallots
-  /** Whose ballots the page shows: the hash of the voting code that this tab got last. Undefined if it got none. */
+  /**
+   * Whose ballots the page shows: the hash of the voting code that this tab got last. Undefined if it got
+   * none.
+   */
   owner?: string | undefined
   /** The client, as soon as it is loaded. Tries again if opening it failed. */
   voter(): Promise<VotersClient>
@@ -113,14 +123,18 @@ export function emptyMemory(): Memory {
   return { typed: '', isFromLink: false, isAdmitted: false, choices: [] }
 }
 
-/** Call it when the code or a choice changes. A further attempt must not cast what the voter has not checked. */
+/**
+ * Call it when the code or a choice changes. A further attempt must not cast what the voter has not checked.
+ */
 export function forgetBallot(memory: Memory): void {
   memory.prepared = undefined
   memory.sent = undefined
   if (memory.casting?.kind !== 'under-way') memory.casting = undefined
 }
 
-/** Returns the stored ballots of the voter who is using the page, never those of another voter on this device. */
+/**
+ * Returns the stored ballots of the voter who is using the page, never those of another voter on this device.
+ */
 export function ownBallot({ ownBallots, election, owner }: Visit): OwnBallot | undefined {
   return election === undefined || owner === undefined ? undefined : ownBallots.of(election.uuid, owner)
 }

@@ -1,11 +1,12 @@
 /**
- * SSZ as psephos uses it: one {@link Codec} for each format, canonical in both directions. `schema.ts` says how to declare a format.
+ * SSZ as psephos uses it: one {@link Codec} for each format, canonical in both directions. `schema.ts` says
+ * how to declare a format.
  *
- * Source: the SimpleSerialize specification of Ethereum's consensus layer. Deviation: decoding is strict. The codec encodes each
- * decoded value again and compares the bytes, so that a value has only one valid encoding.
+ * Source: the SimpleSerialize specification of Ethereum's consensus layer. Deviation: decoding is strict. The
+ * codec encodes each decoded value again and compares the bytes, so that a value has only one valid encoding.
  *
- * The library's WebAssembly SHA-256 hashes the Merkle trees. It is six times as fast as the library's default for many nodes at once,
- * and twice as fast for one (measured). Trees contain public data only.
+ * The library's WebAssembly SHA-256 hashes the Merkle trees. It is six times as fast as the library's default
+ * for many nodes at once, and twice as fast for one (measured). Trees contain public data only.
  */
 import { setHasher } from '@chainsafe/persistent-merkle-tree'
 import { hasher } from '@chainsafe/persistent-merkle-tree/hasher/as-sha256'
@@ -36,7 +37,10 @@ export interface Codec<V> {
   readonly root: (value: V) => Uint8Array
 }
 
-/** The format of a value: an SSZ type, and conversions between the value and the plain value that the library encodes. */
+/**
+ * The format of a value: an SSZ type, and conversions between the value and the plain value that the library
+ * encodes.
+ */
 export interface Schema<V> {
   // biome-ignore lint/suspicious/noExplicitAny: only the two functions know the type of the plain value
   readonly type: Type<any>
@@ -44,16 +48,25 @@ export interface Schema<V> {
   /** May throw {@link Unreadable}. */
   // biome-ignore lint/suspicious/noExplicitAny: as above
   readonly fromSsz: (plain: any) => V
-  /** For the schema of a codec: decoded bytes are views of the encoding. So they keep all of it in memory, and it must not change. */
+  /**
+   * For the schema of a codec: decoded bytes are views of the encoding. So they keep all of it in memory, and
+   * it must not change.
+   */
   readonly reuseBytes?: true
 }
 
-/** Thrown while a value is decoded, if no value has this encoding. The codec turns it into the refusal `malformed`. */
+/**
+ * Thrown while a value is decoded, if no value has this encoding. The codec turns it into the refusal
+ * `malformed`.
+ */
 export class Unreadable extends Error {
   override readonly name = 'Unreadable'
 }
 
-/** The codec of a schema. `decode` refuses more than `maxBytes` at once. `encode` checks no limits; see {@link checkedCodecOf}. */
+/**
+ * The codec of a schema. `decode` refuses more than `maxBytes` at once. `encode` checks no limits; see
+ * {@link checkedCodecOf}.
+ */
 export function codecOf<V>({ type, toSsz, fromSsz, ...options }: Schema<V>, maxBytes: number): Codec<V> {
   return {
     encode: (value) => type.serialize(toSsz(value)),
@@ -69,12 +82,16 @@ export function codecOf<V>({ type, toSsz, fromSsz, ...options }: Schema<V>, maxB
         return refuse('malformed', error instanceof Error ? error.message : 'not decodable')
       }
     },
-    // A copy, because the library returns a view into a pool of 8 kB, which a stored root would keep in memory.
+    // A copy, because the library returns a view into a pool of 8 kB, which a stored root would keep in
+    // memory.
     root: (value) => type.hashTreeRoot(toSsz(value)).slice(),
   }
 }
 
-/** Like {@link codecOf}, but `encode` asserts that the value is within all limits of the schema. `what` is the noun for errors. */
+/**
+ * Like {@link codecOf}, but `encode` asserts that the value is within all limits of the schema. `what` is the
+ * noun for errors.
+ */
 export function checkedCodecOf<V>(what: string, schema: Schema<V>, maxBytes: number): Codec<V> {
   const { type, toSsz } = schema
   return {
@@ -89,7 +106,10 @@ export function checkedCodecOf<V>(what: string, schema: Schema<V>, maxBytes: num
   }
 }
 
-/** Whether a plain value is within the limits of its type. The library does not check this when it encodes, and cuts or pads the value. */
+/**
+ * Whether a plain value is within the limits of its type. The library does not check this when it encodes,
+ * and cuts or pads the value.
+ */
 // biome-ignore lint/suspicious/noExplicitAny: the plain value of any type
 function isWithin(type: Type<unknown>, plain: any): boolean {
   if (type instanceof ContainerType)

@@ -1,5 +1,6 @@
 /**
- * SSZ formats, each declared once. A {@link Schema} has the SSZ type of a value and converts the value in both directions:
+ * SSZ formats, each declared once. A {@link Schema} has the SSZ type of a value and converts the value in
+ * both directions:
  *
  *     import * as ssz from '../base/ssz/index.ts'
  *     interface Party { readonly name: string; readonly publicKey: Uint8Array; readonly weight?: bigint }
@@ -12,12 +13,12 @@
  *     export const encodeParties: ssz.Encode<readonly Party[]> = parties.encode
  *     export const decodeParties: ssz.Decode<readonly Party[]> = parties.decode
  *
- * The order of the fields is their order in the encoding. The compiler compares the fields with the interface. For a value with another
- * shape than its encoding, {@link converted} adds two functions to a schema; the one for decoding refuses a value by throwing
- * {@link Unreadable}.
+ * The order of the fields is their order in the encoding. The compiler compares the fields with the
+ * interface. For a value with another shape than its encoding, {@link converted} adds two functions to a
+ * schema; the one for decoding refuses a value by throwing {@link Unreadable}.
  *
- * A text is a list of its UTF-8 bytes. An optional value is a list of at most one element, because the optional type of the specification
- * is not final.
+ * A text is a list of its UTF-8 bytes. An optional value is a list of at most one element, because the
+ * optional type of the specification is not final.
  */
 import {
   BooleanType,
@@ -72,7 +73,10 @@ export function textUpTo(limit: number): Schema<string> {
   })
 }
 
-/** One of these names, as a byte: its place in the list, which starts at `first`. `what` is the noun for errors. */
+/**
+ * One of these names, as a byte: its place in the list, which starts at `first`. `what` is the noun for
+ * errors.
+ */
 export function oneOf<N extends string>(what: string, names: readonly N[], first = 0): Schema<N> {
   return converted(
     UINT8,
@@ -136,8 +140,9 @@ export function container<T extends object>(fields: Fields<NoInfer<T>>, isRootKe
 }
 
 /**
- * A record that stays the same while the records that contain it change. Its root is computed once for each object, which must never change. The fields must
- * include one whose value is converted, such as a text, because the library stores the root in the converted record.
+ * A record that stays the same while the records that contain it change. Its root is computed once for each
+ * object, which must never change. The fields must include one whose value is converted, such as a text,
+ * because the library stores the root in the converted record.
  */
 export function constant<T extends object>(fields: Fields<NoInfer<T>>): Schema<T> {
   const schema = container<T>(fields, true)

@@ -1,12 +1,15 @@
 /**
- * AES in CCM mode (RFC 3610; NIST SP 800-38C): encryption that also detects changes of the encrypted message. It is built on AES-CBC and AES-CTR
- * of `@noble/ciphers`, which has no CCM. `node:crypto` has it, but browsers do not.
+ * AES in CCM mode (RFC 3610; NIST SP 800-38C): encryption that also detects changes of the encrypted message.
+ * It is built on AES-CBC and AES-CTR of `@noble/ciphers`, which has no CCM. `node:crypto` has it, but
+ * browsers do not.
  *
- * The parameters are those of Belenios, which has them from the SJCL library. The tag has M = 8 bytes. The length field has L = 2 bytes, so
- * messages are shorter than 65,536 bytes and nonces have 13 bytes. There is no associated data, and keys have 32 bytes. The caller must ensure
- * that a key and a nonce together encrypt only one message.
+ * The parameters are those of Belenios, which has them from the SJCL library. The tag has M = 8 bytes. The
+ * length field has L = 2 bytes, so messages are shorter than 65,536 bytes and nonces have 13 bytes. There is
+ * no associated data, and keys have 32 bytes. The caller must ensure that a key and a nonce together encrypt
+ * only one message.
  *
- * Deviation: {@link sealBlocks} also supports associated data and other key sizes, because the RFC's test vectors use them.
+ * Deviation: {@link sealBlocks} also supports associated data and other key sizes, because the RFC's test
+ * vectors use them.
  */
 import { cbc, ctr } from '@noble/ciphers/aes.js'
 import { assert, concat } from '../../base/index.ts'
@@ -22,13 +25,19 @@ const BLOCK_BYTES = 16
 const LENGTH_BYTES = 15 - CCM_NONCE_BYTES
 const NO_DATA = new Uint8Array(0)
 
-/** Encrypts up to 65,535 bytes with a key of 32 bytes and a nonce of 13. The result is as long as the message, plus a tag of 8 bytes. */
+/**
+ * Encrypts up to 65,535 bytes with a key of 32 bytes and a nonce of 13. The result is as long as the message,
+ * plus a tag of 8 bytes.
+ */
 export function encryptCcm(key: Uint8Array, nonce: Uint8Array, plaintext: Uint8Array): Uint8Array {
   assert(key.length === CCM_KEY_BYTES, 'a key of AES-256 has 32 bytes')
   return sealBlocks(key, nonce, plaintext, NO_DATA)
 }
 
-/** Decrypts the result of {@link encryptCcm}; undefined if the bytes were changed, or encrypted with another key or nonce. */
+/**
+ * Decrypts the result of {@link encryptCcm}; undefined if the bytes were changed, or encrypted with another
+ * key or nonce.
+ */
 export function decryptCcm(key: Uint8Array, nonce: Uint8Array, bytes: Uint8Array): Uint8Array | undefined {
   assert(key.length === CCM_KEY_BYTES, 'a key of AES-256 has 32 bytes')
   return openBlocks(key, nonce, bytes, NO_DATA)
@@ -66,7 +75,10 @@ export function openBlocks(
   return difference === 0 ? plaintext : undefined
 }
 
-/** T (section 2.2): the last block of the CBC-MAC over B_0, the associated data and the message. Its first 8 bytes are the tag. */
+/**
+ * T (section 2.2): the last block of the CBC-MAC over B_0, the associated data and the message. Its first 8
+ * bytes are the tag.
+ */
 function authenticate(
   key: Uint8Array,
   nonce: Uint8Array,
@@ -81,7 +93,10 @@ function authenticate(
   return cbc(key, new Uint8Array(BLOCK_BYTES), { disablePadding: true }).encrypt(blocks).slice(-BLOCK_BYTES)
 }
 
-/** Combines the bytes with the key stream S_0, S_1, ... (section 2.3). The first block is for the tag. The counter of two bytes never overflows. */
+/**
+ * Combines the bytes with the key stream S_0, S_1, ... (section 2.3). The first block is for the tag. The
+ * counter of two bytes never overflows.
+ */
 function applyStream(key: Uint8Array, nonce: Uint8Array, bytes: Uint8Array): Uint8Array {
   return ctr(key, counterBlock(LENGTH_BYTES - 1, nonce, 0)).encrypt(bytes)
 }

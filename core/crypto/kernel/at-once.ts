@@ -1,4 +1,7 @@
-/** Imported for its effect by builds for pages that verify or make many ballots: they have the kernels from the start. */
+/**
+ * Imported for its effect by builds for pages that verify or make many ballots: they have the kernels from
+ * the start.
+ */
 import { provideKernel } from '../points.ts'
 import { provideSecrets } from '../secrets.ts'
 import { fastestKernel } from './fastest.ts'

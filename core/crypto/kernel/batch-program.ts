@@ -1,4 +1,7 @@
-/** Encodes plans for the kernel: numbers of 32 bits, followed by bytes. `assembly/record.ts` defines the layout. */
+/**
+ * Encodes plans for the kernel: numbers of 32 bits, followed by bytes. `assembly/record.ts` defines the
+ * layout.
+ */
 import { assert, concatAll } from '../../base/index.ts'
 import type { BatchEquation, BatchPlan, BatchProof, MessagePart } from '../batch.ts'
 
@@ -7,7 +10,10 @@ export interface BatchProgram {
   /** The number of pairs that come with a record, and of all its pairs including the sums. */
   readonly sentPairs: number
   readonly pairs: number
-  /** The number of groups of equations with the same `of` and `value`. Their challenges are added up before they are reduced. */
+  /**
+   * The number of groups of equations with the same `of` and `value`. Their challenges are added up before
+   * they are reduced.
+   */
   readonly ranges: number
   readonly messageBytes: number
   /** The messages whose hashes the text contains. */
@@ -17,7 +23,10 @@ export interface BatchProgram {
 /** Length of the head: five lists with their lengths, and four numbers. */
 const HEAD_BYTES = 56
 const NUMBER_BYTES = 4
-/** The longest part of a message: the text of a point or a hash, or of the longest scalar with the additional bytes that writing it needs. */
+/**
+ * The longest part of a message: the text of a point or a hash, or of the longest scalar with the additional
+ * bytes that writing it needs.
+ */
 const MAX_PART_BYTES = 88
 
 const programs = new WeakMap<BatchPlan, BatchProgram>()
@@ -92,7 +101,9 @@ function allMessages({ messages, text }: BatchPlan): BatchPlan['messages'] {
   return text === undefined ? messages : [...messages, { parts: text, challenges: [] }]
 }
 
-/** Encodes a part of a message as its kind and two values. For a point, the last is its offset in the record. */
+/**
+ * Encodes a part of a message as its kind and two values. For a point, the last is its offset in the record.
+ */
 function partNumbers(
   part: MessagePart,
   offsets: ReadonlyMap<number, number>,
@@ -135,7 +146,10 @@ function pairsOf([from, to]: readonly [from: number, to: number]): readonly [fir
   return [from / 2, Math.ceil(to / 2) - 1]
 }
 
-/** Asserts that everything in a plan is within the record and its places, because the kernel does not check addresses. */
+/**
+ * Asserts that everything in a plan is within the record and its places, because the kernel does not check
+ * addresses.
+ */
 function checkPlan(plan: BatchPlan): void {
   const { recordBytes, points, sums, written, messages, signature, equations, text = [] } = plan
   const places = points + 2 * sums.length

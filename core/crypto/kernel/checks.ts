@@ -51,7 +51,10 @@ export function decodeChecked(
   return { pairs, verdicts }
 }
 
-/** The verdict on a decoded point. `flag` is not 0 if it is malformed. `inside` has a bit for each lane, which is set if that point is in the subgroup. */
+/**
+ * The verdict on a decoded point. `flag` is not 0 if it is malformed. `inside` has a bit for each lane, which
+ * is set if that point is in the subgroup.
+ */
 export function verdictOn(flag: number, inside: number, lane: number): PointVerdict {
   if (flag !== 0) return MALFORMED_POINT
   return (inside & (1 << lane)) !== 0 ? GOOD_POINT : OUTSIDE_SUBGROUP

@@ -20,7 +20,10 @@ export function ciphertextsOf({ written }: BatchPlan): readonly PlacedCiphertext
     .map(([place, at]) => ({ place, halves: [at, offsets.get(place + 1)!] as const }))
 }
 
-/** Adds up the ciphertexts of all records with their weights, by place, and encodes the coordinates. `pairsOf` gives the address of a record's pairs. */
+/**
+ * Adds up the ciphertexts of all records with their weights, by place, and encodes the coordinates. `pairsOf`
+ * gives the address of a record's pairs.
+ */
 export function sumsOf(
   memory: KernelMemory,
   ciphertexts: readonly PlacedCiphertext[],

@@ -1,4 +1,7 @@
-/** What both ways of computing the commitments of records share: `pair-commitments.ts` and `wide-commitments.ts`. */
+/**
+ * What both ways of computing the commitments of records share: `pair-commitments.ts` and
+ * `wide-commitments.ts`.
+ */
 import { assert } from '../../base/index.ts'
 import type { BatchEquation, BatchPlan, BatchProof } from '../batch.ts'
 import { ciphertextsOf, type PlacedCiphertext } from './ciphertexts.ts'
@@ -17,7 +20,9 @@ export interface ExactPlan {
   readonly sums: readonly (readonly [from: number, to: number])[]
   /** The sums that are hashed, each with its index among the sums and its pair in a record. */
   readonly hashed: readonly { readonly sum: number; readonly pair: number }[]
-  /** The equations. `number` is the index of a ciphertext, or of a sum; the sums come after the ciphertexts. */
+  /**
+   * The equations. `number` is the index of a ciphertext, or of a sum; the sums come after the ciphertexts.
+   */
   readonly branches: readonly (BatchEquation & { readonly number: number })[]
   /** The signature by the point at place 0, whose offset is `at`. Its commitment has place 1. */
   readonly signature: BatchProof & { readonly at: number }

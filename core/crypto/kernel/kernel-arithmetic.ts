@@ -1,9 +1,10 @@
 /**
- * The Arithmetic port on the kernel. The kernel always computes with a pair of points. A pair may be the two halves of a ciphertext, which have the same
- * exponents; g and the key are then multiplied by the same response. Or it consists of two unrelated points, each with its own exponents.
+ * The Arithmetic port on the kernel. The kernel always computes with a pair of points. A pair may be the two
+ * halves of a ciphertext, which have the same exponents; g and the key are then multiplied by the same
+ * response. Or it consists of two unrelated points, each with its own exponents.
  *
- * The doublings of a ciphertext are computed once, for all equations in which it occurs. The commitments are collected, so that they need only one
- * inversion at the end.
+ * The doublings of a ciphertext are computed once, for all equations in which it occurs. The commitments are
+ * collected, so that they need only one inversion at the end.
  */
 import { assert } from '../../base/index.ts'
 import type {
@@ -269,7 +270,10 @@ export function createKernelArithmetic(memory: KernelMemory, commitWide?: WideKe
   }
 }
 
-/** The tables of fixed pairs: one for the generator twice, and one for the generator and a key, for each of the most recently used keys. */
+/**
+ * The tables of fixed pairs: one for the generator twice, and one for the generator and a key, for each of
+ * the most recently used keys.
+ */
 function createTables(memory: KernelMemory): {
   readonly generator: () => number
   readonly key: (key: Point) => number

@@ -20,7 +20,10 @@ const LISTED_BYTES = 4
 export interface Places {
   readonly program: number
   readonly records: number
-  /** The pair of the generator and the key, followed by the pairs of all records. `pairCount` includes the first one. */
+  /**
+   * The pair of the generator and the key, followed by the pairs of all records. `pairCount` includes the
+   * first one.
+   */
   readonly pairs: number
   readonly pairCount: number
   readonly encodings: number
@@ -70,7 +73,10 @@ export function createKernelBatch(
   }
 }
 
-/** Copies the records to the kernel, multiplies their points by 8 and encodes these. The flags say whose coordinates all belong to points. */
+/**
+ * Copies the records to the kernel, multiplies their points by 8 and encodes these. The flags say whose
+ * coordinates all belong to points.
+ */
 function openRecords(
   memory: KernelMemory,
   { plan, key, records }: BatchGroup,
@@ -110,8 +116,9 @@ function openRecords(
 }
 
 /**
- * For each record, whether everything except the equations holds: its flag is set, it contains the encodings of its points, and its messages hash to
- * its challenges. For records that come as texts, `isText` also compares the text. It gets the address of the record's hashes.
+ * For each record, whether everything except the equations holds: its flag is set, it contains the encodings
+ * of its points, and its messages hash to its challenges. For records that come as texts, `isText` also
+ * compares the text. It gets the address of the record's hashes.
  */
 export function keepFaithful(
   memory: KernelMemory,
@@ -143,8 +150,9 @@ export function keepFaithful(
 }
 
 /**
- * What the sums of a batch are made of: the pairs of all groups as addends, and for each group the scalars of its records' pairs and the records' shares in
- * the scalars of g and the key. The addends with separate scalars for each lane come first, as `sumOfMultiples` expects.
+ * What the sums of a batch are made of: the pairs of all groups as addends, and for each group the scalars of
+ * its records' pairs and the records' shares in the scalars of g and the key. The addends with separate
+ * scalars for each lane come first, as `sumOfMultiples` expects.
  */
 interface Weighed {
   readonly addends: number
@@ -192,7 +200,10 @@ function weighGroup(
   return { scalars, shared }
 }
 
-/** The number of pairs in the sums of some groups, and how many of them have separate scalars. `assembly/record.ts` defines the order of a group's pairs. */
+/**
+ * The number of pairs in the sums of some groups, and how many of them have separate scalars.
+ * `assembly/record.ts` defines the order of a group's pairs.
+ */
 function pairsIn(
   { functions }: KernelMemory,
   groups: readonly Group[],
@@ -207,8 +218,8 @@ function pairsIn(
 }
 
 /**
- * Lets each group write a value for each of its pairs, and joins them at `to`: first those of all pairs with separate scalars, then those of all others. The
- * two kinds of values have different sizes.
+ * Lets each group write a value for each of its pairs, and joins them at `to`: first those of all pairs with
+ * separate scalars, then those of all others. The two kinds of values have different sizes.
  */
 function join(
   memory: KernelMemory,

@@ -1,7 +1,8 @@
 /**
- * Exact verification of records that come as texts. The kernel reads their values, decodes their ciphertexts and computes their commitments from
- * the equations. After that they are treated like records of a batch. Their values never become strings or `bigint`s, because for a ballot that
- * took a third as long as the arithmetic.
+ * Exact verification of records that come as texts. The kernel reads their values, decodes their ciphertexts
+ * and computes their commitments from the equations. After that they are treated like records of a batch.
+ * Their values never become strings or `bigint`s, because for a ballot that took a third as long as the
+ * arithmetic.
  */
 import { assert } from '../../base/index.ts'
 import type { BatchPlan, ProvenTexts, TextRecord } from '../batch.ts'
@@ -14,7 +15,10 @@ import type { KernelMemory } from './memory.ts'
 
 const HASH_BYTES = 32
 
-/** See `Arithmetic.proveTexts`. `commit` writes the pairs of records, and says whose points are good. The caller must have released the kernel's memory. */
+/**
+ * See `Arithmetic.proveTexts`. `commit` writes the pairs of records, and says whose points are good. The
+ * caller must have released the kernel's memory.
+ */
 export function proveTexts(
   memory: KernelMemory,
   commit: (exact: ExactPlan, records: readonly PlacedRecord[]) => readonly boolean[],

@@ -1,9 +1,15 @@
-/** The builds of the kernel, fastest first. `fused` needs relaxed vectors and a processor with fused multiply-add, `simd` 128-bit vectors. */
+/**
+ * The builds of the kernel, fastest first. `fused` needs relaxed vectors and a processor with fused
+ * multiply-add, `simd` 128-bit vectors.
+ */
 export const KERNEL_KINDS = ['fused', 'simd', 'scalar'] as const
 
 export type KernelKind = (typeof KERNEL_KINDS)[number]
 
-/** The functions of the wide kernel. Each takes the memory of a fused kernel, and then the operands of its namesake in `KernelFunctions`. There may also be `sha256`. */
+/**
+ * The functions of the wide kernel. Each takes the memory of a fused kernel, and then the operands of its
+ * namesake in `KernelFunctions`. There may also be `sha256`.
+ */
 export type WideFunctions = Readonly<
   Record<
     'decode' | 'readEighths' | 'normalise' | 'checkSubgroup' | 'sumOfMultiples' | 'combine',

@@ -1,5 +1,6 @@
 /**
- * Discrete logarithms on the kernel, with a table of baby steps, and giant steps that search it (`assembly/logarithm.ts` has the arithmetic).
+ * Discrete logarithms on the kernel, with a table of baby steps, and giant steps that search it
+ * (`assembly/logarithm.ts` has the arithmetic).
  *
  * The table is in a separate instance of the kernel, so that its memory is freed after the search.
  */
@@ -14,7 +15,10 @@ const KEY_BYTES = 8
 const SLOT_BYTES = 8
 const NEW_CURSOR = new Uint8Array(12)
 
-/** Prepares the search for `count` logarithms in 0..bound. The first search creates the instance and its table. */
+/**
+ * Prepares the search for `count` logarithms in 0..bound. The first search creates the instance and its
+ * table.
+ */
 export function createKernelLogarithms(kernel: KernelMemory, bound: bigint, count: number): Logarithms {
   const plan = planLogarithms(bound, count)
   let find: Logarithms['find'] | undefined
@@ -31,7 +35,10 @@ interface Strides {
   readonly steps: number
   readonly pairs: number
   readonly strides: number
-  /** The distance from the first point to the centre of the first block, and from there to the next centre, both with Z = 1. */
+  /**
+   * The distance from the first point to the centre of the first block, and from there to the next centre,
+   * both with Z = 1.
+   */
   readonly toCentre: number
   readonly toNext: number
 }
@@ -121,7 +128,10 @@ function createSearch(walker: Walker, { bound, size, width, giants }: LogarithmP
   })
   const giantStrides = walker.createStrides(-width, giants)
 
-  /** The matches between the current keys and the table: the position of the key, and a baby step that shares a little more than 32 bits with it. */
+  /**
+   * The matches between the current keys and the table: the position of the key, and a baby step that shares
+   * a little more than 32 bits with it.
+   */
   function* matches(count: number): Generator<readonly [place: number, baby: number]> {
     memory.write(cursor, NEW_CURSOR)
     while (functions.nextMatch(table, slots - 1, keys, count, cursor) !== 0) {

@@ -1,6 +1,7 @@
 /**
- * An instance of the kernel and its memory. The tables of fixed pairs are at the beginning, each in its own slot. The rest is scratch memory,
- * which each call uses from the start. Pages that were never written cost nothing.
+ * An instance of the kernel and its memory. The tables of fixed pairs are at the beginning, each in its own
+ * slot. The rest is scratch memory, which each call uses from the start. Pages that were never written cost
+ * nothing.
  */
 import { assert, fromBase64, writeSha256 } from '../../base/index.ts'
 import BINARIES from './binaries.json' with { type: 'json' }
@@ -26,7 +27,10 @@ type Numbers<N extends number, T extends readonly number[] = []> = T['length'] e
   ? T
   : Numbers<N, readonly [...T, number]>
 
-/** The functions of `assembly/index.ts`, which names the operands of those with many. Every number is an address, a count or a width. */
+/**
+ * The functions of `assembly/index.ts`, which names the operands of those with many. Every number is an
+ * address, a count or a width.
+ */
 export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAssembly.Global>> {
   readonly memory: WebAssembly.Memory
   heap(): number
@@ -75,7 +79,10 @@ export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAsse
   sha256?(to: number, from: number, bytes: number): void
 }
 
-/** A build in WebAssembly, or the wide kernel, which works in the memory of the fused build and replaces some of its functions. */
+/**
+ * A build in WebAssembly, or the wide kernel, which works in the memory of the fused build and replaces some
+ * of its functions.
+ */
 export type KernelBuild = KernelKind | WideFunctions
 
 const PAGE_BYTES = 65_536
@@ -116,12 +123,17 @@ export class KernelMemory {
     this.#numbers = new Uint32Array(functions.memory.buffer)
   }
 
-  /** Another instance of the same code, without tables. For work that needs much memory, which is freed when the instance is garbage-collected. */
+  /**
+   * Another instance of the same code, without tables. For work that needs much memory, which is freed when
+   * the instance is garbage-collected.
+   */
   sibling(): KernelMemory {
     return new KernelMemory(this.#module, this.#build, 0)
   }
 
-  /** The address of the slot for a fixed pair's table. Slot 0 is for the generator, the others are for keys. */
+  /**
+   * The address of the slot for a fixed pair's table. Slot 0 is for the generator, the others are for keys.
+   */
   table(slot: number): number {
     assert(slot >= 0 && slot < this.#tableCount, 'the slot of a table exists')
     const at = this.#tables + slot * this.sizes.fixed
@@ -145,7 +157,10 @@ export class KernelMemory {
     }
   }
 
-  /** The current end of the scratch memory in use. `releaseTo` frees everything that was reserved after this call. */
+  /**
+   * The current end of the scratch memory in use. `releaseTo` frees everything that was reserved after this
+   * call.
+   */
   mark(): number {
     return this.#top
   }
@@ -229,7 +244,10 @@ function kindOf(build: KernelBuild): KernelKind {
   return typeof build === 'string' ? build : 'fused'
 }
 
-/** Creates a new kernel; undefined if this build is unavailable. The process shares the one in `core/crypto/points.ts`. Tests pass other binaries. */
+/**
+ * Creates a new kernel; undefined if this build is unavailable. The process shares the one in
+ * `core/crypto/points.ts`. Tests pass other binaries.
+ */
 export function createKernelMemory(
   build: KernelBuild,
   binary: Uint8Array | undefined = fromBase64(BINARIES[kindOf(build)]),
@@ -241,7 +259,8 @@ export function createKernelMemory(
   if (!WebAssembly.validate(bytes)) return undefined
   try {
     const memory = new KernelMemory(new WebAssembly.Module(bytes), build)
-    // A relaxed multiply-add may round twice, as it does on processors without a fused one. The `fused` build does not work there.
+    // A relaxed multiply-add may round twice, as it does on processors without a fused one. The `fused` build
+    // does not work there.
     return memory.functions.isFused() === 0 ? undefined : memory
   } catch {
     // The page's policy forbids it, or the code is too large for this browser thread.

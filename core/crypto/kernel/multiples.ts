@@ -1,4 +1,7 @@
-/** One sum of many multiples of encoded points on the kernel: neighbouring points share a pair, each with its own scalar. */
+/**
+ * One sum of many multiples of encoded points on the kernel: neighbouring points share a pair, each with its
+ * own scalar.
+ */
 import { assert } from '../../base/index.ts'
 import { IDENTITY, ORDER, POINT_BYTES, type Point, pointFromCoordinates } from '../group.ts'
 import { MAX_BATCH_POINTS } from '../limits.ts'

@@ -1,4 +1,7 @@
-/** Computes the commitments of records from their equations on the kernel, one record after the other. All equations about a ciphertext share its doublings. */
+/**
+ * Computes the commitments of records from their equations on the kernel, one record after the other. All
+ * equations about a ciphertext share its doublings.
+ */
 import { concatAll } from '../../base/index.ts'
 import { POINT_BYTES } from '../group.ts'
 import { copier, type ExactPlan, type PlacedRecord } from './exact-plan.ts'
@@ -8,7 +11,10 @@ const SCALAR_BYTES = 32
 /** The kernel's result if both points of a pair are in the subgroup. */
 const BOTH_INSIDE = 3
 
-/** Writes all pairs of each record, and returns whether its received points are good. `table` is the table of g and the key. */
+/**
+ * Writes all pairs of each record, and returns whether its received points are good. `table` is the table of
+ * g and the key.
+ */
 export function commitInPairs(
   memory: KernelMemory,
   table: number,
@@ -25,7 +31,10 @@ export function commitInPairs(
   return areGood
 }
 
-/** Returns a function that writes a record's ciphertexts, sums and commitments to its pairs. It returns false if a ciphertext is not good. */
+/**
+ * Returns a function that writes a record's ciphertexts, sums and commitments to its pairs. It returns false
+ * if a ciphertext is not good.
+ */
 function createGroup(
   memory: KernelMemory,
   table: number,
@@ -86,7 +95,10 @@ function createGroup(
   }
 }
 
-/** Writes two records' credentials and signatures' commitments to their first pairs. Returns whether each credential is good. */
+/**
+ * Writes two records' credentials and signatures' commitments to their first pairs. Returns whether each
+ * credential is good.
+ */
 function commitSignatures(
   memory: KernelMemory,
   table: number,

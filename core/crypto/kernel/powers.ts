@@ -1,4 +1,7 @@
-/** The commitments of many proofs that two points are the same power, of g and of another point, on the kernel. */
+/**
+ * The commitments of many proofs that two points are the same power, of g and of another point, on the
+ * kernel.
+ */
 import { GOOD_POINT, type PowerCommitments, type PowerStatement } from '../arithmetic.ts'
 import { POINT_BYTES, type Point, writeCoordinates } from '../group.ts'
 import { verdictOn } from './checks.ts'
@@ -8,7 +11,10 @@ const SCALAR_BYTES = 32
 const PAIR_BYTES: number = 2 * POINT_BYTES
 const NO_BYTES = new Uint8Array()
 
-/** Proofs for one key from which its table costs less than it saves. Keys of trustees seldom have so many, and would push out the tables of elections. */
+/**
+ * Proofs for one key from which its table costs less than it saves. Keys of trustees seldom have so many, and
+ * would push out the tables of elections.
+ */
 const TABLE_FROM = 32
 
 /** The tables of fixed pairs: g twice, and g with a key. Each function returns the address. */
@@ -17,7 +23,9 @@ interface Tables {
   readonly key: (key: Point) => number
 }
 
-/** Recomputes both commitments of each proof. They share one inversion, so `statements` must fit the memory. */
+/**
+ * Recomputes both commitments of each proof. They share one inversion, so `statements` must fit the memory.
+ */
 export function powerCommitments(
   memory: KernelMemory,
   tables: Tables,

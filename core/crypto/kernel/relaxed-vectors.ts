@@ -1,14 +1,19 @@
 /**
- * Enables WebAssembly's relaxed vector instructions, which the fastest build of the kernel needs. V8 has them by default from version 11.4 on (Node.js
- * 21). In Node.js 20 they need a flag. Without them, the next build is used.
+ * Enables WebAssembly's relaxed vector instructions, which the fastest build of the kernel needs. V8 has them
+ * by default from version 11.4 on (Node.js 21). In Node.js 20 they need a flag. Without them, the next build
+ * is used.
  *
- * The flag applies to the whole process and is never reset, because another thread may be compiling at the same time. It is set right before the
- * kernel is compiled and not earlier: after a flag has changed, V8 rejects all code that was compiled beforehand, including Node.js' own modules.
+ * The flag applies to the whole process and is never reset, because another thread may be compiling at the
+ * same time. It is set right before the kernel is compiled and not earlier: after a flag has changed, V8
+ * rejects all code that was compiled beforehand, including Node.js' own modules.
  */
 
 const FLAG = '--experimental-wasm-relaxed-simd'
 
-/** Whether this version of V8 needs the flag: 11.0 to 11.3. Psephos does not run on Node.js versions with an older V8. */
+/**
+ * Whether this version of V8 needs the flag: 11.0 to 11.3. Psephos does not run on Node.js versions with an
+ * older V8.
+ */
 export function wantsRelaxedFlag(version: string): boolean {
   return /^11\.[0-3]\./.test(version)
 }

@@ -1,4 +1,7 @@
-/** Sums of secret multiples on the kernel for secrets (`assembly/secret/index.ts`). Each of its two lanes computes a sum. */
+/**
+ * Sums of secret multiples on the kernel for secrets (`assembly/secret/index.ts`). Each of its two lanes
+ * computes a sum.
+ */
 import { fromBase64 } from '../../base/index.ts'
 import { GENERATOR_EIGHTH } from '../eighths.ts'
 import {
@@ -50,7 +53,10 @@ function bytesOf(binary: string): Uint8Array<ArrayBuffer> {
   return fromBase64(binary) as Uint8Array<ArrayBuffer>
 }
 
-/** A scalar k with all digits, and [k]G - [k]P for the eighth P of G. An engine that compiles vector instructions wrongly must not encrypt votes. */
+/**
+ * A scalar k with all digits, and [k]G - [k]P for the eighth P of G. An engine that compiles vector
+ * instructions wrongly must not encrypt votes.
+ */
 const TEST_SCALAR = 0x0123456789abcdeffedcba98765432100f1e2d3c4b5a69788796a5b4c3d2e1f0n
 const TEST_SUM = '39f112f7c3f97c7aadb4d96c6b95b6526e6cf7c5ea823dba7e9389f201dd4ad6'
 
@@ -137,7 +143,10 @@ export function createSecretSums(memory: SecretMemory): SecretSums {
 
 type FixedTerms = readonly (readonly [table: number, scalar: bigint])[]
 
-/** Separates the terms whose points have tables. At most FIXED_TERMS of a sum count as such, so that no table is replaced before it is used. */
+/**
+ * Separates the terms whose points have tables. At most FIXED_TERMS of a sum count as such, so that no table
+ * is replaced before it is used.
+ */
 function sortTerms(
   terms: SecretSum,
   tableOf: (point: Point) => number | undefined,
@@ -152,7 +161,10 @@ function sortTerms(
   return { fixed, given }
 }
 
-/** The tables of the generator, which is the first one, and of the most recently used points among those that were precomputed. */
+/**
+ * The tables of the generator, which is the first one, and of the most recently used points among those that
+ * were precomputed.
+ */
 function createTables(memory: SecretMemory): (point: Point) => number | undefined {
   const { functions } = memory
   const build = (slot: number, point: Point): void => {

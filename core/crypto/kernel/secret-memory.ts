@@ -1,6 +1,6 @@
 /**
- * An instance of the kernel for secrets, and its memory: the kernel's own variables, then the tables of fixed points, then scratch memory. Tables only
- * have public data. `forget` wipes everything else.
+ * An instance of the kernel for secrets, and its memory: the kernel's own variables, then the tables of fixed
+ * points, then scratch memory. Tables only have public data. `forget` wipes everything else.
  */
 import { assert } from '../../base/index.ts'
 
@@ -47,7 +47,10 @@ export class SecretMemory {
     this.#variables = this.#bytes.slice(0, this.tables)
   }
 
-  /** Reserves scratch memory and returns its address. `releaseTo` frees everything that was reserved after a {@link mark}. */
+  /**
+   * Reserves scratch memory and returns its address. `releaseTo` frees everything that was reserved after a
+   * {@link mark}.
+   */
   reserve(bytes: number): number {
     const at = this.#top
     this.#top += Math.ceil(bytes / ALIGNMENT) * ALIGNMENT

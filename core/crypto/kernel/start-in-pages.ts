@@ -1,6 +1,7 @@
 /**
- * The kernels in pages, which load them on demand: the one that verifies only for many proofs, because casting a ballot takes less time without it than
- * starting it, and the much smaller one for secrets before they make a ballot.
+ * The kernels in pages, which load them on demand: the one that verifies only for many proofs, because
+ * casting a ballot takes less time without it than starting it, and the much smaller one for secrets before
+ * they make a ballot.
  */
 import type { Arithmetic } from '../arithmetic.ts'
 import type { SecretSums } from '../plain-secrets.ts'

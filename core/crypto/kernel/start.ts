@@ -1,4 +1,7 @@
-/** The kernels, there from the start. In pages, `start-in-pages.ts` replaces this file (`browser` in package.json). */
+/**
+ * The kernels, there from the start. In pages, `start-in-pages.ts` replaces this file (`browser` in
+ * package.json).
+ */
 import type { Arithmetic } from '../arithmetic.ts'
 import type { SecretSums } from '../plain-secrets.ts'
 import { fastestKernel } from './fastest.ts'

@@ -1,4 +1,7 @@
-/** Sums of weighted points on the kernel. It handles one row after the other, and two neighbouring points of a row at a time. */
+/**
+ * Sums of weighted points on the kernel. It handles one row after the other, and two neighbouring points of a
+ * row at a time.
+ */
 import { assert } from '../../base/index.ts'
 import type { WeightedPoints } from '../arithmetic.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
@@ -78,8 +81,8 @@ function hasEighths({ eighths }: WeightedPoints, width: number): boolean {
 }
 
 /**
- * The points that the eighths of some rows give, and their encodings. All are on the curve. So a point whose encoding is in its row is the point of the row.
- * This takes a sixth of the multiplications of decoding.
+ * The points that the eighths of some rows give, and their encodings. All are on the curve. So a point whose
+ * encoding is in its row is the point of the row. This takes a sixth of the multiplications of decoding.
  */
 function fromEighths(
   memory: KernelMemory,

@@ -1,6 +1,7 @@
 /**
- * Computes the commitments of records from their equations on the wide kernel. Each step handles all records, so that all eight lanes have work. Every
- * commitment is one `Combination` (`wide/wide.h`): [response](g, key) + [challenge](alpha, beta - [value]g), or the same for two credentials.
+ * Computes the commitments of records from their equations on the wide kernel. Each step handles all records,
+ * so that all eight lanes have work. Every commitment is one `Combination` (`wide/wide.h`): [response](g,
+ * key) + [challenge](alpha, beta - [value]g), or the same for two credentials.
  */
 import { assert } from '../../base/index.ts'
 import { GENERATOR, modOrder, POINT_BYTES, type Point, writeCoordinates } from '../group.ts'
@@ -8,10 +9,16 @@ import { copier, type ExactPlan, type PlacedRecord } from './exact-plan.ts'
 import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
-/** The numbers of a `Combination`: the addresses of its result, of P and its two scalars, and of Q and its two scalars. */
+/**
+ * The numbers of a `Combination`: the addresses of its result, of P and its two scalars, and of Q and its two
+ * scalars.
+ */
 const COMBINATION_NUMBERS = 7
 
-/** The addresses of the pairs (g, key) and (g, g), and of the received points: the ciphertexts of all records, and their credentials. */
+/**
+ * The addresses of the pairs (g, key) and (g, g), and of the received points: the ciphertexts of all records,
+ * and their credentials.
+ */
 interface Points {
   readonly withKey: number
   readonly generators: number

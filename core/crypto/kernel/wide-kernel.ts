@@ -1,6 +1,7 @@
 /**
- * Loads the wide kernel (`wide/wide.h`), an addon in C that the build puts next to the program if it finds a compiler. It changes the speed only. Without
- * the file, or on a processor without its instructions, WebAssembly computes the same.
+ * Loads the wide kernel (`wide/wide.h`), an addon in C that the build puts next to the program if it finds a
+ * compiler. It changes the speed only. Without the file, or on a processor without its instructions,
+ * WebAssembly computes the same.
  */
 import type { WideFunctions } from './kinds.ts'
 import { commitWide } from './wide-commitments.ts'

@@ -1,4 +1,7 @@
-/** The self-test of `combine`, the one function of the wide kernel that `core/crypto/self-test.ts` does not reach. A unit test checks that BigInt arithmetic gives the same hash. */
+/**
+ * The self-test of `combine`, the one function of the wide kernel that `core/crypto/self-test.ts` does not
+ * reach. A unit test checks that BigInt arithmetic gives the same hash.
+ */
 import { bigEndian, sha256Hex } from '../../base/index.ts'
 import { GENERATOR, modOrder, POINT_BYTES, writeCoordinates } from '../group.ts'
 import { sha256 } from '../hash.ts'
@@ -7,14 +10,19 @@ import { combine } from './wide-commitments.ts'
 
 /** The hash of the encodings of all results. */
 export const RIGHT_COMBINATIONS = '784e762bbc7c9963535fe28d023b757bf219806c2e5be0e0d29d5855a6719a6d'
-/** The sizes of the two calls: all lanes once, and enough to share the multiples of P (`wide/combination.c`). */
+/**
+ * The sizes of the two calls: all lanes once, and enough to share the multiples of P (`wide/combination.c`).
+ */
 export const COMBINATIONS: readonly [number, number] = [4, 16]
 export const SCALARS: readonly bigint[] = [0, 1, 2, 3, 4].map((i) =>
   modOrder(bigEndian(sha256(`psephos wide self-test ${i}`))),
 )
 const SCALAR_BYTES = 32
 
-/** Whether `combine` gives the right results. Each combination has P = (g, g), and as Q the same in the first call, and the first result in the second one. */
+/**
+ * Whether `combine` gives the right results. Each combination has P = (g, g), and as Q the same in the first
+ * call, and the first result in the second one.
+ */
 export function combinesRightly(memory: KernelMemory): boolean {
   const { functions, sizes } = memory
   memory.release()

@@ -1,4 +1,7 @@
-/** The first checks of a ballot, which cost almost nothing: its election, and the types and shapes that the questions require. */
+/**
+ * The first checks of a ballot, which cost almost nothing: its election, and the types and shapes that the
+ * questions require.
+ */
 import { checkAnswer, checkFrame } from '../ballot-shape.ts'
 import type { BallotProblem } from './ballot-problem.ts'
 import {

@@ -1,6 +1,7 @@
 /**
- * The compact form of ballots with answers of any type. Ballots with homomorphic answers only have that of `ballot-ssz.ts`. All others are their JSON, which
- * begins with another byte: they are few, and a ranking takes 700 bytes.
+ * The compact form of ballots with answers of any type. Ballots with homomorphic answers only have that of
+ * `ballot-ssz.ts`. All others are their JSON, which begins with another byte: they are few, and a ranking
+ * takes 700 bytes.
  */
 import { fromUtf8, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
 import { decodeBallot, encodeBallot } from '../ballot-ssz.ts'
@@ -15,12 +16,17 @@ export function encodeAnyBallot(ballot: AnyBallot): Uint8Array {
   return isHomomorphicBallot(ballot) ? encodeBallot(ballot) : utf8(anyBallotJson(ballot))
 }
 
-/** Whether these bytes are in the form of a ballot with lists, rankings or grades, whatever its election asks. */
+/**
+ * Whether these bytes are in the form of a ballot with lists, rankings or grades, whatever its election asks.
+ */
 export function isJsonBallot(bytes: Uint8Array): boolean {
   return bytes[0] === BRACE
 }
 
-/** Decodes a ballot from its only compact form. Its points and proofs are not verified. Never throws. The bytes must not change afterwards. */
+/**
+ * Decodes a ballot from its only compact form. Its points and proofs are not verified. Never throws. The
+ * bytes must not change afterwards.
+ */
 export function decodeAnyBallot(bytes: Uint8Array): Result<AnyBallot, Refusal<'ballot-malformed'>> {
   if (!isJsonBallot(bytes)) return decodeBallot(bytes)
   if (bytes.length > MAX_BALLOT_BYTES)

@@ -1,4 +1,7 @@
-/** The JSON of ballots with answers to questions of any type (specification 4.11). The form of `choices` tells the type of an answer. */
+/**
+ * The JSON of ballots with answers to questions of any type (specification 4.11). The form of `choices` tells
+ * the type of an answer.
+ */
 import type { Refusal, Result } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { answerShape, type BallotForm, BRANCHES, ballotForm, ciphertextShape } from '../ballot-json.ts'
@@ -79,7 +82,9 @@ export function parseUnsignedAnyBallot(json: string): Result<UnsignedAnyBallot, 
   return decodeJson(formOfAny().unsigned, json, MAX_BALLOT_JSON, 'ballot-malformed')
 }
 
-/** The 32 bytes that commit to a ballot before it is signed, and that its signature contains: `hash` of 4.16. */
+/**
+ * The 32 bytes that commit to a ballot before it is signed, and that its signature contains: `hash` of 4.16.
+ */
 export function anyBallotCommitment(ballot: UnsignedAnyBallot): Uint8Array {
   return sha256(unsignedAnyBallotJson(ballot))
 }

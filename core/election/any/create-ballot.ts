@@ -1,6 +1,6 @@
 /**
- * Encrypts and signs ballots with answers to questions of any type (specification 4.11). All answers take the same steps, except that finding the point for some
- * numbers takes a little longer for some (`numbers.ts`).
+ * Encrypts and signs ballots with answers to questions of any type (specification 4.11). All answers take the
+ * same steps, except that finding the point for some numbers takes a little longer for some (`numbers.ts`).
  */
 import { assert, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import {
@@ -44,7 +44,10 @@ import {
 } from './types.ts'
 import { numbersText } from './verify-numbers.ts'
 
-/** A 0 or 1 for each choice; for lists, first that of the list and then those of its candidates; or a number for each answer. Lists can also have a row each. */
+/**
+ * A 0 or 1 for each choice; for lists, first that of the list and then those of its candidates; or a number
+ * for each answer. Lists can also have a row each.
+ */
 export type PlainAnswer = readonly number[] | readonly (readonly number[])[]
 
 /** Encrypts and signs a ballot. The answers must be allowed. */
@@ -60,7 +63,10 @@ export function createAnyBallot(
   return signAnyBallot(encrypted.value, secret, random)
 }
 
-/** Encrypts a ballot. `answers` has a flat row for each question. The counting method may allow fewer numbers than can be encrypted. */
+/**
+ * Encrypts a ballot. `answers` has a flat row for each question. The counting method may allow fewer numbers
+ * than can be encrypted.
+ */
 export function encryptAnyBallot(
   election: AnyElection,
   credential: Uint8Array,
@@ -184,7 +190,10 @@ function encodedCiphertext(text: string): EncodedCiphertext {
   return { alpha: alpha!, beta: beta! }
 }
 
-/** The text of the sum of the lists' own ciphertexts. `points` begins with the ciphertexts of all lists and candidates. */
+/**
+ * The text of the sum of the lists' own ciphertexts. `points` begins with the ciphertexts of all lists and
+ * candidates.
+ */
 function chosenListsText(points: readonly Point[], lists: readonly (readonly number[])[]): string {
   let next = 0
   const starts = lists.map(({ length }) => {
@@ -196,8 +205,9 @@ function chosenListsText(points: readonly Point[], lists: readonly (readonly num
 }
 
 /**
- * Prepares the proof that a ciphertext (alpha, beta) does not hold 0, without revealing what it holds. The prover knows its randomness r and plaintext m, so it
- * computes the commitments from g and y alone: beta^s y^(-sr) = g^(ms), and alpha^w1 g^w2 and beta^w1 y^w2 in the same way.
+ * Prepares the proof that a ciphertext (alpha, beta) does not hold 0, without revealing what it holds. The
+ * prover knows its randomness r and plaintext m, so it computes the commitments from g and y alone: beta^s
+ * y^(-sr) = g^(ms), and alpha^w1 g^w2 and beta^w1 y^w2 in the same way.
  */
 function draftNonzero(
   key: Point,

@@ -7,7 +7,10 @@ import { encryptNumbers, signAnyBallot } from './create-ballot.ts'
 import { exchangeIn, NEUTRAL } from './exchange.ts'
 import type { AnyBallot, AnyElection } from './types.ts'
 
-/** The ballot of an exchange: hands in a public credential for the election, signed with the secret of a ticket. */
+/**
+ * The ballot of an exchange: hands in a public credential for the election, signed with the secret of a
+ * ticket.
+ */
 export function createExchangeBallot(
   exchange: AnyElection,
   ticket: bigint,

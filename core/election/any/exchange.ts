@@ -1,12 +1,16 @@
 /**
- * An exchange of tickets for credentials that nobody can link to a voter's name. It is an election of its own, held before the election whose roll it makes.
+ * An exchange of tickets for credentials that nobody can link to a voter's name. It is an election of its
+ * own, held before the election whose roll it makes.
  *
- * The roll of the exchange has tickets, and registrars know whose they are. Its only question is "your public credential?". Each ballot is signed with a ticket and
- * encrypts a credential that only the voter's device knows, as a point. The trustees shuffle the ballots, then decrypt them. What comes out is the roll of the
- * election. Belenios has no such question, but it reads any point as some numbers, so its tools verify the archive. The numbers mean nothing.
+ * The roll of the exchange has tickets, and registrars know whose they are. Its only question is "your public
+ * credential?". Each ballot is signed with a ticket and encrypts a credential that only the voter's device
+ * knows, as a point. The trustees shuffle the ballots, then decrypt them. What comes out is the roll of the
+ * election. Belenios has no such question, but it reads any point as some numbers, so its tools verify the
+ * archive. The numbers mean nothing.
  *
- * All voters of an exchange get the same weight. A large roll has several exchanges, and the ticket decides to which one it belongs. An exchange in reserve has
- * ballots of the same voters, and counts only if the first one is abandoned. If its roll is signed, it is held in any case.
+ * All voters of an exchange get the same weight. A large roll has several exchanges, and the ticket decides
+ * to which one it belongs. An exchange in reserve has ballots of the same voters, and counts only if the
+ * first one is abandoned. If its roll is signed, it is held in any case.
  */
 import { bigEndian, equalBytes } from '../../base/index.ts'
 import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point, sha256 } from '../../crypto/index.ts'
@@ -23,7 +27,10 @@ export interface Exchange {
   readonly election: string
   /** The weight of each of its voters. */
   readonly weight: bigint
-  /** Its number, from 0, among the exchanges for the same weight. A ticket belongs to the one that {@link groupOf} names. */
+  /**
+   * Its number, from 0, among the exchanges for the same weight. A ticket belongs to the one that
+   * {@link groupOf} names.
+   */
   readonly group: number
   readonly groups: number
   /** Whether it counts only if the exchange with the same weight and group is abandoned. */
@@ -80,7 +87,10 @@ function isWithin(value: unknown, from: number, to: number): value is number {
 /** Characters of an exchange's uuid: 128 bits. */
 const UUID_LENGTH = 22
 
-/** The uuid of the exchange with this number, from 0, of an election. So anybody who knows the election finds all of them, and can prove where they end. */
+/**
+ * The uuid of the exchange with this number, from 0, of an election. So anybody who knows the election finds
+ * all of them, and can prove where they end.
+ */
 export function exchangeUuid(election: string, number: number): string {
   return base58Digits(bigEndian(sha256(`psephos/exchange/1|${election}|${number}`)), UUID_LENGTH)
 }
@@ -158,8 +168,8 @@ export function groupOf(ticket: Uint8Array, groups: number): number {
 export const NEUTRAL: Uint8Array = encodePoint(IDENTITY)
 
 /**
- * The public credentials in the decrypted points of an exchange, in the order of a roll. A credential that was handed in twice, and the neutral element, whose
- * secret everybody knows, are left out.
+ * The public credentials in the decrypted points of an exchange, in the order of a roll. A credential that
+ * was handed in twice, and the neutral element, whose secret everybody knows, are left out.
  */
 export function exchangedCredentials(points: readonly Point[]): readonly Uint8Array[] {
   const encoded = encodePoints(points)

@@ -1,4 +1,7 @@
-/** Elections with questions of any type, and their shuffles. `core/election/index.ts` has what pages and clients need of them. */
+/**
+ * Elections with questions of any type, and their shuffles. `core/election/index.ts` has what pages and
+ * clients need of them.
+ */
 
 export {
   decodeLongDecryption,

@@ -1,9 +1,10 @@
 /**
- * The proofs of an answer about lists (specification 4.11.2): which ciphertexts and sums they are about, and which texts are hashed with them, for
- * the prover and the verifier. A ciphertext holds 1 for the chosen list, and for each chosen candidate of it.
+ * The proofs of an answer about lists (specification 4.11.2): which ciphertexts and sums they are about, and
+ * which texts are hashed with them, for the prover and the verifier. A ciphertext holds 1 for the chosen
+ * list, and for each chosen candidate of it.
  *
- * The ciphertexts of a group are those of all lists, then those of all candidates, and last a neutral one. So every sum is one of neighbours, and the
- * sum of a list without candidates is neutral.
+ * The ciphertexts of a group are those of all lists, then those of all candidates, and last a neutral one. So
+ * every sum is one of neighbours, and the sum of a list without candidates is neutral.
  */
 import type { CiphertextGroup, EncodedPair, Equation } from '../../crypto/index.ts'
 import { encodePoint, IDENTITY } from '../../crypto/index.ts'
@@ -11,7 +12,10 @@ import { answerText, intervalText } from '../answer-proofs.ts'
 import type { Proof } from '../types.ts'
 import type { ListsAnswer } from './types.ts'
 
-/** The statement of one proof: one of its branches is true. `of` is the index of a ciphertext or a sum in the group. */
+/**
+ * The statement of one proof: one of its branches is true. `of` is the index of a ciphertext or a sum in the
+ * group.
+ */
 export interface ListsStatement {
   readonly proof: 'individual' | 'overall' | 'list'
   /** The places of the list and of its name (0) or candidate. */
@@ -89,7 +93,10 @@ export function proofsOfLists(answer: ListsAnswer): readonly (readonly Proof[])[
   return [...answer.individualProofs.flat(), [answer.overallProof], ...answer.listProofs]
 }
 
-/** The text before the commitments of each statement, in their order. `ciphertexts` has the text of each, and `chosenLists` that of their sum. */
+/**
+ * The text before the commitments of each statement, in their order. `ciphertexts` has the text of each, and
+ * `chosenLists` that of their sum.
+ */
 export function listsTexts(
   { statements }: ListsLayout,
   s0: string,

@@ -1,16 +1,21 @@
 /**
- * Numbers as points (specification 4.11.3): one ciphertext holds a number from 0 to 255 for each answer of a question.
+ * Numbers as points (specification 4.11.3): one ciphertext holds a number from 0 to 255 for each answer of a
+ * question.
  *
- * The numbers are the digits of a number in base 256, the first one highest. Fourteen more bits below them are the first ones with which the 32 bytes are the
- * encoding of a point in the subgroup. A voter can encrypt any other point, too. Then the official tool still reads numbers from the same bits (tried), and
- * so does this code. The counting method says what they mean.
+ * The numbers are the digits of a number in base 256, the first one highest. Fourteen more bits below them
+ * are the first ones with which the 32 bytes are the encoding of a point in the subgroup. A voter can encrypt
+ * any other point, too. Then the official tool still reads numbers from the same bits (tried), and so does
+ * this code. The counting method says what they mean.
  */
 import { assert, bigEndian, concatAll, toBigEndian } from '../../base/index.ts'
 import { arithmetic, decodePoint, GOOD_POINT, POINT_BYTES, type Point } from '../../crypto/index.ts'
 import { MAX_NUMBERS } from '../limits.ts'
 
 const FILLING_BITS = 14n
-/** One in 16 numbers is a point of the subgroup. So the first one is nearly always among these, and the search takes the same steps. */
+/**
+ * One in 16 numbers is a point of the subgroup. So the first one is nearly always among these, and the search
+ * takes the same steps.
+ */
 const TRIED_AT_ONCE = 128
 
 /** The point for some numbers from 0 to 255. The time depends a little on them. */
@@ -42,8 +47,8 @@ export function decodeNumbers(encoded: Uint8Array, count: number): readonly numb
 const CHECKED_AT_ONCE = 32
 
 /**
- * Whether {@link encodeNumbers} gives this point of the subgroup for `count` numbers: with the first filling, and no
- * other bits.
+ * Whether {@link encodeNumbers} gives this point of the subgroup for `count` numbers: with the first filling,
+ * and no other bits.
  */
 export function isEncodedNumbers(encoded: Uint8Array, count: number): boolean {
   const point = bigEndian(encoded)

@@ -1,8 +1,9 @@
 /**
- * The JSON of questions of any type (specification 4.9). The two types that are not homomorphic name their type first.
+ * The JSON of questions of any type (specification 4.9). The two types that are not homomorphic name their
+ * type first.
  *
- * Drafts have to be within more limits than archives, because voters must be able to answer their questions. In a question about lists, voters choose a list
- * and at least one candidate of it, so each list needs one.
+ * Drafts have to be within more limits than archives, because voters must be able to answer their questions.
+ * In a question about lists, voters choose a list and at least one candidate of it, so each list needs one.
  */
 import { type Refusal, type Result, refuse } from '../../base/index.ts'
 import {
@@ -95,7 +96,9 @@ export function parseAnyQuestions(
   }
 }
 
-/** Checks the questions of a draft: voters must be able to answer them, and they must be within the limits. */
+/**
+ * Checks the questions of a draft: voters must be able to answer them, and they must be within the limits.
+ */
 export function checkAnyQuestions(
   questions: readonly AnyQuestion[],
 ): Result<readonly AnyQuestion[], Refusal<'questions-invalid'>> {

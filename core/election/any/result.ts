@@ -1,4 +1,7 @@
-/** What the decrypted points of a tally say (specification 4.21): votes, which are logarithms, or the numbers that each voter gave. */
+/**
+ * What the decrypted points of a tally say (specification 4.21): votes, which are logarithms, or the numbers
+ * that each voter gave.
+ */
 import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import {
   arithmetic,
@@ -14,7 +17,10 @@ import { decodeNumbers } from './numbers.ts'
 import type { AnyResult, Decrypted } from './tally-json.ts'
 import { type AnyQuestion, isNumbers, type NumbersQuestion } from './types.ts'
 
-/** Combines VERIFIED partial decryptions of a shuffled tally. Votes are searched up to `totalWeight`, which is at most MAX_LOGARITHM. */
+/**
+ * Combines VERIFIED partial decryptions of a shuffled tally. Votes are searched up to `totalWeight`, which is
+ * at most MAX_LOGARITHM.
+ */
 export function computeAnyResult(
   questions: readonly AnyQuestion[],
   trustees: readonly TrusteeKind[],
@@ -47,7 +53,10 @@ function numbersIn({ answers }: NumbersQuestion, points: readonly Point[]): read
   )
 }
 
-/** The places at which a row of a result does not say what was decrypted. A missing element is not one of them. */
+/**
+ * The places at which a row of a result does not say what was decrypted. A missing element is not one of
+ * them.
+ */
 export function wrongPlaces(
   question: AnyQuestion | undefined,
   row: readonly Decrypted[],

@@ -1,6 +1,7 @@
 /**
- * Tables with a row for each question, such as tallies, decryptions and results. In JSON, the row of a question about lists has a list for each of its
- * lists. In the program, every row is flat, with the choices of all lists one after the other. So the same code adds up and decrypts answers of all types.
+ * Tables with a row for each question, such as tallies, decryptions and results. In JSON, the row of a
+ * question about lists has a list for each of its lists. In the program, every row is flat, with the choices
+ * of all lists one after the other. So the same code adds up and decrypts answers of all types.
  */
 import { arrayShape, mappedShape, type Shape } from '../json.ts'
 import { MAX_CHOICES, MAX_ROLL_ENTRIES } from '../limits.ts'
@@ -9,7 +10,10 @@ import { type AnyQuestion, isLists, isNumbers } from './types.ts'
 
 type Rows<T> = readonly (readonly T[])[]
 
-/** A table for these questions. Rows of homomorphic questions may have any length up to the limit, those of numbers up to one element for each voter. */
+/**
+ * A table for these questions. Rows of homomorphic questions may have any length up to the limit, those of
+ * numbers up to one element for each voter.
+ */
 export function rowsShape<T>(
   questions: readonly AnyQuestion[],
   elementOf: (question: AnyQuestion) => Shape<T>,

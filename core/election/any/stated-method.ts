@@ -1,12 +1,14 @@
 /**
  * The counting method that a question states in its `extra`.
  *
- * Schulze, STV and majority judgment have the official server's forms: `{"type":"PreferentialVoting","blank":true,"method":"Schulze"}`, the same with `"seats":2`
- * before `"method":"STV"`, and `{"type":"ScoreVoting","blank":true,"method":"MajorityJudgment","grades":["Good","Poor"]}`, best grade first. No document names the
- * field of the grades, so the only list of texts is read as such. The other methods are not known there and have names of their own in the same form. So does majority judgment by its authors' rule, because it can elect somebody else.
+ * Schulze, STV and majority judgment have the official server's forms:
+ * `{"type":"PreferentialVoting","blank":true,"method":"Schulze"}`, the same with `"seats":2` before `"method":"STV"`, and `{"type":"ScoreVoting","blank":true,"method":"MajorityJudgment","grades":["Good","Poor"]}`,
+ * best grade first. No document names the field of the grades, so the only list of texts is read as such. The
+ * other methods are not known there and have names of their own in the same form. So does majority judgment
+ * by its authors' rule, because it can elect somebody else.
  *
- * Fields of our own, written only if they say something: `seats` also for other methods, `points` (the most for an answer), `ties` and `tieOrder` (all answers,
- * numbered from 0, in the order in which they win ties).
+ * Fields of our own, written only if they say something: `seats` also for other methods, `points` (the most
+ * for an answer), `ties` and `tieOrder` (all answers, numbered from 0, in the order in which they win ties).
  */
 import type { CountSettings, Method } from '../counting/index.ts'
 import { parseJson } from '../json.ts'
@@ -39,7 +41,10 @@ const EARLIER_ROUNDS = 'EarlierRounds'
 /** The most points that a ballot has room for. */
 const POINTS_MAX = 255
 
-/** Reads the method. Undefined if the question states none, or one that is not known here, or with settings that it cannot have. */
+/**
+ * Reads the method. Undefined if the question states none, or one that is not known here, or with settings
+ * that it cannot have.
+ */
 export function statedMethod({ answers, extra }: NumbersQuestion): StatedMethod | undefined {
   const json = extra === undefined ? undefined : parseJson(extra, MAX_EXTRA_LENGTH)
   if (typeof json !== 'object' || json === null) return undefined
@@ -69,7 +74,10 @@ export function statedMethod({ answers, extra }: NumbersQuestion): StatedMethod 
   return { method, settings, grades, isBlankAllowed: blank }
 }
 
-/** Writes the `extra` of a question that is counted by this method. {@link statedMethod} reads the same method from it. */
+/**
+ * Writes the `extra` of a question that is counted by this method. {@link statedMethod} reads the same method
+ * from it.
+ */
 export function methodExtra({ method, settings, grades, isBlankAllowed }: StatedMethod): string {
   const [type, name] = NAMES[method]
   const { seats = 1, most, looksBack, tieOrder } = settings

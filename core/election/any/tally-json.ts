@@ -15,7 +15,10 @@ type Rows<T> = readonly (readonly T[])[]
 /** What a decrypted ciphertext says: the votes for a choice, or the numbers that one voter gave. */
 export type Decrypted = bigint | readonly number[]
 
-/** A row for each question. Those for numbers are in the order of the last shuffle, and say nothing about who voted. */
+/**
+ * A row for each question. Those for numbers are in the order of the last shuffle, and say nothing about who
+ * voted.
+ */
 export type AnyResult = Rows<Decrypted>
 
 const tallyShape = (questions: Questions): Shape<Rows<EncodedCiphertext>> =>

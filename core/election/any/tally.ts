@@ -1,7 +1,8 @@
 /**
- * The rows of a tally for questions of type NonHomomorphic (specification 4.18): the encrypted numbers of each ballot, which are shuffled later. The official
- * tool demands them sorted by alpha, then by beta, in the order of a roll (tried; the specification says "in the order of the ballots"), and ballots with a
- * weight of 1.
+ * The rows of a tally for questions of type NonHomomorphic (specification 4.18): the encrypted numbers of
+ * each ballot, which are shuffled later. The official tool demands them sorted by alpha, then by beta, in the
+ * order of a roll (tried; the specification says "in the order of the ballots"), and ballots with a weight of
+ * 1.
  */
 import { concatAll } from '../../base/index.ts'
 import { decodePoints, encodePoints, POINT_BYTES } from '../../crypto/index.ts'
@@ -9,7 +10,10 @@ import { compareCredentials } from '../roll.ts'
 import type { Ciphertext, EncodedCiphertext, EncryptedTally } from '../types.ts'
 import { type AnyBallot, type AnyQuestion, isNumbers, isNumbersAnswer } from './types.ts'
 
-/** For each question, the encrypted numbers of these ballots in the order of a tally. Other questions have an empty row. */
+/**
+ * For each question, the encrypted numbers of these ballots in the order of a tally. Other questions have an
+ * empty row.
+ */
 export function numbersRows(
   questions: readonly AnyQuestion[],
   ballots: readonly AnyBallot[],
@@ -29,7 +33,9 @@ export function sortedRow(row: readonly EncodedCiphertext[]): readonly EncodedCi
   return [...row].sort((a, b) => compareCredentials(a.alpha, b.alpha) || compareCredentials(a.beta, b.beta))
 }
 
-/** Puts other rows in place of those of the questions for numbers. Undefined if a point of them is not valid. */
+/**
+ * Puts other rows in place of those of the questions for numbers. Undefined if a point of them is not valid.
+ */
 export function withNumbers(
   { ciphertexts }: EncryptedTally,
   questions: readonly AnyQuestion[],

@@ -1,6 +1,6 @@
 /**
- * Elections whose questions may be of any type of the specification (4.9). The types for homomorphic questions are narrower: every `Election` is an
- * `AnyElection`, and every `Ballot` an `AnyBallot`.
+ * Elections whose questions may be of any type of the specification (4.9). The types for homomorphic
+ * questions are narrower: every `Election` is an `AnyElection`, and every `Ballot` an `AnyBallot`.
  */
 import type { Ballot, Election, EncodedCiphertext, EncryptedAnswer, Proof, Question } from '../types.ts'
 
@@ -19,7 +19,9 @@ export interface NumbersQuestion {
   readonly type: 'NonHomomorphic'
   readonly question: string
   readonly answers: readonly string[]
-  /** Any JSON, exactly as it is written in the election. The official server names the counting method in it. */
+  /**
+   * Any JSON, exactly as it is written in the election. The official server names the counting method in it.
+   */
   readonly extra?: string
 }
 

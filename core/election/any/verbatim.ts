@@ -4,7 +4,10 @@ import { type Cursor, endOfLeaf, noteFault, parseJson, QUOTE, type Shape, shapeO
 const OPENING = '[{'
 const CLOSING = ']}'
 
-/** Any JSON value of at most `maxLength` UTF-16 units. The value is its exact text, so that writing it gives the same bytes. */
+/**
+ * Any JSON value of at most `maxLength` UTF-16 units. The value is its exact text, so that writing it gives
+ * the same bytes.
+ */
 export function verbatimShape(maxLength: number): Shape<string> {
   return shapeOf({
     scan: (cursor) => {

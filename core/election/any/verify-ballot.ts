@@ -1,4 +1,7 @@
-/** Verifies ballots with answers to questions of any type (specification 4.11 to 4.17), except for the checks that need the roll. */
+/**
+ * Verifies ballots with answers to questions of any type (specification 4.11 to 4.17), except for the checks
+ * that need the roll.
+ */
 import { ok, type Result, toHex } from '../../base/index.ts'
 import { arithmetic } from '../../crypto/index.ts'
 import { ballotText } from '../answer-proofs.ts'
@@ -21,8 +24,8 @@ import { listsProblems } from './verify-lists.ts'
 import { numbersProblems } from './verify-numbers.ts'
 
 /**
- * The problems of each ballot; empty if it is valid. If it is for another election or has another shape, that is the only one. Many ballots together cost less
- * than one by one.
+ * The problems of each ballot; empty if it is valid. If it is for another election or has another shape, that
+ * is the only one. Many ballots together cost less than one by one.
  */
 export function anyBallotProblems(
   election: AnyElection,

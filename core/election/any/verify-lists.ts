@@ -1,4 +1,6 @@
-/** Verifies the proofs of answers about lists (specification 4.11.2; `lists-proofs.ts` has their statements). */
+/**
+ * Verifies the proofs of answers about lists (specification 4.11.2; `lists-proofs.ts` has their statements).
+ */
 import { toHex } from '../../base/index.ts'
 import {
   arithmetic,
@@ -47,7 +49,10 @@ export function listsProblems(key: Point, s0: string, answer: ListsAnswer): read
     : [...problems, { code: 'nonzero-proof', detail: 'does not prove that a candidate is chosen' }]
 }
 
-/** Verifies that a ciphertext does not hold 0: A1 = alpha^t1 g^t2 and A2 = beta^t1 y^t2 A0^challenge, where A0 is not neutral. */
+/**
+ * Verifies that a ciphertext does not hold 0: A1 = alpha^t1 g^t2 and A2 = beta^t1 y^t2 A0^challenge, where A0
+ * is not neutral.
+ */
 function isNonzero(
   key: Point,
   text: string,

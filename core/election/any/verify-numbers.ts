@@ -1,7 +1,9 @@
 /**
- * Verifies answers of numbers (specification 4.11.3): the voter knows the randomness r of alpha = g^r. So nobody can copy the answer of somebody else.
+ * Verifies answers of numbers (specification 4.11.3): the voter knows the randomness r of alpha = g^r. So
+ * nobody can copy the answer of somebody else.
  *
- * The specification binds the proof to `S`, which has the ciphertexts. The official tool binds it to `S0`, which has none (tried).
+ * The specification binds the proof to `S`, which has the ciphertexts. The official tool binds it to `S0`,
+ * which has none (tried).
  */
 import { concatAll, toHex } from '../../base/index.ts'
 import { arithmetic, GOOD_POINT, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'

@@ -1,19 +1,23 @@
 /**
- * The audit of an archive (specification 3.5): verifies everything that can be verified without a secret, and reports each failing check with its place.
+ * The audit of an archive (specification 3.5): verifies everything that can be verified without a secret, and
+ * reports each failing check with its place.
  *
- * It is stricter than the official tool. That tool's `election verify` (releases 3.0 to 3.3.0) accepts archives with forged, copied, dropped
- * and late ballots, and does not count these ballots. The audit accepts a growing archive and notes its missing parts.
+ * It is stricter than the official tool. That tool's `election verify` (releases 3.0 to 3.3.0) accepts
+ * archives with forged, copied, dropped and late ballots, and does not count these ballots. The audit accepts
+ * a growing archive and notes its missing parts.
  *
- * An archive alone does not prove its decryptions (`factors.ts`). The audit takes their proofs from a second file.
+ * An archive alone does not prove its decryptions (`factors.ts`). The audit takes their proofs from a second
+ * file.
  *
  * An audit of one archive cannot detect the following changes, because the changed archive is valid, too:
  * - another timestamp in the header, which no hash covers;
- * - a missing ballot that did not count (because the voter replaced it), or another order of ballots of different voters; before the tally,
- *   any missing ballot;
+ * - a missing ballot that did not count (because the voter replaced it), or another order of ballots of
+ *   different voters; before the tally, any missing ballot;
  * - another credential or weight of a voter who did not vote;
  * - before the first ballot, any change of the election and its roll;
  * - another trustee as the author of a shuffle, if that trustee did not shuffle.
- * All of them change the head of the board. Therefore validators certify its heads as it grows, and `compareArchives` compares two copies.
+ * All of them change the head of the board. Therefore validators certify its heads as it grows, and
+ * `compareArchives` compares two copies.
  */
 import { weightRefusal } from '../roll.ts'
 import { type ByteSource, sourceOf } from '../tar.ts'
@@ -37,9 +41,14 @@ export interface Audit extends Omit<BallotAudit, 'counted' | 'dropRoll'> {
   readonly head: BoardEnd | undefined
   /** Where the roll is, if there is a usable one. */
   readonly roll: FilePlace | undefined
-  /** Takes the result of `findBadCredential` for this roll. Without `rollElsewhere`, the audit has called that itself. */
+  /**
+   * Takes the result of `findBadCredential` for this roll. Without `rollElsewhere`, the audit has called that
+   * itself.
+   */
   judgeRoll(bad: BadCredential | undefined): void
-  /** The report, after every ballot has been examined. `proofs` is the content of the file of factor proofs. */
+  /**
+   * The report, after every ballot has been examined. `proofs` is the content of the file of factor proofs.
+   */
   report(proofs?: Uint8Array): AuditReport
 }
 
@@ -51,9 +60,9 @@ export interface AuditHelp {
 }
 
 /**
- * Verifies an archive, complete or still growing. `verify` can replace the verification of ballots, and answers like
- * `verifyBallots`. `proofs` is the content of the file of factor proofs; without it, the report names `unproven`
- * trustees.
+ * Verifies an archive, complete or still growing. `verify` can replace the verification of ballots, and
+ * answers like `verifyBallots`. `proofs` is the content of the file of factor proofs; without it, the report
+ * names `unproven` trustees.
  */
 export function auditArchive(
   archive: Uint8Array | ByteSource,

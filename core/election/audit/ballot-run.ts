@@ -1,29 +1,40 @@
 /**
- * Finds the ballots that come one after the other right after the first event of an archive, each as its data file and its event. Sound archives have all their
- * ballots there. Only four bytes are kept of each ballot, because everything else can be read again.
+ * Finds the ballots that come one after the other right after the first event of an archive, each as its data
+ * file and its event. Sound archives have all their ballots there. Only four bytes are kept of each ballot,
+ * because everything else can be read again.
  */
 import { fromUtf8 } from '../../base/index.ts'
 import { isBallotAfter, parseEvent } from '../events.ts'
 import { type ByteSource, TAR_BLOCK_BYTES } from '../tar.ts'
 import { hashOf, type PlainFile } from './plain-files.ts'
 
-/** Ballots whose events follow from each other, and from the event before them. Their heights begin with 1. */
+/**
+ * Ballots whose events follow from each other, and from the event before them. Their heights begin with 1.
+ */
 export interface BallotRun {
-  /** The number of the first data file. The event of the first ballot comes next, then the data file of the second one. */
+  /**
+   * The number of the first data file. The event of the first ballot comes next, then the data file of the
+   * second one.
+   */
   readonly from: number
   /** For each ballot, the block of the archive with the header of its data file. */
   readonly headers: Uint32Array
 }
 
 export interface RunFinder {
-  /** Takes the next file of the archive. Returns false if it does not belong to the run, and then neither does the file that `left` returns. */
+  /**
+   * Takes the next file of the archive. Returns false if it does not belong to the run, and then neither does
+   * the file that `left` returns.
+   */
   take(file: PlainFile): boolean
   /** Returns the last data file if its event has not come, and forgets it. */
   left(): PlainFile | undefined
   found(): BallotRun
 }
 
-/** A ballot has the headers of its two files and at least a block of its event. Its data file may be empty. */
+/**
+ * A ballot has the headers of its two files and at least a block of its event. Its data file may be empty.
+ */
 const LEAST_BLOCKS = 3
 
 export function createRunFinder(source: ByteSource): RunFinder {

@@ -1,9 +1,10 @@
 /**
- * A11 to A14: the ballots, including those that a later ballot of the same credential replaced. First, each ballot's credential is read, to know
- * which ballots will count. Then the caller examines them (`examine.ts`) in any order.
+ * A11 to A14: the ballots, including those that a later ballot of the same credential replaced. First, each
+ * ballot's credential is read, to know which ballots will count. Then the caller examines them (`examine.ts`)
+ * in any order.
  *
- * Every proof covers the credential, so a copied ballot is invalid (T03, T04). Equal ciphertexts alone are valid, because a voter with two
- * credentials can use the same randomness for both.
+ * Every proof covers the credential, so a copied ballot is invalid (T03, T04). Equal ciphertexts alone are
+ * valid, because a voter with two credentials can use the same randomness for both.
  */
 import { assert, fromUtf8, toHex } from '../../base/index.ts'
 import { numbersRows, withNumbers } from '../any/tally.ts'

@@ -1,9 +1,10 @@
 /**
  * A01 to A06: the archive, its files and its chain of events (specification 4.4), without the payloads.
  *
- * Stricter than the official tool: heights increase by one from 0, the types of events have one order, nothing follows the Result, and exactly
- * one event refers to each data file and comes after it. A file that no event needs is as wrong as a missing one, because someone could claim
- * that it is part of the board. If two events have equal data, the archive has a file for each.
+ * Stricter than the official tool: heights increase by one from 0, the types of events have one order,
+ * nothing follows the Result, and exactly one event refers to each data file and comes after it. A file that
+ * no event needs is as wrong as a missing one, because someone could claim that it is part of the board. If
+ * two events have equal data, the archive has a file for each.
  */
 import { assert, fromUtf8, sha256Hex, sha256HexOf, toHex } from '../../base/index.ts'
 import { type ArchiveFile, nameOf } from '../archive.ts'
@@ -40,12 +41,21 @@ export interface Board {
   eventAt(index: number): PlacedEvent
   /** The same by the number of its ballot. */
   eventOf(ballot: number): PlacedEvent
-  /** Takes the data file of a ballot. Returns false if only {@link takeFile} can do that, because the ballot is not in the run or its file is taken. */
+  /**
+   * Takes the data file of a ballot. Returns false if only {@link takeFile} can do that, because the ballot
+   * is not in the run or its file is taken.
+   */
   takeBallot(ballot: number): boolean
-  /** The number of the data file that an event refers to. A06 fails if the file is missing, comes later, or belongs to another event. */
+  /**
+   * The number of the data file that an event refers to. A06 fails if the file is missing, comes later, or
+   * belongs to another event.
+   */
   takeFile(hash: Uint8Array, by: PlacedEvent, what: string): number | undefined
   takeText(hash: Uint8Array, by: PlacedEvent, what: string): string | undefined
-  /** A02 fails for each of the files from..to-1 that is not named by the hash of its content. No other check depends on this one. */
+  /**
+   * A02 fails for each of the files from..to-1 that is not named by the hash of its content. No other check
+   * depends on this one.
+   */
   checkNames(from: number, to: number): void
   /** A06 fails for every data file that no event has taken. */
   reportUnused(): void

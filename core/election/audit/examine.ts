@@ -32,7 +32,10 @@ export interface BallotsSeen {
 
 export type Verify = typeof verifyBallots
 
-/** Returns a function that examines the ballots from..to-1. Without `verify`, it proves good ballots together from their texts, and faster with hints. */
+/**
+ * Returns a function that examines the ballots from..to-1. Without `verify`, it proves good ballots together
+ * from their texts, and faster with hints.
+ */
 export function createExaminer(
   work: BallotWork,
   verify?: Verify,
@@ -81,7 +84,10 @@ export function createExaminer(
 
 const NO_BYTES = new Uint8Array()
 
-/** Returns how ballots with answers to these questions are read. If the questions are unknown, answers may be of any type. */
+/**
+ * Returns how ballots with answers to these questions are read. If the questions are unknown, answers may be
+ * of any type.
+ */
 export function ballotParser(
   questions: readonly AnyQuestion[] | undefined,
 ): (json: string) => Result<AnyBallot, { readonly code: string; readonly detail: string }> {

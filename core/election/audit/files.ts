@@ -1,6 +1,6 @@
 /**
- * Lists the files of an archive without their contents, which are read again when needed. The ballots of a sound archive take four bytes each (`ballot-run.ts`), and any
- * other file takes some 50.
+ * Lists the files of an archive without their contents, which are read again when needed. The ballots of a
+ * sound archive take four bytes each (`ballot-run.ts`), and any other file takes some 50.
  */
 import { equalBytes, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { type ArchiveFile, archiveParts, nameOf } from '../archive.ts'
@@ -30,7 +30,10 @@ export interface FilePlace {
 
 const HASH_BYTES = 32
 const FIRST_FILES = 1024
-/** Slots that are searched for one name. Real hashes are spread evenly and need less than a quarter of this. The limit stops names that were made to collide. */
+/**
+ * Slots that are searched for one name. Real hashes are spread evenly and need less than a quarter of this.
+ * The limit stops names that were made to collide.
+ */
 const MAX_STEPS = 1024
 const NO_RUN: BallotRun = { from: 0, headers: new Uint32Array() }
 
@@ -116,7 +119,10 @@ function withRun(source: ByteSource, others: FileTable, run: BallotRun): FileTab
 
 interface GrowingTable {
   readonly files: FileTable
-  /** Adds the next file. `twice`: there is an event with this name. `crowded`: the search for a slot takes too long. */
+  /**
+   * Adds the next file. `twice`: there is an event with this name. `crowded`: the search for a slot takes too
+   * long.
+   */
   add(file: Pick<PlainFile, 'hash' | 'kind' | 'at' | 'length'>): 'new' | 'twice' | 'crowded'
 }
 

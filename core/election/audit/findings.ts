@@ -1,4 +1,6 @@
-/** The numbers and names of an audit's checks, and the findings for each. A number never changes its meaning. */
+/**
+ * The numbers and names of an audit's checks, and the findings for each. A number never changes its meaning.
+ */
 import { MAX_AUDIT_PLACES } from '../limits.ts'
 import type { AuditCheck } from './report.ts'
 

@@ -1,6 +1,6 @@
 /**
- * How an audit reads what depends on the questions. Archives with homomorphic questions only are read like the ledger reads its own, and any others by
- * `core/election/any/`.
+ * How an audit reads what depends on the questions. Archives with homomorphic questions only are read like
+ * the ledger reads its own, and any others by `core/election/any/`.
  */
 import type { Result } from '../../base/index.ts'
 import { type AnyResult, parseAnyDecryption, parseAnyResult, parseAnyTally } from '../any/tally-json.ts'

@@ -1,9 +1,10 @@
 /**
- * A file of hints for an archive: the accelerators of its ballots (`accelerator.ts`), with which an audit verifies many ballots at once. Nobody has to trust the
- * file: a ballot whose accelerator is missing or wrong is verified like one without hints.
+ * A file of hints for an archive: the accelerators of its ballots (`accelerator.ts`), with which an audit
+ * verifies many ballots at once. Nobody has to trust the file: a ballot whose accelerator is missing or wrong
+ * is verified like one without hints.
  *
- * The file begins with 16 bytes of text and the hash of the election's JSON. The accelerators follow in the order of the ballots. All have the same length. A ballot
- * without one, because it is invalid, has zeros.
+ * The file begins with 16 bytes of text and the hash of the election's JSON. The accelerators follow in the
+ * order of the ballots. All have the same length. A ballot without one, because it is invalid, has zeros.
  */
 import { concat, equalBytes, fromUtf8, utf8 } from '../../base/index.ts'
 import { accelerateBallot, acceleratorBytes } from '../accelerator.ts'
@@ -34,7 +35,10 @@ export interface HintMaker {
   make(from: number, to: number): Uint8Array
 }
 
-/** Undefined if the election cannot be read, or has questions whose ballots have no accelerators: lists, rankings and grades. */
+/**
+ * Undefined if the election cannot be read, or has questions whose ballots have no accelerators: lists,
+ * rankings and grades.
+ */
 export function createHintMaker(work: BallotWork): HintMaker | undefined {
   const parsed = parseAnyElection(work.election ?? '')
   const election = parsed.ok ? parsed.value : undefined

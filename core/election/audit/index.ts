@@ -1,4 +1,7 @@
-/** The audit and what its result says, so that a process that only audits loads one small file (`npm run build`). */
+/**
+ * The audit and what its result says, so that a process that only audits loads one small file
+ * (`npm run build`).
+ */
 export { isLists } from '../any/types.ts'
 export { choiceNames } from '../questions.ts'
 export { addCounts } from '../result.ts'

@@ -1,12 +1,14 @@
 /**
- * A15 to A18: from the end of the voting to the result (specification 4.18 to 4.21), as far as the archive goes.
+ * A15 to A18: from the end of the voting to the result (specification 4.18 to 4.21), as far as the archive
+ * goes.
  *
- * The audit checks each logarithm by [m]G = P instead of computing it, so it needs no table. It verifies decryptions against the tally in the
- * archive, so that each check stands for itself. A15 checks that this tally is the right one.
+ * The audit checks each logarithm by [m]G = P instead of computing it, so it needs no table. It verifies
+ * decryptions against the tally in the archive, so that each check stands for itself. A15 checks that this
+ * tally is the right one.
  *
- * From release 3.3.0 on, the official server keeps decryptions with wrong proofs that members of a threshold sent. They do no harm if enough
- * others are right, so the audit notes them and leaves them out of the result. Wrong decryptions of other trustees fail, and so do those of
- * the wrong shape.
+ * From release 3.3.0 on, the official server keeps decryptions with wrong proofs that members of a threshold
+ * sent. They do no harm if enough others are right, so the audit notes them and leaves them out of the
+ * result. Wrong decryptions of other trustees fail, and so do those of the wrong shape.
  */
 import type { Point } from '../../crypto/index.ts'
 import { exchangedCredentials, exchangeIn } from '../any/exchange.ts'
@@ -35,7 +37,10 @@ export interface AuditedOutcome extends Pick<AuditReport, 'unproven' | 'irregula
   readonly credentials?: readonly Uint8Array[]
 }
 
-/** Verifies tally, decryptions and result. `proofs` is the content of the file of factor proofs, if there is one. */
+/**
+ * Verifies tally, decryptions and result. `proofs` is the content of the file of factor proofs, if there is
+ * one.
+ */
 export function auditOutcome(
   board: Board,
   setup: SetupParts,

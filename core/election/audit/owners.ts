@@ -1,4 +1,7 @@
-/** Remembers an event for each data file, by their numbers among the files of an archive. The ballots of a run have their own events and take no memory. */
+/**
+ * Remembers an event for each data file, by their numbers among the files of an archive. The ballots of a run
+ * have their own events and take no memory.
+ */
 import type { FileTable } from './files.ts'
 
 export interface Owners {

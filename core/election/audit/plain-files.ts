@@ -1,6 +1,7 @@
 /**
- * Lists the files of an archive from the bytes of their headers, without making a text of any name. That takes a fifth of the time of `archiveParts`, which reads all
- * archives that are not plain and says what is wrong with them.
+ * Lists the files of an archive from the bytes of their headers, without making a text of any name. That
+ * takes a fifth of the time of `archiveParts`, which reads all archives that are not plain and says what is
+ * wrong with them.
  */
 import { equalBytes, fromHex, fromUtf8, hexDigit } from '../../base/index.ts'
 import { archiveParts, nameOf } from '../archive.ts'
@@ -8,7 +9,10 @@ import { archiveHeaderJson } from '../events.ts'
 import { MAX_ARCHIVE_FILE_BYTES, MAX_ARCHIVE_FILES } from '../limits.ts'
 import { type ByteSource, TAR_BLOCK_BYTES, tarFrame } from '../tar.ts'
 
-/** Offsets in a header: the end of the hash in the name, the first letter of the kind, the digits of the size and those of the checksum. */
+/**
+ * Offsets in a header: the end of the hash in the name, the first letter of the kind, the digits of the size
+ * and those of the checksum.
+ */
 const [HASH_END, KIND_AT, SIZE_AT, SIZE_END, SUM_AT, SUM_END] = [64, 65, 124, 135, 148, 154]
 const ZERO = 0x30
 const KINDS = ['data', 'event'] as const
@@ -26,7 +30,10 @@ export interface PlainFile {
   readonly length: number
 }
 
-/** Passes on the files of an archive in order. Returns false at the first one that is not plain, or for which `take` returns false. */
+/**
+ * Passes on the files of an archive in order. Returns false at the first one that is not plain, or for which
+ * `take` returns false.
+ */
 export function readPlainFiles(source: ByteSource, take: (file: PlainFile) => boolean): boolean {
   const first = archiveParts(source).next().value
   if (first?.ok !== true || first.value.kind !== 'header') return false
@@ -50,7 +57,10 @@ export function readPlainFiles(source: ByteSource, take: (file: PlainFile) => bo
   return true
 }
 
-/** Reads the header at this offset of an archive that was found to be plain. `end` is where the next header is. */
+/**
+ * Reads the header at this offset of an archive that was found to be plain. `end` is where the next header
+ * is.
+ */
 export function fileWithHeader(
   source: ByteSource,
   header: number,
@@ -68,7 +78,10 @@ export function hashOf(digits: Uint8Array): Uint8Array {
 
 const padded = (size: number): number => Math.ceil(size / TAR_BLOCK_BYTES) * TAR_BLOCK_BYTES
 
-/** Returns a function that writes the hash in the name of a file and returns its size, or -1 if its header is not the one that a tar has for it. */
+/**
+ * Returns a function that writes the hash in the name of a file and returns its size, or -1 if its header is
+ * not the one that a tar has for it.
+ */
 function createHeaderReader(
   kind: (typeof KINDS)[number],
   time: number,

@@ -1,7 +1,7 @@
 /**
- * The file of factor proofs (`factor-proof.ts`), which lies beside an archive because Belenios' format has no place for
- * them. docs/protocol.md defines it. It needs no signature, because each proof is verified against the archive. Its
- * checksum only keeps accidental damage from looking like the fault of a trustee.
+ * The file of factor proofs (`factor-proof.ts`), which lies beside an archive because Belenios' format has no
+ * place for them. docs/protocol.md defines it. It needs no signature, because each proof is verified against
+ * the archive. Its checksum only keeps accidental damage from looking like the fault of a trustee.
  */
 import {
   fromHex,
@@ -56,7 +56,9 @@ export function encodeProofsFile(proofs: FactorProofs): Uint8Array {
   return utf8(`${JSON.stringify(proofsJson(proofs))}\n`)
 }
 
-/** Reads any bytes. The detail of a refusal is a whole sentence about the file. Does not verify the proofs. */
+/**
+ * Reads any bytes. The detail of a refusal is a whole sentence about the file. Does not verify the proofs.
+ */
 export function decodeProofsFile(bytes: Uint8Array): Result<FactorProofs, Refusal<'proofs-malformed'>> {
   const fault = (what: string): Result<never, Refusal<'proofs-malformed'>> =>
     refuse('proofs-malformed', `the file of proofs ${what}`)

@@ -1,6 +1,8 @@
 /**
- * Proves that ballots are good from their texts, many at once, without naming the faults of others. With hints (`hints.ts`), random sums cover all equations of a group
- * (`verify-accelerated.ts`). Without them, or if they are wrong, each commitment is computed and hashed. Both ways only prove ballots that `verifyBallot` accepts.
+ * Proves that ballots are good from their texts, many at once, without naming the faults of others. With
+ * hints (`hints.ts`), random sums cover all equations of a group (`verify-accelerated.ts`). Without them, or
+ * if they are wrong, each commitment is computed and hashed. Both ways only prove ballots that `verifyBallot`
+ * accepts.
  */
 import {
   arithmetic,
@@ -18,7 +20,10 @@ import type { Election } from '../types.ts'
 import { areHintsOf, HINTS_HEAD_BYTES } from './hints.ts'
 import { BALLOTS_AT_ONCE, type BallotWork, ballotWeight } from './work.ts'
 
-/** A file of hints, and the randomness with which they are checked. An attacker who can predict it can pass invalid ballots. */
+/**
+ * A file of hints, and the randomness with which they are checked. An attacker who can predict it can pass
+ * invalid ballots.
+ */
 export interface Hints {
   readonly source: ByteSource
   readonly random: Random
@@ -31,7 +36,10 @@ export interface Proven {
   readonly sums: readonly Uint8Array[]
 }
 
-/** Returns a function that proves the good ones among the ballots from `from` on, given their texts. Hints for another election are ignored. */
+/**
+ * Returns a function that proves the good ones among the ballots from `from` on, given their texts. Hints for
+ * another election are ignored.
+ */
 export function createProver(
   work: BallotWork,
   election: Election,
@@ -61,7 +69,10 @@ export function createProver(
   }
 }
 
-/** Divides the ballots that are not proven yet into groups of at most `most` that the arithmetic has memory for. */
+/**
+ * Divides the ballots that are not proven yet into groups of at most `most` that the arithmetic has memory
+ * for.
+ */
 function groupsOf(
   plan: BallotPlan,
   from: number,

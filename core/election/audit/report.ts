@@ -14,7 +14,9 @@ export interface AuditCheck {
 /** The detail of a check that passed, about a part that a growing archive does not have yet. */
 export const NOT_YET = 'not there yet'
 
-/** Whether the detail of a check that passed only says that something does not exist yet. Any other is a note. */
+/**
+ * Whether the detail of a check that passed only says that something does not exist yet. Any other is a note.
+ */
 export function isNotYet(detail: string): boolean {
   return detail.startsWith(NOT_YET)
 }
@@ -29,7 +31,10 @@ export type QuestionOutcome =
       readonly question: ListsQuestion
       readonly votes?: readonly (readonly bigint[])[]
     }
-  /** The numbers that each voter gave, in an order that says nothing about the voters. Only the counting method knows which are valid. */
+  /**
+   * The numbers that each voter gave, in an order that says nothing about the voters. Only the counting
+   * method knows which are valid.
+   */
   | {
       readonly type: 'NonHomomorphic'
       readonly question: NumbersQuestion
@@ -50,12 +55,23 @@ export interface AuditReport {
   readonly questions: readonly Question[]
   /** Every question in order, of any type. */
   readonly outcomes: readonly QuestionOutcome[]
-  /** The credentials that come out of an exchange (`any/exchange.ts`), in the order of a roll. Only if the archive is of a tallied exchange. */
+  /**
+   * The credentials that come out of an exchange (`any/exchange.ts`), in the order of a roll. Only if the
+   * archive is of a tallied exchange.
+   */
   readonly credentials?: readonly Uint8Array[]
-  /** The trustees, by their numbers, whose decryptions came without a factor proof. Absent if there are none. */
+  /**
+   * The trustees, by their numbers, whose decryptions came without a factor proof. Absent if there are none.
+   */
   readonly unproven?: readonly number[]
-  /** The decrypted rankings and grades that no honest device writes. They are counted if a decryption is unproven. */
+  /**
+   * The decrypted rankings and grades that no honest device writes. They are counted if a decryption is
+   * unproven.
+   */
   readonly irregular?: number
-  /** Every check in order. A failing check appears once for each place where it fails, up to a limit that the report states. */
+  /**
+   * Every check in order. A failing check appears once for each place where it fails, up to a limit that the
+   * report states.
+   */
   readonly checks: readonly AuditCheck[]
 }

@@ -1,4 +1,7 @@
-/** The roll of an archive, which stays there: an audit reads its lines several times instead of remembering them. */
+/**
+ * The roll of an archive, which stays there: an audit reads its lines several times instead of remembering
+ * them.
+ */
 import { fromUtf8, ok, type Result, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import { parseEvent, parseSetup } from '../events.ts'
@@ -43,7 +46,10 @@ export interface BadCredential {
   readonly refused: Result<never, RollRefusal>
 }
 
-/** Finds the first bad credential of a roll. `share` and `of` divide the pieces among threads: of the answers of all shares, the one with the lowest piece is right. */
+/**
+ * Finds the first bad credential of a roll. `share` and `of` divide the pieces among threads: of the answers
+ * of all shares, the one with the lowest piece is right.
+ */
 export function findBadCredential(roll: ByteSource, share = 0, of = 1): BadCredential | undefined {
   let [number, line] = [0, 0]
   let last: Uint8Array | undefined
@@ -59,10 +65,16 @@ export function findBadCredential(roll: ByteSource, share = 0, of = 1): BadCrede
   return undefined
 }
 
-/** The data files before the first event: the election, the trustees, the roll with or without its certificate, and their hashes. */
+/**
+ * The data files before the first event: the election, the trustees, the roll with or without its
+ * certificate, and their hashes.
+ */
 const FIRST_FILES = 5
 
-/** Finds the roll by the first files of an archive, so that other threads can check it while this one lists the rest. Undefined if these files are unusual. */
+/**
+ * Finds the roll by the first files of an archive, so that other threads can check it while this one lists
+ * the rest. Undefined if these files are unusual.
+ */
 export function findRoll(archive: ByteSource): FilePlace | undefined {
   const places = new Map<string, FilePlace>()
   const textOf = (place: FilePlace | undefined): string =>

@@ -1,4 +1,7 @@
-/** A07 to A10: the election, the roll and the trustees, which are fixed before the first ballot (specification 4.10). */
+/**
+ * A07 to A10: the election, the roll and the trustees, which are fixed before the first ballot (specification
+ * 4.10).
+ */
 import type { Result } from '../../base/index.ts'
 import { parseAnyElection } from '../any/election.ts'
 import type { AnyElection } from '../any/types.ts'
@@ -40,7 +43,8 @@ export function auditSetup(board: Board, findings: Findings): SetupParts {
   if (roll === undefined) failMissing('the roll', 'A08')
   const trustees = readTrustees(file(setup.value.trustees, 'the trustees', 'A09'), findings)
   const { credentials_certificate: certificate } = setup.value
-  // Only the holder of the credential server's seed can verify this certificate. The official tool does not read it either.
+  // Only the holder of the credential server's seed can verify this certificate. The official tool does not
+  // read it either.
   if (certificate !== undefined && file(certificate, "the roll's certificate", 'A08') !== undefined)
     findings.note(
       'A08',

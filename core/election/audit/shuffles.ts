@@ -1,11 +1,14 @@
 /**
- * A19 and A20: the shuffles of ballots whose numbers become public one by one (specification 4.19), so that nobody knows whose they are.
+ * A19 and A20: the shuffles of ballots whose numbers become public one by one (specification 4.19), so that
+ * nobody knows whose they are.
  *
- * Stricter than the official tool, which accepts a shuffle of a trustee that does not exist, two of one trustee, and a decryption before the end of the
- * shuffles. No proof says who shuffled: another archive is valid, too, in which one is said to be of a trustee that did not shuffle.
+ * Stricter than the official tool, which accepts a shuffle of a trustee that does not exist, two of one
+ * trustee, and a decryption before the end of the shuffles. No proof says who shuffled: another archive is
+ * valid, too, in which one is said to be of a trustee that did not shuffle.
  *
- * Somebody who knows the orders of all shuffles knows who voted what. If those who shuffled could also decrypt together, they could have decrypted the ballots
- * anyway. Elections of the official tool often have fewer shuffles. Their result is as good, so the audit notes this.
+ * Somebody who knows the orders of all shuffles knows who voted what. If those who shuffled could also
+ * decrypt together, they could have decrypted the ballots anyway. Elections of the official tool often have
+ * fewer shuffles. Their result is as good, so the audit notes this.
  */
 import { listText } from '../../base/index.ts'
 import { encodeRow, withNumbers } from '../any/tally.ts'
@@ -23,7 +26,10 @@ import type { SetupParts } from './setup.ts'
 
 type Rows = readonly (readonly EncodedCiphertext[])[]
 
-/** Verifies the shuffles, and returns the tally that the trustees decrypt: with the ciphertexts of the last shuffle. */
+/**
+ * Verifies the shuffles, and returns the tally that the trustees decrypt: with the ciphertexts of the last
+ * shuffle.
+ */
 export function auditShuffles(
   board: Board,
   { election, trustees }: SetupParts,

@@ -1,6 +1,6 @@
 /**
- * Finds the voter of each ballot by the credentials on the roll. Neither list of credentials is kept in memory: the ballots' are sorted some at a time, and compared with
- * the roll, which has the same order.
+ * Finds the voter of each ballot by the credentials on the roll. Neither list of credentials is kept in
+ * memory: the ballots' are sorted some at a time, and compared with the roll, which has the same order.
  */
 import { assert } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
@@ -16,7 +16,10 @@ export const NONE = -1
 /** Ballots whose credentials are in memory at once: 12 MB. The roll is read once for each such group. */
 const BALLOTS_AT_ONCE: number = 2 ** 18
 
-/** Returns the line of each ballot's credential on the roll, or NONE. The roll must be sorted, or the answer is wrong. */
+/**
+ * Returns the line of each ballot's credential on the roll, or NONE. The roll must be sorted, or the answer
+ * is wrong.
+ */
 export function findVoters(work: BallotWork, roll: ByteSource, atOnce: number = BALLOTS_AT_ONCE): Int32Array {
   const count = ballotCount(work)
   const voters = new Int32Array(count).fill(NONE)

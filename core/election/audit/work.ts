@@ -1,4 +1,7 @@
-/** Which ballots an audit examines, and where they are in the archive. Everything except the archive can be copied to other threads. */
+/**
+ * Which ballots an audit examines, and where they are in the archive. Everything except the archive can be
+ * copied to other threads.
+ */
 import { sha256Hex, toHex } from '../../base/index.ts'
 import type { AnyElection } from '../any/types.ts'
 import { type ArchiveEntry, nameOf } from '../archive.ts'
@@ -9,19 +12,31 @@ export interface BallotWork {
   readonly archive: ByteSource
   /** The election's JSON. If it is undefined, only the form of ballots is checked. */
   readonly election: string | undefined
-  /** For each ballot in order, the block of the archive with the header of its data file. 0: the ballot is missing. */
+  /**
+   * For each ballot in order, the block of the archive with the header of its data file. 0: the ballot is
+   * missing.
+   */
   readonly headers: Uint32Array
   /** The weight of each ballot that counts, and 0 for the others. */
   readonly weights: Uint8Array | Float64Array
-  /** The number of the first ballots whose files are in a run (`ballot-run.ts`). The names of these files are checked with the ballots. */
+  /**
+   * The number of the first ballots whose files are in a run (`ballot-run.ts`). The names of these files are
+   * checked with the ballots.
+   */
   readonly inRun: number
 }
 
-/** Ballots that are verified together, because they share arithmetic. Progress is reported after each group. With hints, larger groups are faster. */
+/**
+ * Ballots that are verified together, because they share arithmetic. Progress is reported after each group.
+ * With hints, larger groups are faster.
+ */
 export const BALLOTS_AT_ONCE = 16
 export const BALLOTS_WITH_HINTS = 256
 
-/** Creates the work for `count` ballots, of which the first ones are in a run with these headers. Threads share its lists if the platform allows it. */
+/**
+ * Creates the work for `count` ballots, of which the first ones are in a run with these headers. Threads
+ * share its lists if the platform allows it.
+ */
 export function ballotWork(
   archive: ByteSource,
   election: AnyElection | undefined,
@@ -43,7 +58,10 @@ export function ballotCount({ headers }: Pick<BallotWork, 'headers'>): number {
   return headers.length
 }
 
-/** The JSON of a ballot, and its files that are not named by the hashes of their contents. Only ballots in the run have those. */
+/**
+ * The JSON of a ballot, and its files that are not named by the hashes of their contents. Only ballots in the
+ * run have those.
+ */
 export interface ReadBallot {
   readonly json: Uint8Array | undefined
   readonly misnamed: readonly string[]

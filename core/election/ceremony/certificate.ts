@@ -1,9 +1,11 @@
 /**
- * Certificates (specification 4.6.2): a member's two public keys, signed together with their context. So a certificate from another
- * ceremony, size, threshold or place is invalid here. Stricter than the specification: no key may be the neutral element.
+ * Certificates (specification 4.6.2): a member's two public keys, signed together with their context. So a
+ * certificate from another ceremony, size, threshold or place is invalid here. Stricter than the
+ * specification: no key may be the neutral element.
  *
- * A certificate does not prove that the member knows its decryption key. A member that publishes another's encryption key as its own can
- * neither read its shares nor complain about them. It gains nothing, because every share is signed and fits only one index.
+ * A certificate does not prove that the member knows its decryption key. A member that publishes another's
+ * encryption key as its own can neither read its shares nor complain about them. It gains nothing, because
+ * every share is signed and fits only one index.
  */
 import { assert, bigEndian } from '../../base/index.ts'
 import { GENERATOR, modOrder, multiplySecrets, type Point, type Random, sha256 } from '../../crypto/index.ts'
@@ -23,13 +25,19 @@ const FORM = compactForm('certificate', 'certificate-malformed', {
 const SEED_CHARACTERS = 22
 const SEED_SOURCE_BYTES = 64
 
-/** Derives a seed of 22 base58 characters from 64 uniform secret bytes. They are the last digits of a 512-bit number, the lowest one first, so their bias is below 2^-380. */
+/**
+ * Derives a seed of 22 base58 characters from 64 uniform secret bytes. They are the last digits of a 512-bit
+ * number, the lowest one first, so their bias is below 2^-380.
+ */
 export function trusteeSeedOf(bytes: Uint8Array): string {
   assert(bytes.length === SEED_SOURCE_BYTES, 'a seed is made of 64 bytes')
   return [...base58Digits(bigEndian(bytes), SEED_CHARACTERS)].reverse().join('')
 }
 
-/** The private keys that a member derives from its seed (4.6.1). A seed must serve only one attempt at one ceremony, because complaints publish messages that its decryption key opens. */
+/**
+ * The private keys that a member derives from its seed (4.6.1). A seed must serve only one attempt at one
+ * ceremony, because complaints publish messages that its decryption key opens.
+ */
 export function ceremonyKeys(seed: string): CeremonyKeys {
   const derived = (purpose: 'sk' | 'dk'): bigint => modOrder(bigEndian(sha256(`${purpose}|${seed}`)))
   return { signing: derived('sk'), decryption: derived('dk') }
@@ -49,7 +57,10 @@ export function createCertificate(
   return { verification, encryption, signature: signMessage(keys.signing, text, random) }
 }
 
-/** Whether a ceremony of this size and threshold is possible: 1 <= threshold <= size, within the limits of an audit. Never throws. */
+/**
+ * Whether a ceremony of this size and threshold is possible: 1 <= threshold <= size, within the limits of an
+ * audit. Never throws.
+ */
 export function isCeremonyContext({ size, threshold }: CeremonyContext): boolean {
   return (
     isIntegerUpTo(size, MAX_TRUSTEES) &&
@@ -61,7 +72,10 @@ export function isCeremonyContext({ size, threshold }: CeremonyContext): boolean
 const isIntegerUpTo = (value: number, max: number): boolean =>
   Number.isSafeInteger(value) && value >= 1 && value <= max
 
-/** Verifies that context and index are possible, that no key is neutral, and that the member signed. Never throws. */
+/**
+ * Verifies that context and index are possible, that no key is neutral, and that the member signed. Never
+ * throws.
+ */
 export function verifyCertificate(
   context: CeremonyContext,
   index: number,

@@ -1,7 +1,7 @@
 /**
- * Polynomials over Z_q and the commitments to their coefficients (specification 4.6.4 to 4.6.6): a_0, a_1, ... and A_k = g^(a_k), the
- * constant one first. Dealers evaluate the polynomial with {@link polynomialAt}; all others evaluate the commitments with {@link
- * commitmentAt}.
+ * Polynomials over Z_q and the commitments to their coefficients (specification 4.6.4 to 4.6.6): a_0, a_1,
+ * ... and A_k = g^(a_k), the constant one first. Dealers evaluate the polynomial with {@link polynomialAt};
+ * all others evaluate the commitments with {@link commitmentAt}.
  */
 import { assert, concat } from '../../base/index.ts'
 import {
@@ -27,13 +27,19 @@ export function polynomialAt(polynomial: readonly bigint[], index: number): bigi
   return polynomial.reduceRight((sum, coefficient) => modOrder(sum * x + coefficient), 0n)
 }
 
-/** g^f(index), for public points only. Horner's rule needs only small exponents, and is twenty times as fast as a sum of multiples. */
+/**
+ * g^f(index), for public points only. Horner's rule needs only small exponents, and is twenty times as fast
+ * as a sum of multiples.
+ */
 export function commitmentAt(coefficients: readonly Point[], index: number): Point {
   const x = BigInt(index)
   return coefficients.reduceRight((sum, coefficient) => multiply(sum, x).add(coefficient), IDENTITY)
 }
 
-/** The product over all dealers for each k, which commits to the sum of all polynomials. The first point is the sub-key. */
+/**
+ * The product over all dealers for each k, which commits to the sum of all polynomials. The first point is
+ * the sub-key.
+ */
 export function combinedCoefficients(all: readonly (readonly Point[])[]): readonly Point[] {
   const [first = [], ...others] = all
   assert(

@@ -1,7 +1,8 @@
 /**
- * Members' keys (specification 4.6.6). Member j decrypts with S_j, the sum of its shares. It publishes g^(S_j) with a proof of knowledge, which
- * shows that it has opened its shares, and its signature. Difference from the specification: members do not publish `private_key` (S_j,
- * encrypted to the member itself), because the ledger keeps the shares.
+ * Members' keys (specification 4.6.6). Member j decrypts with S_j, the sum of its shares. It publishes
+ * g^(S_j) with a proof of knowledge, which shows that it has opened its shares, and its signature. Difference
+ * from the specification: members do not publish `private_key` (S_j, encrypted to the member itself), because
+ * the ledger keeps the shares.
  */
 import { assert, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { type Point, pointToHex, type Random } from '../../crypto/index.ts'
@@ -18,7 +19,10 @@ const FORM = compactForm('member key', 'member-key-malformed', {
   signature: 'proof',
 })
 
-/** The data to verify a member's key: its verified certificate, its index from 1, and {@link combinedCoefficients} of all dealers. */
+/**
+ * The data to verify a member's key: its verified certificate, its index from 1, and
+ * {@link combinedCoefficients} of all dealers.
+ */
 export interface MemberKeyPlace {
   readonly certificate: TrusteeCertificate
   readonly index: number
@@ -31,7 +35,10 @@ export function createMemberKey(signing: bigint, share: bigint, random: Random):
   return { ...key, signature: signMessage(signing, pointToHex(key.publicKey), random) }
 }
 
-/** Verifies that the key is not neutral and follows from the coefficients, and that its proof and signature are valid. Never throws. */
+/**
+ * Verifies that the key is not neutral and follows from the coefficients, and that its proof and signature
+ * are valid. Never throws.
+ */
 export function verifyMemberKey(
   { certificate, index, combined }: MemberKeyPlace,
   key: TrusteePublicKey,

@@ -1,9 +1,11 @@
 /**
- * The public part of a dealer's polynomial (specification 4.6.4): the signed commitments to its coefficients, and a signature over all
- * certificates and these commitments, by which members know that all of them saw the same certificates.
+ * The public part of a dealer's polynomial (specification 4.6.4): the signed commitments to its coefficients,
+ * and a signature over all certificates and these commitments, by which members know that all of them saw the
+ * same certificates.
  *
- * Difference from the specification: dealers do not publish the field `polynomial` (the polynomial, encrypted to its own dealer), because a
- * trustee derives it again from its seed. Stricter than the specification: no commitment may be the neutral element.
+ * Difference from the specification: dealers do not publish the field `polynomial` (the polynomial, encrypted
+ * to its own dealer), because a trustee derives it again from its seed. Stricter than the specification: no
+ * commitment may be the neutral element.
  */
 import { assert, concat, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { decodePoint, POINT_BYTES, type Point, type Random } from '../../crypto/index.ts'
@@ -19,7 +21,10 @@ const SIGNATURES = compactForm('pair of signatures', 'polynomial-malformed', {
   certificatesSignature: 'proof',
 })
 
-/** Creates the public part of a polynomial. `polynomial` has `threshold` coefficients in 1..q-1, the constant one first. */
+/**
+ * Creates the public part of a polynomial. `polynomial` has `threshold` coefficients in 1..q-1, the constant
+ * one first.
+ */
 export function createPublicPolynomial(
   { context, certificates, index }: PolynomialPlace,
   keys: CeremonyKeys,
@@ -41,7 +46,10 @@ export function createPublicPolynomial(
   }
 }
 
-/** Verifies that there are `threshold` coefficients, none of them neutral, and that the dealer made both signatures. Never throws. */
+/**
+ * Verifies that there are `threshold` coefficients, none of them neutral, and that the dealer made both
+ * signatures. Never throws.
+ */
 export function verifyPublicPolynomial(
   { context, certificates, index }: PolynomialPlace,
   polynomial: PublicPolynomial,
@@ -70,7 +78,10 @@ export function encodePublicPolynomial(polynomial: PublicPolynomial): Uint8Array
   return concat(SIGNATURES.encode(polynomial), coefficientBytes(polynomial.coefficients))
 }
 
-/** Decodes a polynomial. Checks that its points are in the group and its scalars reduced; does not verify its signatures. */
+/**
+ * Decodes a polynomial. Checks that its points are in the group and its scalars reduced; does not verify its
+ * signatures.
+ */
 export function decodePublicPolynomial(
   bytes: Uint8Array,
 ): Result<PublicPolynomial, Refusal<'polynomial-malformed'>> {

@@ -1,12 +1,15 @@
 /**
- * Shares (specification 4.6.4, 4.6.5). Dealer i sends s_ij = f_i(j) to member j, who checks that g^(s_ij) is the product of A_ik^(j^k). The
- * member that opens a share and the judges of its complaint call the same function with the same inputs ({@link shareWithin}), so they
- * cannot disagree. The compact form is alpha, beta (32 bytes each) and the encrypted data.
+ * Shares (specification 4.6.4, 4.6.5). Dealer i sends s_ij = f_i(j) to member j, who checks that g^(s_ij) is
+ * the product of A_ik^(j^k). The member that opens a share and the judges of its complaint call the same
+ * function with the same inputs ({@link shareWithin}), so they cannot disagree. The compact form is alpha,
+ * beta (32 bytes each) and the encrypted data.
  *
- * Messages between members (4.6.1, 4.6.3): `send(sk, recipient, message)` names the recipient, signs, and encrypts with El Gamal and
- * AES-256-CCM. The key is SHA256("key|" + g^s), the nonce the first 13 bytes of SHA256("iv|" + g^r), and the tag has 8 bytes. The specification
- * does not say the last two; they were found by opening messages of the official tool. To open a message, the shared secret alpha^dk suffices.
- * So a recipient can show it to a judge without revealing dk. The content must be canonical JSON, and is untrusted.
+ * Messages between members (4.6.1, 4.6.3): `send(sk, recipient, message)` names the recipient, signs, and
+ * encrypts with El Gamal and AES-256-CCM. The key is SHA256("key|" + g^s), the nonce the first 13 bytes of
+ * SHA256("iv|" + g^r), and the tag has 8 bytes. The specification does not say the last two; they were found
+ * by opening messages of the official tool. To open a message, the shared secret alpha^dk suffices. So a
+ * recipient can show it to a judge without revealing dk. The content must be canonical JSON, and is
+ * untrusted.
  */
 import { assert, concat, fromUtf8, ok, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
 import {
@@ -35,7 +38,10 @@ import { commitmentAt } from './coefficients.ts'
 import { signedMessageShape } from './messages.ts'
 import type { CeremonyKeys, EncryptedMessage, EncryptedShare, SharePlace } from './types.ts'
 
-/** `share-undecryptable`: this is not a message from this dealer to this member. `share-wrong`: it is, but the share does not fit the coefficients. */
+/**
+ * `share-undecryptable`: this is not a message from this dealer to this member. `share-wrong`: it is, but the
+ * share does not fit the coefficients.
+ */
 export type ShareRefusal = Refusal<'share-undecryptable' | 'share-wrong'>
 
 const CIPHERTEXT = compactForm('ciphertext', 'share-malformed', { alpha: 'point', beta: 'point' })
@@ -46,7 +52,10 @@ const MAX_SECRET_JSON = 89
 /** `secret` (4.6.4). */
 const secretShape: Shape<{ readonly secret: bigint }> = objectShape({ secret: scalarShape })
 
-/** Creates the encoded share of a member. `recipient` is the member's encryption key, `secret` the value of the dealer's polynomial at the member's index. */
+/**
+ * Creates the encoded share of a member. `recipient` is the member's encryption key, `secret` the value of
+ * the dealer's polynomial at the member's index.
+ */
 export function createShare(
   dealerKeys: CeremonyKeys,
   recipient: Point,
@@ -68,7 +77,9 @@ export function openShare(
   return shareWithin(place, share, multiplySecret(share.alpha, decryption))
 }
 
-/** Opens an encrypted share with alpha^dk and checks it. Refused if it is not the right share. Never throws. */
+/**
+ * Opens an encrypted share with alpha^dk and checks it. Refused if it is not the right share. Never throws.
+ */
 export function shareWithin(
   { dealer, recipient, index, coefficients }: SharePlace,
   share: EncryptedShare,
@@ -110,7 +121,10 @@ const channelShape: Shape<{ readonly recipient: Point; readonly message: string 
   message: textShape(MAX_CCM_BYTES),
 })
 
-/** Signs a message and encrypts it with the recipient's encryption key (`send`, 4.6.3). At most about 60,000 characters. */
+/**
+ * Signs a message and encrypts it with the recipient's encryption key (`send`, 4.6.3). At most about 60,000
+ * characters.
+ */
 export function sendMessage(
   signing: bigint,
   recipient: Point,

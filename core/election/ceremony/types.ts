@@ -21,14 +21,20 @@ export interface TrusteeCertificate {
   readonly signature: Proof
 }
 
-/** The data to create or verify a polynomial: the context, the verified certificates of all members, and the dealer's index from 1. */
+/**
+ * The data to create or verify a polynomial: the context, the verified certificates of all members, and the
+ * dealer's index from 1.
+ */
 export interface PolynomialPlace {
   readonly context: CeremonyContext
   readonly certificates: readonly TrusteeCertificate[]
   readonly index: number
 }
 
-/** A dealer's commitments to its coefficients, from A_0 on, as many as the threshold, and its two signatures (4.6.4). */
+/**
+ * A dealer's commitments to its coefficients, from A_0 on, as many as the threshold, and its two signatures
+ * (4.6.4).
+ */
 export interface PublicPolynomial {
   readonly coefficients: readonly Point[]
   readonly signature: Proof
@@ -36,7 +42,10 @@ export interface PublicPolynomial {
   readonly certificatesSignature: Proof
 }
 
-/** An encrypted message of 4.6.1, as `send` (4.6.3) creates it. The points are checked; the data may be anything. */
+/**
+ * An encrypted message of 4.6.1, as `send` (4.6.3) creates it. The points are checked; the data may be
+ * anything.
+ */
 export interface EncryptedMessage {
   readonly alpha: Point
   readonly beta: Point
@@ -46,7 +55,10 @@ export interface EncryptedMessage {
 /** An encrypted share: `send(sk_i, ek_j, {"secret":...})`. */
 export type EncryptedShare = EncryptedMessage
 
-/** The data to verify a share: both verified certificates, the recipient's index from 1, and the dealer's verified coefficients. */
+/**
+ * The data to verify a share: both verified certificates, the recipient's index from 1, and the dealer's
+ * verified coefficients.
+ */
 export interface SharePlace {
   readonly dealer: TrusteeCertificate
   readonly recipient: TrusteeCertificate

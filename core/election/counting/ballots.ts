@@ -1,4 +1,7 @@
-/** Sorts ballots into valid, blank and invalid ones, and joins equal ones, because the methods only need to know how many there are. */
+/**
+ * Sorts ballots into valid, blank and invalid ones, and joins equal ones, because the methods only need to
+ * know how many there are.
+ */
 import { assert } from '../../base/index.ts'
 import type { Ballot, Outcome, Settings } from './types.ts'
 
@@ -41,13 +44,19 @@ export function sortBallots<T>(
   }
 }
 
-/** Returns the answers from the first to the last place; undefined unless the ballot has the places 1, 2, 3 and so on, each once. */
+/**
+ * Returns the answers from the first to the last place; undefined unless the ballot has the places 1, 2, 3
+ * and so on, each once.
+ */
 export function strictRanking(ballot: Ballot): readonly number[] | undefined {
   const ranking = clearRanking(ballot)
   return ranking?.length === ballot.filter((place) => place > 0).length ? ranking : undefined
 }
 
-/** Returns the answers from the first place up to where a place is missing or given twice; undefined if that is the first. */
+/**
+ * Returns the answers from the first place up to where a place is missing or given twice; undefined if that
+ * is the first.
+ */
 export function clearRanking(ballot: Ballot): readonly number[] | undefined {
   const ranking: number[] = []
   for (let place = 1; place <= ballot.length; place++) {

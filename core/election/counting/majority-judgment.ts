@@ -1,8 +1,10 @@
 /**
- * Majority judgment (M. Balinski and R. Laraki, "Majority Judgment", 2011): voters give each answer a grade, and the answer with the best middle grade wins.
+ * Majority judgment (M. Balinski and R. Laraki, "Majority Judgment", 2011): voters give each answer a grade,
+ * and the answer with the best middle grade wins.
  *
- * Equal answers are compared without one ballot of the middle grade, again and again, until one has a better middle grade. With an even number of ballots there are
- * two middle grades: the authors take the worse one. Belenios takes the better one, which can give another winner.
+ * Equal answers are compared without one ballot of the middle grade, again and again, until one has a better
+ * middle grade. With an even number of ballots there are two middle grades: the authors take the worse one.
+ * Belenios takes the better one, which can give another winner.
  */
 import { sortBallots } from './ballots.ts'
 import { fillSeats, groupsOf } from './ties.ts'
@@ -11,7 +13,10 @@ import type { Ballot, RankedOutcome, Settings } from './types.ts'
 export interface GradeSettings extends Settings {
   /** How many grades there are. 1 is the best. */
   readonly grades: number
-  /** Which of two middle grades counts: the worse one, by the authors' rule, or the better one, as in Belenios. */
+  /**
+   * Which of two middle grades counts: the worse one, by the authors' rule, or the better one, as in
+   * Belenios.
+   */
   readonly middle: 'worse' | 'better'
 }
 

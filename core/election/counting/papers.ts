@@ -14,7 +14,9 @@ export interface Transfer {
 }
 
 export interface Round {
-  /** The votes of each answer when the round began; undefined for answers that were no longer in the count. */
+  /**
+   * The votes of each answer when the round began; undefined for answers that were no longer in the count.
+   */
   readonly votes: readonly (Fraction | undefined)[]
   /** Answers that have the quota. */
   readonly elected: readonly number[]
@@ -39,7 +41,10 @@ interface Pile {
   weight: bigint
 }
 
-/** Above this number, {@link Papers.scale} rounds weights down to {@link KEPT_BITS} binary places: with each surplus, exact weights have twice as many digits. */
+/**
+ * Above this number, {@link Papers.scale} rounds weights down to {@link KEPT_BITS} binary places: with each
+ * surplus, exact weights have twice as many digits.
+ */
 const UNIT_MAX: bigint = 1n << 4096n
 const KEPT_BITS = 1024n
 
@@ -65,7 +70,10 @@ export class Papers {
     return votes
   }
 
-  /** Moves the ballots of an answer on to the next one that is still in the count. `weigh` gives the new weight of a ballot. */
+  /**
+   * Moves the ballots of an answer on to the next one that is still in the count. `weigh` gives the new
+   * weight of a ballot.
+   */
   move(
     from: number,
     isOpen: (answer: number) => boolean,
@@ -99,7 +107,10 @@ export class Papers {
   }
 }
 
-/** Chooses the answer with the most or the fewest votes. Equal ones are told apart by earlier rounds, if there are any to look at, and then by `tieOrder`. */
+/**
+ * Chooses the answer with the most or the fewest votes. Equal ones are told apart by earlier rounds, if there
+ * are any to look at, and then by `tieOrder`.
+ */
 export function pick(
   which: 'most' | 'fewest',
   among: Iterable<number>,

@@ -1,21 +1,28 @@
 /**
- * Condorcet's comparison of pairs with Schulze's method (M. Schulze, "A new monotonic, clone-independent, reversal symmetric, and Condorcet-consistent single-winner
- * election method", 2011), by winning votes, as Belenios and Debian count.
+ * Condorcet's comparison of pairs with Schulze's method (M. Schulze, "A new monotonic, clone-independent,
+ * reversal symmetric, and Condorcet-consistent single-winner election method", 2011), by winning votes, as
+ * Belenios and Debian count.
  *
- * An answer that beats every other one wins. Otherwise, answers beat each other in a circle, and chains decide: a chain of defeats from one answer to another is as
- * strong as its weakest defeat, and an answer is better if its strongest chain to the other one is stronger than the strongest chain back.
+ * An answer that beats every other one wins. Otherwise, answers beat each other in a circle, and chains
+ * decide: a chain of defeats from one answer to another is as strong as its weakest defeat, and an answer is
+ * better if its strongest chain to the other one is stronger than the strongest chain back.
  */
 import { sortBallots } from './ballots.ts'
 import { fillSeats } from './ties.ts'
 import type { Ballot, RankedOutcome, Settings } from './types.ts'
 
-/** How strong a defeat is: votes for the winner, then votes for the loser. A defeat with fewer votes for the loser is stronger. */
+/**
+ * How strong a defeat is: votes for the winner, then votes for the loser. A defeat with fewer votes for the
+ * loser is stronger.
+ */
 export type Strength = readonly [won: number, lost: number]
 
 export interface PairsOutcome extends RankedOutcome {
   /** In row i and column j: how many ballots rank answer i before answer j. */
   readonly pairs: readonly (readonly number[])[]
-  /** In row i and column j: the strongest chain of defeats from answer i to answer j; [0, 0] if there is none. */
+  /**
+   * In row i and column j: the strongest chain of defeats from answer i to answer j; [0, 0] if there is none.
+   */
   readonly chains: readonly (readonly Strength[])[]
 }
 

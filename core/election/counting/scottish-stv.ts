@@ -1,8 +1,10 @@
 /**
- * The single transferable vote of Scotland's local elections (The Scottish Local Government Elections Order 2007, schedule 1, rules 45 to 52).
+ * The single transferable vote of Scotland's local elections (The Scottish Local Government Elections Order
+ * 2007, schedule 1, rules 45 to 52).
  *
- * All answers with the quota are elected at once and receive no more votes. Then one answer a round moves its votes on: the one with the greatest surplus, or,
- * if there is none, the one with the fewest votes, which drops out. Moved votes have five decimal places. The latest round in which tied answers had different votes
+ * All answers with the quota are elected at once and receive no more votes. Then one answer a round moves its
+ * votes on: the one with the greatest surplus, or, if there is none, the one with the fewest votes, which
+ * drops out. Moved votes have five decimal places. The latest round in which tied answers had different votes
  * decides a tie, and then a lot, which is the order for ties here.
  */
 import { clearRanking, sortBallots } from './ballots.ts'
@@ -13,7 +15,10 @@ import type { Ballot, Settings, Tie } from './types.ts'
 /** Rule 48 (3): five decimal places. */
 const UNIT = 100_000n
 
-/** Counts rankings as far as they are clear: up to a place that is missing or given twice. Blank ballots do not raise the quota. */
+/**
+ * Counts rankings as far as they are clear: up to a place that is missing or given twice. Blank ballots do
+ * not raise the quota.
+ */
 export function countScottishStv(ballots: readonly Ballot[], settings: Settings): RoundsOutcome {
   const { answers, seats = 1 } = settings
   const { groups, ...sorted } = sortBallots(ballots, settings, clearRanking)

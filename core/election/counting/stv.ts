@@ -1,12 +1,14 @@
 /**
  * The single transferable vote as Belenios counts it; with one seat, it is the instant runoff.
  *
- * Each ballot counts for its first answer that is still in the count. An answer with the quota (Droop's: more votes than the seats and one more answer could
- * all have) is elected, one a round, and its surplus moves on: all its ballots, each with the same share of its weight. If no answer has the quota, the one with
- * the fewest votes drops out. If no more answers than seats are left, they are elected.
+ * Each ballot counts for its first answer that is still in the count. An answer with the quota (Droop's: more
+ * votes than the seats and one more answer could all have) is elected, one a round, and its surplus moves on:
+ * all its ballots, each with the same share of its weight. If no answer has the quota, the one with the
+ * fewest votes drops out. If no more answers than seats are left, they are elected.
  *
- * Deviation: Belenios counts with floating-point numbers. It takes a total that is exactly the quota for less, and overlooks ties. Here all weights are exact. Only
- * after about eight surpluses they are rounded down, to 1,024 binary places.
+ * Deviation: Belenios counts with floating-point numbers. It takes a total that is exactly the quota for
+ * less, and overlooks ties. Here all weights are exact. Only after about eight surpluses they are rounded
+ * down, to 1,024 binary places.
  */
 import { sortBallots, strictRanking } from './ballots.ts'
 import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
@@ -14,11 +16,15 @@ import { tieOrderOf } from './ties.ts'
 import type { Ballot, Settings, Tie } from './types.ts'
 
 export interface StvSettings extends Settings {
-  /** Whether earlier rounds decide ties before the order of the answers does. Belenios does not look at them. */
+  /**
+   * Whether earlier rounds decide ties before the order of the answers does. Belenios does not look at them.
+   */
   readonly looksBack?: boolean
 }
 
-/** Counts rankings. Valid ones have the places 1, 2, 3 and so on, each once. Blank ballots raise the quota. */
+/**
+ * Counts rankings. Valid ones have the places 1, 2, 3 and so on, each once. Blank ballots raise the quota.
+ */
 export function countStv(ballots: readonly Ballot[], settings: StvSettings): RoundsOutcome {
   const { answers, seats = 1, looksBack = false } = settings
   const { groups, ...sorted } = sortBallots(ballots, settings, strictRanking)

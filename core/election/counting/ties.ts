@@ -1,4 +1,7 @@
-/** Decides ties by a rule that was known before: the votes in earlier rounds, and in the end an order of all answers. */
+/**
+ * Decides ties by a rule that was known before: the votes in earlier rounds, and in the end an order of all
+ * answers.
+ */
 import { assert } from '../../base/index.ts'
 import type { RankedOutcome, Settings, Tie } from './types.ts'
 
@@ -12,7 +15,10 @@ export function tieOrderOf({ answers, tieOrder }: Settings): readonly number[] {
   return tieOrder ?? inOrder
 }
 
-/** Fills the seats from groups of equal answers, best first. Only a group that has more answers than seats are left is a tie to decide. */
+/**
+ * Fills the seats from groups of equal answers, best first. Only a group that has more answers than seats are
+ * left is a tie to decide.
+ */
 export function fillSeats(
   ranking: RankedOutcome['ranking'],
   settings: Settings,
@@ -31,7 +37,10 @@ export function fillSeats(
   return { seats, ranking, winners, ties }
 }
 
-/** Sorts answers into groups of equal ones, best first. `compare` is negative if the first of two answers is better. */
+/**
+ * Sorts answers into groups of equal ones, best first. `compare` is negative if the first of two answers is
+ * better.
+ */
 export function groupsOf(
   answers: number,
   compare: (one: number, other: number) => number,

@@ -1,8 +1,11 @@
-/** The ballots and results of all counting methods. Answers are numbered from 0 in the order of the question. */
+/**
+ * The ballots and results of all counting methods. Answers are numbered from 0 in the order of the question.
+ */
 
 /**
- * A ballot: a number for each answer, as the result of a question of Belenios' type `NonHomomorphic` has it. The method says what the number means: a
- * place (1 is the first), a grade (1 is the best) or points. 0 means that the voter gave this answer no place, grade or point.
+ * A ballot: a number for each answer, as the result of a question of Belenios' type `NonHomomorphic` has it.
+ * The method says what the number means: a place (1 is the first), a grade (1 is the best) or points. 0 means
+ * that the voter gave this answer no place, grade or point.
  */
 export type Ballot = readonly number[]
 
@@ -17,7 +20,10 @@ export interface Settings {
   readonly answers: number
   /** How many answers can win; 1 without it. */
   readonly seats?: number
-  /** All answers in the order in which they win ties, such as one drawn by lot. Without it, the order of the question. */
+  /**
+   * All answers in the order in which they win ties, such as one drawn by lot. Without it, the order of the
+   * question.
+   */
   readonly tieOrder?: readonly number[]
 }
 
@@ -27,7 +33,9 @@ export interface Tie {
   readonly chosen: readonly number[]
   /** What the chosen answers got: the last seats, their turn before the others, or their exclusion. */
   readonly about: 'seat' | 'turn' | 'exclusion'
-  /** What decided: the votes in an earlier round (numbered from 1), or the order of {@link Settings.tieOrder}. */
+  /**
+   * What decided: the votes in an earlier round (numbered from 1), or the order of {@link Settings.tieOrder}.
+   */
   readonly by: 'order' | { readonly round: number }
 }
 
@@ -39,7 +47,10 @@ export interface Outcome {
   readonly blank: number
   /** The places of invalid ballots in the list of all ballots, from 0. */
   readonly invalid: readonly number[]
-  /** The answers that win the seats, in the order of winning. There are fewer than seats if voters ranked fewer answers. */
+  /**
+   * The answers that win the seats, in the order of winning. There are fewer than seats if voters ranked
+   * fewer answers.
+   */
   readonly winners: readonly number[]
   readonly ties: readonly Tie[]
 }

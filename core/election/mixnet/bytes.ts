@@ -1,6 +1,7 @@
 /**
- * The compact forms of shuffles, and of decryptions with any number of ciphertexts: points of 32 bytes and proofs one after the other, without lengths. So the
- * reader has to know how many ciphertexts there are. Each value has only one form, because scalars must be reduced.
+ * The compact forms of shuffles, and of decryptions with any number of ciphertexts: points of 32 bytes and
+ * proofs one after the other, without lengths. So the reader has to know how many ciphertexts there are. Each
+ * value has only one form, because scalars must be reduced.
  *
  *     shuffle     for each row: t1 t2 t3 t41 t42 s1 s2 s3 s4, then for each ciphertext alpha beta c c^ t^ s^ s'
  *     decryption  for each ciphertext: factor challenge response
@@ -25,10 +26,18 @@ export function encodeShuffle({ ciphertexts, proofs }: Shuffle): Uint8Array {
   const words = ciphertexts.flatMap((row, i) => {
     const { t1, t2, t3, t41, t42, s1, s2, s3, s4, c, cHats, tHats, sHats, sPrimes } = proofs[i]!
     return [
-      ...[t1, t2, t3, t41, t42],
+      t1,
+      t2,
+      t3,
+      t41,
+      t42,
       ...[s1, s2, s3, s4].map(scalarBytes),
       ...row.flatMap(({ alpha, beta }, k) => [
-        ...[alpha, beta, c[k]!, cHats[k]!, tHats[k]!],
+        alpha,
+        beta,
+        c[k]!,
+        cHats[k]!,
+        tHats[k]!,
         ...[sHats[k]!, sPrimes[k]!].map(scalarBytes),
       ]),
     ]

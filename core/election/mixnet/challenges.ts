@@ -1,4 +1,7 @@
-/** The hashes in the proof of a shuffle, for the prover and the verifier. Every element of a list is followed by a comma, also the last one. */
+/**
+ * The hashes in the proof of a shuffle, for the prover and the verifier. Every element of a list is followed
+ * by a comma, also the last one.
+ */
 import { toHex } from '../../base/index.ts'
 import { hashToScalar, type Point, pointToHex, sha256Hex } from '../../crypto/index.ts'
 import type { EncodedCiphertext } from '../types.ts'

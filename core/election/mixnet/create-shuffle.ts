@@ -1,9 +1,10 @@
 /**
- * Shuffles the ciphertexts of a question and proves it (`shuffle.ts`). The order and all randomness are secret. Not hidden from programs on the same machine:
- * which places of memory the order makes it read.
+ * Shuffles the ciphertexts of a question and proves it (`shuffle.ts`). The order and all randomness are
+ * secret. Not hidden from programs on the same machine: which places of memory the order makes it read.
  *
- * The chain c^_i = g^(r^_i) c^_(i-1)^(u'_i) is computed as g^R_i h^U_i with R_i = r^_i + u'_i R_(i-1) and U_i = u'_i U_(i-1). So it needs no multiplication of
- * other points than g and h, and no element waits for the one before.
+ * The chain c^_i = g^(r^_i) c^_(i-1)^(u'_i) is computed as g^R_i h^U_i with R_i = r^_i + u'_i R_(i-1) and U_i
+ * = u'_i U_(i-1). So it needs no multiplication of other points than g and h, and no element waits for the
+ * one before.
  */
 import { assert, bigEndian, concatAll } from '../../base/index.ts'
 import {
@@ -155,7 +156,10 @@ function prove(
   }
 }
 
-/** A uniform order of the numbers from 0 to count - 1 (Fisher and Yates). Each step uses 16 random bytes, so the bias is below 2^-100. */
+/**
+ * A uniform order of the numbers from 0 to count - 1 (Fisher and Yates). Each step uses 16 random bytes, so
+ * the bias is below 2^-100.
+ */
 function randomOrder(count: number, random: Random): readonly number[] {
   const order = Array.from({ length: count }, (_, i) => i)
   for (let last = count - 1; last > 0; last--) {

@@ -1,6 +1,6 @@
 /**
- * The points h, h_1, h_2, ... to which shuffle proofs commit (specification 4.19). Nobody knows how they are related to each other or to g. They are the same
- * for all elections.
+ * The points h, h_1, h_2, ... to which shuffle proofs commit (specification 4.19). Nobody knows how they are
+ * related to each other or to g. They are the same for all elections.
  */
 import { assert, bigEndian, concatAll, toBigEndian } from '../../base/index.ts'
 import {
@@ -46,8 +46,8 @@ export function generators(count: number): Generators {
 }
 
 /**
- * Creates the points from..to-1, where h is number 0. Each begins at a hash, takes the first number from there on that encodes a point of the curve, and
- * multiplies this point by 8.
+ * Creates the points from..to-1, where h is number 0. Each begins at a hash, takes the first number from
+ * there on that encodes a point of the curve, and multiplies this point by 8.
  */
 function createFrom(from: number, to: number): readonly Point[] {
   const numbers = Array.from({ length: to - from }, (_, i) => bigEndian(sha256(`ggen|${from + i - 1}`)) >> 2n)

@@ -1,7 +1,9 @@
 /**
- * Verifies the proof of a shuffle (`shuffle.ts`): N + 5 equations between points. The proof has all of its commitments. So each equation is multiplied by a
- * random weight, and the sum of all must be the neutral element (Bellare, Garay, Rabin 1998). The weights come from a hash of the whole shuffle, so that
- * everybody gets the same verdict, and are as long as the group's order, so that nobody can search for a shuffle whose faults cancel out.
+ * Verifies the proof of a shuffle (`shuffle.ts`): N + 5 equations between points. The proof has all of its
+ * commitments. So each equation is multiplied by a random weight, and the sum of all must be the neutral
+ * element (Bellare, Garay, Rabin 1998). The weights come from a hash of the whole shuffle, so that everybody
+ * gets the same verdict, and are as long as the group's order, so that nobody can search for a shuffle whose
+ * faults cancel out.
  */
 import { concatAll } from '../../base/index.ts'
 import {
@@ -19,8 +21,8 @@ import { generators } from './generators.ts'
 import type { ShuffleProof } from './shuffle.ts'
 
 /**
- * Says what is wrong with the shuffle of one question's ciphertexts; undefined if the ones after it encrypt the same as those before. The points before must
- * be valid.
+ * Says what is wrong with the shuffle of one question's ciphertexts; undefined if the ones after it encrypt
+ * the same as those before. The points before must be valid.
  */
 export function shuffleProblem(
   election: ShuffledElection,

@@ -1,8 +1,9 @@
 /**
  * Blocks and headers: their bytes, their ids, and the checks that need no execution.
  *
- * From protocol version 2 on, a header has one more field at its end: the version. So older headers keep their bytes, and software that
- * does not know a version can still read its number from a header that a quorum signed. Later versions keep this form.
+ * From protocol version 2 on, a header has one more field at its end: the version. So older headers keep
+ * their bytes, and software that does not know a version can still read its number from a header that a
+ * quorum signed. Later versions keep this form.
  */
 
 import { assert, compareBytes, equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
@@ -29,7 +30,10 @@ const FIELDS: ssz.Fields<Omit<BlockHeader, 'version'>> = {
 }
 const HEADER_BYTES = 208
 const VERSIONED_HEADER_BYTES: number = HEADER_BYTES + 2
-/** An encoded block has the offset of its transactions after the header, little-endian. The first byte of that offset tells the two forms apart. */
+/**
+ * An encoded block has the offset of its transactions after the header, little-endian. The first byte of that
+ * offset tells the two forms apart.
+ */
 const VERSIONED_OFFSET = VERSIONED_HEADER_BYTES + 4
 
 interface Form {
@@ -119,7 +123,10 @@ const STRIKE_POINTS: number = limits.MAX_BLOCK_POINTS / limits.MAX_STRIKES
 /** Bytes of a factor with its proof in a partial decryption. */
 const FACTOR_BYTES = 96
 
-/** The cost of a transaction in checked points. Every block verifies its partial decryptions again: one for two choices takes 1.5 to 2 ms. */
+/**
+ * The cost of a transaction in checked points. Every block verifies its partial decryptions again: one for
+ * two choices takes 1.5 to 2 ms.
+ */
 function pointsOf(transaction: Transaction): number {
   if (transaction.kind === 'partialDecryption') {
     const factors = Math.floor(transaction.decryption.length / FACTOR_BYTES)

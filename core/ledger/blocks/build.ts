@@ -30,7 +30,10 @@ export function buildBlock(
   return { ...built, block: { header, transactions: transactions.map(({ bytes }) => bytes) } }
 }
 
-/** Builds a block from the valid candidates that fit. Sorts the ballots by id, so that their order does not reveal when they arrived (T34). */
+/**
+ * Builds a block from the valid candidates that fit. Sorts the ballots by id, so that their order does not
+ * reveal when they arrived (T34).
+ */
 export function buildWholeBlock(
   state: State,
   candidates: readonly Decoded[],
@@ -66,8 +69,9 @@ export function buildWholeBlock(
 }
 
 /**
- * Offers the candidates that fit to `isAdmitted`, without duplicates and in a block's order. Rejected transactions have
- * a room of their own, so that they do not keep valid ones out. Beyond it they use the block's, which limits the work.
+ * Offers the candidates that fit to `isAdmitted`, without duplicates and in a block's order. Rejected
+ * transactions have a room of their own, so that they do not keep valid ones out. Beyond it they use the
+ * block's, which limits the work.
  */
 function offer(
   state: State,

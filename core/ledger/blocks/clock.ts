@@ -1,4 +1,7 @@
-/** The changes that time alone makes to an election, at the start of each block: deadlines of its ceremony, opening, closing or abandonment. */
+/**
+ * The changes that time alone makes to an election, at the start of each block: deadlines of its ceremony,
+ * opening, closing or abandonment.
+ */
 import { emptyTally } from '../../election/index.ts'
 import { atDeadline } from '../ceremony/ceremony.ts'
 import type { CeremonyMoment } from '../ceremony/ceremony-time.ts'
@@ -8,7 +11,10 @@ import { type ElectionState, setupHead, withRecord } from '../state/election-sta
 import type { ChangeLog } from '../state/image.ts'
 import { abandoned, afterAttempt, missingParts } from '../transactions/apply.ts'
 
-/** A block's time, and the part of the time since the previous block that does not count towards deadlines. Milliseconds. */
+/**
+ * A block's time, and the part of the time since the previous block that does not count towards deadlines.
+ * Milliseconds.
+ */
 export interface Moment extends CeremonyMoment {
   readonly stalledMs: number
 }

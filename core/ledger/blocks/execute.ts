@@ -1,6 +1,7 @@
 /**
- * Executes blocks. Time comes first (openings, closings, elections that were not ready), then the transactions in order. One invalid
- * transaction makes the whole block invalid, so every validator has verified everything on the chain itself (T09).
+ * Executes blocks. Time comes first (openings, closings, elections that were not ready), then the
+ * transactions in order. One invalid transaction makes the whole block invalid, so every validator has
+ * verified everything on the chain itself (T09).
  */
 import { assert, changed, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { type AnyBallot, addBallots, ballotId, type WeightedBallot } from '../../election/index.ts'
@@ -69,13 +70,21 @@ export interface Workspace {
   readonly inputs: ExecutionInputs
   /** Whether the rules of protocol version 4 apply to this block. */
   readonly hasSafeguards: boolean
-  /** The state before the block, plus the elections, convictions and governance changes of this block so far. */
+  /**
+   * The state before the block, plus the elections, convictions and governance changes of this block so far.
+   */
   state: State
   /** Elections that this block has changed, by index; they are newer than those in `state`. */
   readonly touched: Map<number, ElectionState>
-  /** This block's ballots by election, in the block's order. They come last in the block and are appended to the board together at its end. */
+  /**
+   * This block's ballots by election, in the block's order. They come last in the block and are appended to
+   * the board together at its end.
+   */
   readonly cast: Map<number, Cast>
-  /** Pending changes to the tallies, by election. They are applied together at the end of the block, because that is cheaper. */
+  /**
+   * Pending changes to the tallies, by election. They are applied together at the end of the block, because
+   * that is cheaper.
+   */
   readonly counted: Map<number, WeightedBallot[]>
   readonly log: ChangeLog
 }
@@ -227,7 +236,9 @@ function tallyOf({ inputs, counted }: Workspace, { index }: ElectionState): Tall
   }
 }
 
-/** Ends the execution. Returns the state with all changed records up to date; its head is still the parent. */
+/**
+ * Ends the execution. Returns the state with all changed records up to date; its head is still the parent.
+ */
 export function closeWorkspace(workspace: Workspace): State {
   let { state } = workspace
   for (const [index, election] of [...workspace.touched].sort(([a], [b]) => a - b)) {
@@ -292,7 +303,10 @@ export function executeWholeBlock(
   return ok(finished(workspace, next, header))
 }
 
-/** Ids of the ballots that these transactions would replace, or whose voters they would strike off. Execution must subtract them from the tally. */
+/**
+ * Ids of the ballots that these transactions would replace, or whose voters they would strike off. Execution
+ * must subtract them from the tally.
+ */
 export function neededBallots(state: State, transactions: readonly Transaction[]): readonly Uint8Array[] {
   const needed = new Map<string, Uint8Array>()
   const need = (election: ElectionState, place: number | undefined, ballot?: AnyBallot): void => {

@@ -1,8 +1,9 @@
 /**
- * The form in which a block travels between nodes that already have most of its transactions. It is encoded like any block, but an id may
- * take the place of a transaction. An element of 32 bytes is an id, because no transaction is that short. Validators sign only the header,
- * which commits to the transactions themselves. So a referring block proves nothing until `resolve` has inserted the transactions and
- * compared them with the header.
+ * The form in which a block travels between nodes that already have most of its transactions. It is encoded
+ * like any block, but an id may take the place of a transaction. An element of 32 bytes is an id, because no
+ * transaction is that short. Validators sign only the header, which commits to the transactions themselves.
+ * So a referring block proves nothing until `resolve` has inserted the transactions and compared them with
+ * the header.
  */
 import { assert, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { SIGNATURE_BYTES } from '../../crypto/index.ts'
@@ -13,7 +14,10 @@ import { blockId, decodeBlock, encodeBlock } from './block.ts'
 import { type WholeBlock, wholeBlock } from './whole-block.ts'
 
 const ID_BYTES = 32
-/** Size of the fixed part with which a ballot begins. Evidence has a fixed size; all other transactions begin with a signature. */
+/**
+ * Size of the fixed part with which a ballot begins. Evidence has a fixed size; all other transactions begin
+ * with a signature.
+ */
 const FIXED_BALLOT_BYTES = 136
 assert(
   Math.min(SIGNATURE_BYTES, FIXED_BALLOT_BYTES, EVIDENCE_BODY_BYTES) > ID_BYTES,
@@ -57,7 +61,10 @@ export function missingFrom(
   return new Set(items.filter((item): item is string => typeof item === 'string' && find(item) === undefined))
 }
 
-/** Inserts the transactions into the block. `find` must return every missing one. Refused if they are not the transactions of the header. */
+/**
+ * Inserts the transactions into the block. `find` must return every missing one. Refused if they are not the
+ * transactions of the header.
+ */
 export function resolve(
   { header, items }: ReferringBlock,
   find: (id: string) => Decoded | undefined,

@@ -1,9 +1,10 @@
 /**
- * The SSZ root of a block's transactions: List[ByteList[MAX_TRANSACTION_BYTES], MAX_BLOCK_TRANSACTIONS] (SimpleSerialize, "Merkleization").
+ * The SSZ root of a block's transactions: List[ByteList[MAX_TRANSACTION_BYTES], MAX_BLOCK_TRANSACTIONS]
+ * (SimpleSerialize, "Merkleization").
  *
- * A small ballot takes 26 hashes, half of them with zeros on the right. The library hashes the transactions one after another, and most
- * nodes one by one. This module hashes one level of all transactions in a block at a time. With the library's vector instructions that is
- * three times as fast.
+ * A small ballot takes 26 hashes, half of them with zeros on the right. The library hashes the transactions
+ * one after another, and most nodes one by one. This module hashes one level of all transactions in a block
+ * at a time. With the library's vector instructions that is three times as fast.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../../base/index.ts'
@@ -23,7 +24,10 @@ export function transactionsRoot(transactions: readonly Uint8Array[]): Uint8Arra
   return hashPair(root, lengthChunk(transactions.length))
 }
 
-/** The roots of the transactions. Those of equal length are hashed together, because all ballots of an election have the same length. */
+/**
+ * The roots of the transactions. Those of equal length are hashed together, because all ballots of an
+ * election have the same length.
+ */
 function rootsOf(transactions: readonly Uint8Array[]): Uint8Array {
   const byLength = new Map<number, number[]>()
   for (const [place, { length }] of transactions.entries()) {
@@ -43,7 +47,10 @@ function rootsOf(transactions: readonly Uint8Array[]): Uint8Array {
   return roots
 }
 
-/** The roots of transactions with the same length. Each transaction is a row of nodes, and each pass replaces all rows by their parents in place. */
+/**
+ * The roots of transactions with the same length. Each transaction is a row of nodes, and each pass replaces
+ * all rows by their parents in place.
+ */
 function rootsOfRows(transactions: readonly Uint8Array[], length: number): Uint8Array {
   assert(length <= MAX_TRANSACTION_BYTES, 'a transaction has its limit')
   const rows = transactions.length
@@ -62,7 +69,10 @@ function rootsOfRows(transactions: readonly Uint8Array[], length: number): Uint8
   return nodes.subarray(0, rows * ROOT_BYTES)
 }
 
-/** Appends a node to each row. Copies word by word, because a call would take longer than copying so few bytes. */
+/**
+ * Appends a node to each row. Copies word by word, because a call would take longer than copying so few
+ * bytes.
+ */
 function widen(nodes: Uint8Array, rows: number, width: number, node: Uint8Array): void {
   const words = new Uint32Array(nodes.buffer)
   const last = new Uint32Array(node.slice().buffer)

@@ -1,4 +1,7 @@
-/** A block with its decoded transactions. {@link wholeBlock} compares them with the header, so that a node does that only once. */
+/**
+ * A block with its decoded transactions. {@link wholeBlock} compares them with the header, so that a node
+ * does that only once.
+ */
 import { equalBytes, ok, type Result, refuse, remembered, toHex } from '../../base/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../limits.ts'
 import { type Decoded, decodeWithId, type FindBelenios } from '../transactions/decoded.ts'
@@ -13,7 +16,10 @@ export interface WholeBlock {
   readonly bytes: Uint8Array
 }
 
-/** Builds the block from a header and its transactions, in the block's order. Refused if the header names others. */
+/**
+ * Builds the block from a header and its transactions, in the block's order. Refused if the header names
+ * others.
+ */
 export function wholeBlock(
   header: BlockHeader,
   transactions: readonly Decoded[],

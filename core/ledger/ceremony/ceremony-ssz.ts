@@ -1,4 +1,7 @@
-/** The SSZ form of a ceremony. The election's record has its root; the durable image and answers to clients have its bytes. */
+/**
+ * The SSZ form of a ceremony. The election's record has its root; the durable image and answers to clients
+ * have its bytes.
+ */
 import { remembered } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'

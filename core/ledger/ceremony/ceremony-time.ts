@@ -1,19 +1,20 @@
 /**
  * When the steps of a key ceremony end, by block time.
  *
- * In the first attempt a step gets a third of the time left until the opening. From the second attempt on, all steps that may still come
- * share the remaining time evenly. So members that delay each step until its last moment and then fall silent, one after the other, cannot
- * leave the honest members without time. A step lasts at most a day. A standstill of the network does not count, because no trustee is to
- * blame for it.
+ * In the first attempt a step gets a third of the time left until the opening. From the second attempt on,
+ * all steps that may still come share the remaining time evenly. So members that delay each step until its
+ * last moment and then fall silent, one after the other, cannot leave the honest members without time. A step
+ * lasts at most a day. A standstill of the network does not count, because no trustee is to blame for it.
  *
- * From protocol version 2 on, a step also has a minimum length, {@link leastStepMs}: the time that an honest trustee needs. A step never
- * takes so long that the steps after it would get less than that. In three cases too little time is left for the remaining steps:
+ * From protocol version 2 on, a step also has a minimum length, {@link leastStepMs}: the time that an honest
+ * trustee needs. A step never takes so long that the steps after it would get less than that. In three cases
+ * too little time is left for the remaining steps:
  *
- *  - A trustee was late: members of the last attempt were left out, or a mandatory trustee missed its deadline. The ceremony ends and names
- *    the late trustees (ceremony.ts). In version 1 it continued, and the other trustees were blamed for silence in steps of less than a
- *    second.
- *  - The administrator drafted the election too shortly before its opening, or the network stood still. No trustee is to blame, so the
- *    ceremony continues until the opening and leaves out no trustee for silence.
+ *  - A trustee was late: members of the last attempt were left out, or a mandatory trustee missed its
+ *    deadline. The ceremony ends and names the late trustees (ceremony.ts). In version 1 it continued, and
+ *    the other trustees were blamed for silence in steps of less than a second.
+ *  - The administrator drafted the election too shortly before its opening, or the network stood still. No
+ *    trustee is to blame, so the ceremony continues until the opening and leaves out no trustee for silence.
  *  - Version 2 began during a step. That step keeps its deadline.
  */
 import { POINT_BYTES } from '../../crypto/index.ts'
@@ -38,15 +39,19 @@ export interface StepPlace {
   readonly size: number
 }
 
-/** The longest time between two blocks that counts towards deadlines: a heartbeat and a dead proposer's round. Any longer time is a standstill. */
+/**
+ * The longest time between two blocks that counts towards deadlines: a heartbeat and a dead proposer's round.
+ * Any longer time is a standstill.
+ */
 export function countedMs({ heartbeatMs, roundTimeoutMs }: Parameters): number {
   return heartbeatMs + roundTimeoutMs
 }
 
 /**
- * The time that an honest trustee needs for a step, in milliseconds: one round to receive the block that began the step, one round to
- * compute, a heartbeat and a dead proposer's round until the next block, and one round for each further block that the members' dealings
- * fill. The trustee's own computation costs less than the validators' work on those blocks (docs/ceremony.md).
+ * The time that an honest trustee needs for a step, in milliseconds: one round to receive the block that
+ * began the step, one round to compute, a heartbeat and a dead proposer's round until the next block, and one
+ * round for each further block that the members' dealings fill. The trustee's own computation costs less than
+ * the validators' work on those blocks (docs/ceremony.md).
  */
 export function leastStepMs(
   { heartbeatMs, roundTimeoutMs }: Parameters,
@@ -79,7 +84,10 @@ export function stepsAfter({ step, size }: Pick<StepPlace, 'step' | 'size'>): nu
   return Math.max(0, STEPS.indexOf(last) - STEPS.indexOf(step))
 }
 
-/** Whether this many steps with this many members can have their minimum length before the opening. Always true in protocol version 1. */
+/**
+ * Whether this many steps with this many members can have their minimum length before the opening. Always
+ * true in protocol version 1.
+ */
 export function areInTime(
   draft: ElectionDraft,
   { steps, size }: { readonly steps: number; readonly size: number },

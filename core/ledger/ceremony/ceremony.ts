@@ -1,7 +1,7 @@
 /**
- * The threshold key ceremony as a state machine (Belenios specification 4.6, which calls it "Pedersen"), with a commitment before the
- * reveal and with complaints that anyone can check. The trustees' daemons run it by transactions. No person takes part, and no party ever
- * has the whole key.
+ * The threshold key ceremony as a state machine (Belenios specification 4.6, which calls it "Pedersen"), with
+ * a commitment before the reveal and with complaints that anyone can check. The trustees' daemons run it by
+ * transactions. No person takes part, and no party ever has the whole key.
  *
  *   certificates  every member publishes its keys for this attempt, signed and bound to group, size, threshold and its own number
  *   commitments   every member commits to the hash of its coefficients, and every mandatory trustee to the hash of its key. So the last one
@@ -11,20 +11,24 @@
  *   keys          every member checks its shares. It then publishes its public key share with a proof, or complains
  *   done          the ledger computes the sub-key, which is the product of the constant coefficients (T16)
  *
- * The block with the last missing part of a step begins the next step. If members have not published their part by the deadline, in block
- * time, the ceremony leaves them out by name, and the other members begin a new attempt with new keys. Mandatory trustees cannot be left
- * out, so the ceremony waits for them. If all trustees are mandatory, the ceremony has only the two middle steps. A complaint ends the
- * attempt at once. It leaves out the dealer or the accuser, depending on which of them the proof convicts (T18). If fewer members remain
- * than the threshold, the election is abandoned. The ceremony always ends, because each attempt has fewer members than the one before.
+ * The block with the last missing part of a step begins the next step. If members have not published their
+ * part by the deadline, in block time, the ceremony leaves them out by name, and the other members begin a
+ * new attempt with new keys. Mandatory trustees cannot be left out, so the ceremony waits for them. If all
+ * trustees are mandatory, the ceremony has only the two middle steps. A complaint ends the attempt at once.
+ * It leaves out the dealer or the accuser, depending on which of them the proof convicts (T18). If fewer
+ * members remain than the threshold, the election is abandoned. The ceremony always ends, because each
+ * attempt has fewer members than the one before.
  *
  * ceremony-time.ts defines when a step ends, and when too little time is left for the remaining steps.
  * ceremony-grace.ts shortens the steps of an exchange.
  *
- * Differences from the specification: the commitments are new, because in version 1 of Belenios the last dealer can choose the key (4.0
- * fixes that). Complaints are new; the trustees of Belenios stop and talk instead. Members publish no copy of the polynomial encrypted to
- * themselves, because they do not need one here.
+ * Differences from the specification: the commitments are new, because in version 1 of Belenios the last
+ * dealer can choose the key (4.0 fixes that). Complaints are new; the trustees of Belenios stop and talk
+ * instead. Members publish no copy of the polynomial encrypted to themselves, because they do not need one
+ * here.
  *
- * Limit: a dealer that has seen the other members' coefficients can still fall silent, and so reject a key (docs/threat-model.md, T17).
+ * Limit: a dealer that has seen the other members' coefficients can still fall silent, and so reject a key
+ * (docs/threat-model.md, T17).
  */
 import { assert, concat, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
@@ -57,7 +61,9 @@ import {
 interface StepRules {
   readonly part: 'certificate' | 'commitment' | 'dealing' | 'key'
   readonly silence: CeremonyFaultKind
-  /** What the step expects from mandatory trustees, and the fault of one that is too late for the next steps. */
+  /**
+   * What the step expects from mandatory trustees, and the fault of one that is too late for the next steps.
+   */
   readonly mandatory?: keyof MandatoryPart
   readonly delay?: CeremonyFaultKind
 }
@@ -105,7 +111,10 @@ function attemptOf(
   }
 }
 
-/** The number of a place among the members, from 0; undefined for mandatory trustees and for trustees that were left out. */
+/**
+ * The number of a place among the members, from 0; undefined for mandatory trustees and for trustees that
+ * were left out.
+ */
 export function memberNumber({ members }: Ceremony, place: number): number | undefined {
   const number = members.findIndex((member) => member.place === place)
   return number < 0 ? undefined : number
@@ -126,7 +135,9 @@ export function awaitedPlaces({ step, members, mandatory }: Ceremony): readonly 
   ]
 }
 
-/** The ceremony with a trustee's publication in the present step. The last missing part begins the next step. */
+/**
+ * The ceremony with a trustee's publication in the present step. The last missing part begins the next step.
+ */
 export function withPart(
   draft: ElectionDraft,
   ceremony: Ceremony,
@@ -145,7 +156,10 @@ export function withPart(
   return { ...next, step, deadline: step === 'done' ? 0 : deadlineOf(draft, begun, moment) }
 }
 
-/** The ceremony at a block's time; the same object if nothing changes. `stalledMs` is the time since the last block that does not count. */
+/**
+ * The ceremony at a block's time; the same object if nothing changes. `stalledMs` is the time since the last
+ * block that does not count.
+ */
 export function atDeadline(
   draft: ElectionDraft,
   ceremony: Ceremony,
@@ -202,7 +216,9 @@ export function leaveOut(
   return { ceremony: { ...ceremony, ...next, faults: all } }
 }
 
-/** The reasons of abandoned elections contain these texts, so they are part of the state and must not change. */
+/**
+ * The reasons of abandoned elections contain these texts, so they are part of the state and must not change.
+ */
 const FAULTS: Readonly<Record<CeremonyFaultKind, (other: string) => string>> = {
   'no-certificate': () => 'published no certificate',
   'no-commitment': () => 'published no commitment',
@@ -219,7 +235,10 @@ export function faultText(draft: ElectionDraft, { place, kind, other }: Ceremony
   return `${nameOf(place)} ${FAULTS[kind](nameOf(other))}`
 }
 
-/** The places of the trustees that an election waits for now; empty while it waits for time, voters or registrars. */
+/**
+ * The places of the trustees that an election waits for now; empty while it waits for time, voters or
+ * registrars.
+ */
 export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): readonly number[] {
   if (record.phase === 'draft') return awaitedPlaces(ceremony)
   if (record.phase !== 'decrypting') return []
@@ -229,7 +248,10 @@ export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): rea
   return [...mandatory, ...members]
 }
 
-/** Describes the present step: `step 2 of 4 (commitments)`. A ceremony of mandatory trustees alone has only the two middle steps. */
+/**
+ * Describes the present step: `step 2 of 4 (commitments)`. A ceremony of mandatory trustees alone has only
+ * the two middle steps.
+ */
 export function stepText({ step, members }: Ceremony): string {
   const steps = members.length === 0 ? STEPS.slice(1, 3) : STEPS.slice(0, LAST_STEP)
   return `step ${steps.indexOf(step) + 1} of ${steps.length} (${step})`
@@ -252,7 +274,10 @@ export function missingTrusteeParts(draft: ElectionDraft, ceremony: Ceremony): r
 
 const COMMITMENT_DOMAIN = utf8('psephos/ceremony-commitment/1')
 
-/** The hash by which a trustee commits to points before it reveals them. It covers the trustee's key, so that no other trustee can copy it. */
+/**
+ * The hash by which a trustee commits to points before it reveals them. It covers the trustee's key, so that
+ * no other trustee can copy it.
+ */
 export function commitmentTo(
   {
     networkId,
@@ -274,7 +299,10 @@ function sharesList(shares: readonly Uint8Array[]): ListTree {
   )
 }
 
-/** The commitment to a dealing's encrypted shares that the state keeps: the SSZ root of the list of their SHA-256, at most 256 of them. */
+/**
+ * The commitment to a dealing's encrypted shares that the state keeps: the SSZ root of the list of their
+ * SHA-256, at most 256 of them.
+ */
 export function sharesRoot(shares: readonly Uint8Array[]): Uint8Array {
   return listRoot(sharesList(shares))
 }

@@ -1,4 +1,7 @@
-/** The cheap checks of a step of the key ceremony: its author, attempt and step, and that it is not a repetition. `verify-ceremony.ts` verifies the proofs. */
+/**
+ * The cheap checks of a step of the key ceremony: its author, attempt and step, and that it is not a
+ * repetition. `verify-ceremony.ts` verifies the proofs.
+ */
 import { ok, refuse, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import { allTrustees, trusteeName, trusteePlace } from '../elections/trustees.ts'
@@ -22,7 +25,9 @@ const STEP_OF: Readonly<
   ceremonyComplaint: ['keys', 'key', 'key share, and with it accepted all shares,'],
 }
 
-/** The number of a ceremony transaction's author among the members, from 0. The transaction must be checked. */
+/**
+ * The number of a ceremony transaction's author among the members, from 0. The transaction must be checked.
+ */
 export function authorNumber({ record, ceremony }: ElectionState, trustee: Uint8Array): number | undefined {
   const place = trusteePlace(record.draft, trustee)
   return place === undefined ? undefined : memberNumber(ceremony, place)

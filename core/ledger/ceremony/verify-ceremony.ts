@@ -1,7 +1,7 @@
 /**
- * Verifies the proofs in the steps of a key ceremony. `check-ceremony.ts` must have accepted the step. A verdict depends only on the
- * transaction and on what members published in earlier steps of the same attempt. These publications cannot change any more, so nodes may
- * remember a verdict by the transaction's id.
+ * Verifies the proofs in the steps of a key ceremony. `check-ceremony.ts` must have accepted the step. A
+ * verdict depends only on the transaction and on what members published in earlier steps of the same attempt.
+ * These publications cannot change any more, so nodes may remember a verdict by the transaction's id.
  *
  * Only the recipient can read a share. The ledger checks everything that is public, and judges complaints.
  */

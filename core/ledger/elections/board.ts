@@ -1,6 +1,7 @@
 /**
- * An election's bulletin board as a Belenios archive has it (specification 4.4): data and events in order, up to the present. Later events
- * are appended (T25). The one exception is a closing that removes ballots of voters struck off (sorting.ts).
+ * An election's bulletin board as a Belenios archive has it (specification 4.4): data and events in order, up
+ * to the present. Later events are appended (T25). The one exception is a closing that removes ballots of
+ * voters struck off (sorting.ts).
  */
 import { assert, equalBytes, toHex, unwrap } from '../../base/index.ts'
 import { anyDecryptionJson, anyResultJson, shuffleJson } from '../../election/any/index.ts'
@@ -29,7 +30,10 @@ export function boardIds(state: State, uuid: string): Iterable<Uint8Array> {
   return election === undefined ? [] : valuesOf(election.ballots)
 }
 
-/** The ballots that a closed board lacks because their voters are struck off, at positions `from` to `to` - 1 in the list of all ballots. */
+/**
+ * The ballots that a closed board lacks because their voters are struck off, at positions `from` to `to` - 1
+ * in the list of all ballots.
+ */
 export function* leftOutBallots(
   state: State,
   uuid: string,
@@ -48,7 +52,10 @@ export function ballotsRootOf(ids: Pick<readonly Uint8Array[], 'length' | 'at'>)
   return listRoot(listFrom(BOARD_DEPTH, ids.length, (position) => ids.at(position)))
 }
 
-/** The whole board of an election as archive entries; empty before the election opens. `ballot` returns a ballot by its id. */
+/**
+ * The whole board of an election as archive entries; empty before the election opens. `ballot` returns a
+ * ballot by its id.
+ */
 export async function* boardEntries(
   state: State,
   uuid: string,
@@ -65,7 +72,10 @@ export async function* boardEntries(
       : { kind: entry.kind, json: entry.json }
 }
 
-/** Streams the same board to slow readers. `text` returns the JSON whose hash is a ballot's id; the roll comes in pieces. */
+/**
+ * Streams the same board to slow readers. `text` returns the JSON whose hash is a ballot's id; the roll comes
+ * in pieces.
+ */
 export function boardStream(
   state: State,
   uuid: string,
@@ -79,7 +89,10 @@ const NO_ENTRIES: AsyncIterable<never> = {
   [Symbol.asyncIterator]: () => ({ next: async () => ({ done: true, value: undefined }) }),
 }
 
-/** Removes the structures that say who has voted. Each ballot replaces them, so a stream that kept them would keep old copies in memory. */
+/**
+ * Removes the structures that say who has voted. Each ballot replaces them, so a stream that kept them would
+ * keep old copies in memory.
+ */
 function withoutVotes(found: ElectionState): ElectionState {
   return found.record.phase === 'open'
     ? { ...found, seen: EMPTY_TRIE, counting: zeroList(ROLL_DEPTH), strikes: zeroList(ROLL_DEPTH) }

@@ -1,7 +1,7 @@
 /**
- * An administrator's share of the network, from protocol version 4 on. Every node keeps every election in memory, and
- * rewrites all live ones after a standstill. So an election takes *places* by its size, and an administrator has a
- * limited number of places at a time, in a day, and over the life of the network.
+ * An administrator's share of the network, from protocol version 4 on. Every node keeps every election in
+ * memory, and rewrites all live ones after a standstill. So an election takes *places* by its size, and an
+ * administrator has a limited number of places at a time, in a day, and over the life of the network.
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import * as limits from '../limits.ts'

@@ -1,9 +1,11 @@
 /**
- * Polls over several electorates, which all answer the same questions. The results add up to that of the poll.
+ * Polls over several electorates, which all answer the same questions. The results add up to that of the
+ * poll.
  *
- * Each electorate is an ordinary election with its own roll, key and result. Its uuid begins with the poll's id and ends with its number. The
- * id is a hash over everything that the electorates have in common (network, administrator, questions, times) and over all their names. So
- * anyone with a poll's certified records, or its archives, can verify that they belong together and that none is missing.
+ * Each electorate is an ordinary election with its own roll, key and result. Its uuid begins with the poll's
+ * id and ends with its number. The id is a hash over everything that the electorates have in common (network,
+ * administrator, questions, times) and over all their names. So anyone with a poll's certified records, or
+ * its archives, can verify that they belong together and that none is missing.
  */
 import {
   assert,
@@ -22,7 +24,10 @@ import { anyQuestionsJson, base58Digits, isUuid } from '../../election/index.ts'
 import { MAX_ELECTORATES } from '../limits.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
-/** Length of a poll's id in base58 characters: 164 bits, so that no attacker can find two polls with the same id. */
+/**
+ * Length of a poll's id in base58 characters: 164 bits, so that no attacker can find two polls with the same
+ * id.
+ */
 const ID_LENGTH = 28
 const NUMBER_LENGTH = 2
 /** Separates the name of the poll from that of the electorate in an election's name. */
@@ -41,7 +46,10 @@ export interface IdentifiedPoll {
   readonly drafts: readonly ElectionDraft[]
 }
 
-/** Gives the drafts of a poll the uuids and names that identify it. All drafts must have the same questions and times, and all `names` must be different. */
+/**
+ * Gives the drafts of a poll the uuids and names that identify it. All drafts must have the same questions
+ * and times, and all `names` must be different.
+ */
 export function pollDrafts(
   networkId: Uint8Array,
   administrator: Uint8Array,
@@ -105,7 +113,10 @@ export function givesPollId(networkId: Uint8Array, id: string, records: readonly
   return first !== undefined && pollId(networkId, first.administrator, first.draft, names) === id
 }
 
-/** Verifies that these records, by number, are a whole poll. Ignores further ones, because anyone can draft an election with a matching uuid. */
+/**
+ * Verifies that these records, by number, are a whole poll. Ignores further ones, because anyone can draft an
+ * election with a matching uuid.
+ */
 export function verifyPoll(
   networkId: Uint8Array,
   id: string,

@@ -1,6 +1,7 @@
 /**
- * The SSZ form of a draft's questions. Those of protocol version 1 were all homomorphic, and keep their bytes. A question of another type is its Belenios JSON,
- * in pieces in the place of the answers. It says min 1 and max 0, which no homomorphic question can.
+ * The SSZ form of a draft's questions. Those of protocol version 1 were all homomorphic, and keep their
+ * bytes. A question of another type is its Belenios JSON, in pieces in the place of the answers. It says min
+ * 1 and max 0, which no homomorphic question can.
  */
 import { equalBytes, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'

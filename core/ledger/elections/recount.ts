@@ -1,10 +1,11 @@
 /**
- * Recomputes the result of an election from its certified record and ceremony alone. It derives the election key from the trustees' keys,
- * verifies each partial decryption with its author's key, and computes the counts from the decryptions and the encrypted tally. So a client
- * need not trust the validators for a result. Only an audit of the archive also verifies that the tally is the sum of the ballots.
+ * Recomputes the result of an election from its certified record and ceremony alone. It derives the election
+ * key from the trustees' keys, verifies each partial decryption with its author's key, and computes the
+ * counts from the decryptions and the encrypted tally. So a client need not trust the validators for a
+ * result. Only an audit of the archive also verifies that the tally is the sum of the ballots.
  *
- * An election with rankings or grades is the exception. Its record has only hashes of what the trustees published, so only an audit of the archive verifies
- * the result.
+ * An election with rankings or grades is the exception. Its record has only hashes of what the trustees
+ * published, so only an audit of the archive verifies the result.
  *
  * A dishonest quorum may have certified anything, so this module refuses contradictions and asserts nothing.
  */
@@ -17,7 +18,10 @@ import { trusteesOf } from './trustees.ts'
 
 type Recounted = Result<belenios.Counts, Refusal<'no-result' | 'result-wrong'>>
 
-/** Recomputes the result. Refuses with `no-result` if there is none yet, and with `result-wrong` if something does not verify. */
+/**
+ * Recomputes the result. Refuses with `no-result` if there is none yet, and with `result-wrong` if something
+ * does not verify.
+ */
 export function recount(record: ElectionRecord, ceremony: Ceremony): Recounted {
   const { draft, tally: bytes, result } = record
   if (bytes === undefined || result === undefined)

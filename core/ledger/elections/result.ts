@@ -1,4 +1,7 @@
-/** The result in a record. Votes that are added up stand apart from those that a counting method needs one by one. */
+/**
+ * The result in a record. Votes that are added up stand apart from those that a counting method needs one by
+ * one.
+ */
 import { type AnyResult, isNumbers } from '../../election/any/index.ts'
 import type { Counts } from '../../election/index.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -9,7 +12,10 @@ export function splitResult(result: AnyResult): { readonly counts: Counts; reado
   return { counts, votes: Uint8Array.from(votes) }
 }
 
-/** The result as Belenios has it: counts, or for each ballot the numbers that it gave to the answers. Undefined if there is none yet. */
+/**
+ * The result as Belenios has it: counts, or for each ballot the numbers that it gave to the answers.
+ * Undefined if there is none yet.
+ */
 export function resultOf({
   draft,
   result,

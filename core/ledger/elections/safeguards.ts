@@ -1,10 +1,11 @@
 /**
- * The part of an election's record that protocol version 4 adds, so that one cheating party cannot change or stop the
- * election: steps (steps.ts), proofs of decryption factors, agreed paper totals (paper-totals.ts), and what the limits
- * on drafts and ballots count (new-draft.ts, ballot-rate.ts).
+ * The part of an election's record that protocol version 4 adds, so that one cheating party cannot change or
+ * stop the election: steps (steps.ts), proofs of decryption factors, agreed paper totals (paper-totals.ts),
+ * and what the limits on drafts and ballots count (new-draft.ts, ballot-rate.ts).
  *
- * An election gets it with its draft. An election that is under way gets it in the first block of version 4, and one
- * that has ended gets it with its next statement of paper totals. So the record alone tells which rules apply.
+ * An election gets it with its draft. An election that is under way gets it in the first block of version 4,
+ * and one that has ended gets it with its next statement of paper totals. So the record alone tells which
+ * rules apply.
  */
 
 import { agreementOf } from '../paper/paper-totals.ts'
@@ -19,8 +20,8 @@ export function newSafeguards(draft: ElectionDraft, draftedAt: number): Safeguar
 }
 
 /**
- * Adds safeguards to an election that was drafted under an older version. Returns the same object if it has them.
- * Transactions of older versions count as step 0, so all parties go on with step 1.
+ * Adds safeguards to an election that was drafted under an older version. Returns the same object if it has
+ * them. Transactions of older versions count as step 0, so all parties go on with step 1.
  */
 export function safeguarded(election: ElectionState): ElectionState {
   const { record } = election

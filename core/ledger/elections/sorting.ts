@@ -1,9 +1,11 @@
 /**
- * Removes the ballots of voters struck off from the Belenios board when an election closes, because a check of the archive counts every
- * ballot on it. The list of all ballots (`ballotsRoot`) does not change, so anyone can see which ballots the board lost.
+ * Removes the ballots of voters struck off from the Belenios board when an election closes, because a check
+ * of the archive counts every ballot on it. The list of all ballots (`ballotsRoot`) does not change, so
+ * anyone can see which ballots the board lost.
  *
- * An event takes 10 to 20 microseconds, so each block sorts at most MAX_BLOCK_SORTED ballots. Until all are sorted, the phase is `sorting`. It begins with a pause
- * while trustees still open tickets of voters who voted on paper (tickets.ts).
+ * An event takes 10 to 20 microseconds, so each block sorts at most MAX_BLOCK_SORTED ballots. Until all are
+ * sorted, the phase is `sorting`. It begins with a pause while trustees still open tickets of voters who
+ * voted on paper (tickets.ts).
  */
 import { assert } from '../../base/index.ts'
 import { nextEvent, payloadHash, sizedTallyJson } from '../../election/index.ts'
@@ -29,7 +31,10 @@ export function closed(open: ElectionState, moment: CeremonyMoment): ElectionSta
     : ended(election, moment)
 }
 
-/** The number of ballots sorted so far: those on the new board, whose Setup event has height 0, plus those left out. */
+/**
+ * The number of ballots sorted so far: those on the new board, whose Setup event has height 0, plus those
+ * left out.
+ */
 export function sortedBallots({ phase, ballots, board, paper }: ElectionRecord): number {
   return phase === 'sorting' ? (board?.height ?? 0) + (paper?.leftOut ?? 0) : ballots
 }

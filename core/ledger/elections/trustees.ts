@@ -1,10 +1,11 @@
 /**
- * The trustees of an election: their places in the draft, their names, their owner numbers in Belenios, and the Belenios structure of their
- * keys, built from what they published.
+ * The trustees of an election: their places in the draft, their names, their owner numbers in Belenios, and
+ * the Belenios structure of their keys, built from what they published.
  *
- * A *place* counts the draft's mandatory trustees and then its others, from 0, and never changes. An *owner* number (Belenios' word) counts
- * the trustees in the Belenios structure from 1: the mandatory ones as `Single` items, then the members of the successful ceremony as one
- * `Pedersen` item. A trustee that the ceremony left out has a place but no owner number.
+ * A *place* counts the draft's mandatory trustees and then its others, from 0, and never changes. An *owner*
+ * number (Belenios' word) counts the trustees in the Belenios structure from 1: the mandatory ones as
+ * `Single` items, then the members of the successful ceremony as one `Pedersen` item. A trustee that the
+ * ceremony left out has a place but no owner number.
  */
 import { assert, equalBytes, remembered, toHex, unwrap } from '../../base/index.ts'
 import { type Point, pointToHex } from '../../crypto/index.ts'
@@ -85,7 +86,10 @@ function thresholdItem({ trusteeThreshold }: ElectionDraft, { members }: Ceremon
   return { kind: 'pedersen', parameters: belenios.thresholdParameters(context, parts) }
 }
 
-/** Why the trustees' keys are useless together although each is valid. Only colluding trustees can cause this. The trustees must be ready. */
+/**
+ * Why the trustees' keys are useless together although each is valid. Only colluding trustees can cause this.
+ * The trustees must be ready.
+ */
 export function structureFault(draft: ElectionDraft, ceremony: Ceremony): string | undefined {
   const trustees = trusteesOf(draft, ceremony)
   const owners = new Map<string, number>()
@@ -109,7 +113,10 @@ export function verificationKeyOf(draft: ElectionDraft, ceremony: Ceremony, owne
   return key
 }
 
-/** The trustees that have done something, such as decrypted, which all mandatory trustees and a threshold of the others have to do. */
+/**
+ * The trustees that have done something, such as decrypted, which all mandatory trustees and a threshold of
+ * the others have to do.
+ */
 interface GivenParts {
   readonly draft: ElectionDraft
   readonly decryptions: readonly { readonly owner: number }[]

@@ -1,9 +1,10 @@
 /**
  * How decided measures become amendments of a state, and how newcomers accept their seats.
  *
- * A newcomer must accept its seat as a validator in time. Its node does so by itself as soon as it has caught up. Without this rule, a
- * network could elect a validator that does not run, and would lack its vote from then on. If the newcomer has not accepted by the time
- * that headers must name the new set, the whole amendment lapses.
+ * A newcomer must accept its seat as a validator in time. Its node does so by itself as soon as it has caught
+ * up. Without this rule, a network could elect a validator that does not run, and would lack its vote from
+ * then on. If the newcomer has not accepted by the time that headers must name the new set, the whole
+ * amendment lapses.
  */
 import { ok, refuse, toHex } from '../../base/index.ts'
 import { amendmentsKey, type ChangeLog } from '../state/image.ts'

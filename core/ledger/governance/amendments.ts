@@ -1,6 +1,7 @@
 /**
- * The genesis file as the validators have amended it. The file itself never changes, because its hash is the network id. The state holds
- * the validators' decisions since then. This module determines the office holders and the parameters at each height.
+ * The genesis file as the validators have amended it. The file itself never changes, because its hash is the
+ * network id. The state holds the validators' decisions since then. This module determines the office holders
+ * and the parameters at each height.
  */
 import { equalBytes, ok, type Refusal, type Result, remembered } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -10,14 +11,20 @@ import { amendmentsKey } from '../state/image.ts'
 import type { Genesis, GenesisValidator, Party } from '../types.ts'
 import { type Amending, MEASURE, type Office, type OfficeChange } from './measure.ts'
 
-/** Blocks from the one that settles a change to the first height where it can hold: a header already names the validators of the next height. */
+/**
+ * Blocks from the one that settles a change to the first height where it can hold: a header already names the
+ * validators of the next height.
+ */
 export const SETTLED_AHEAD = 2
 
 /** A decided measure, in force or not yet. */
 export interface Amendment {
   readonly measure: Amending
   readonly decided: number
-  /** False until the validator that the measure seats has accepted. True from the start if the measure seats no validator. */
+  /**
+   * False until the validator that the measure seats has accepted. True from the start if the measure seats
+   * no validator.
+   */
   readonly isAccepted: boolean
 }
 
@@ -43,7 +50,10 @@ const amendments: ssz.Codec<readonly Amendment[]> = ssz.codecOf(
 export const encodeAmendments: ssz.Encode<readonly Amendment[]> = amendments.encode
 export const decodeAmendments: ssz.Decode<readonly Amendment[]> = amendments.decode
 
-/** Reads the amendments from the entries of a durable image. They come first, so the rest of the image is not read. */
+/**
+ * Reads the amendments from the entries of a durable image. They come first, so the rest of the image is not
+ * read.
+ */
 export async function amendmentsIn(
   entries: AsyncIterable<readonly [Uint8Array, Uint8Array]>,
 ): Promise<Result<readonly Amendment[], Refusal<'malformed'>>> {
@@ -67,7 +77,10 @@ export interface Amended {
 /** The amended genesis files of a list, by the number of its amendments in force. A cache only. */
 const filesOf = remembered((_: readonly Amendment[]) => new Map<number, Genesis>())
 
-/** The amended genesis file at a height. It is final for heights from 1 to two above the state's head; for later heights it has the decisions made so far. */
+/**
+ * The amended genesis file at a height. It is final for heights from 1 to two above the state's head; for
+ * later heights it has the decisions made so far.
+ */
 export function genesisAt({ genesis, inside }: Amended, height: number): Genesis {
   return amendedAt(genesis, inside.amendments, height)
 }
@@ -114,7 +127,9 @@ export function holdersOf(genesis: Genesis, office: Office): readonly Party[] {
   return genesis[`${office}s`]
 }
 
-/** Whether a key belongs or ever belonged to a validator. Accepted seats count even before they take effect. */
+/**
+ * Whether a key belongs or ever belonged to a validator. Accepted seats count even before they take effect.
+ */
 export function hasBeenValidator({ genesis, inside }: Amended, key: Uint8Array): boolean {
   return (
     genesis.validators.some(({ publicKey }) => equalBytes(publicKey, key)) ||
@@ -145,17 +160,26 @@ export function awaitedSeat({ inside }: Amended, key: Uint8Array): Amendment | u
   )
 }
 
-/** Public keys, in order, of the validators that decide on a height. Valid from height 1 to two above the state's head. */
+/**
+ * Public keys, in order, of the validators that decide on a height. Valid from height 1 to two above the
+ * state's head.
+ */
 export function validatorsAt(state: Amended, height: number): readonly Uint8Array[] {
   return validatorKeysOf(genesisAt(state, height))
 }
 
-/** Public keys, in order, of the validators in a genesis file, amended or not. A set stays the same object while it is in force. */
+/**
+ * Public keys, in order, of the validators in a genesis file, amended or not. A set stays the same object
+ * while it is in force.
+ */
 export const validatorKeysOf: (genesis: Genesis) => readonly Uint8Array[] = remembered(({ validators }) =>
   validators.map(({ publicKey }) => publicKey),
 )
 
-/** Heights from `from` to `to`, both included, whose header announces another set of validators. Ascending; only the first `most` of them. */
+/**
+ * Heights from `from` to `to`, both included, whose header announces another set of validators. Ascending;
+ * only the first `most` of them.
+ */
 export function setEnds(
   { inside }: Pick<Amended, 'inside'>,
   from: number,

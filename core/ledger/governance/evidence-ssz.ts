@@ -1,9 +1,11 @@
 /**
- * The bytes of evidence that a validator signed two statements of agreement for one slot, and of the conviction that the state keeps.
+ * The bytes of evidence that a validator signed two statements of agreement for one slot, and of the
+ * conviction that the state keeps.
  *
- * The ledger knows only the form of the statements that validators sign (consensus/README.md, "Encodings"; a test compares the two): domain
- * tag, network id, slot (kind, height, round), and the rest, here called content. The verifier inserts tag and network id, so that evidence
- * convicts only in its own network (T15). The two contents ascend, so that a contradiction has only one encoding, apart from its signatures.
+ * The ledger knows only the form of the statements that validators sign (consensus/README.md, "Encodings"; a
+ * test compares the two): domain tag, network id, slot (kind, height, round), and the rest, here called
+ * content. The verifier inserts tag and network id, so that evidence convicts only in its own network (T15).
+ * The two contents ascend, so that a contradiction has only one encoding, apart from its signatures.
  */
 import { assert, compareBytes, concat, remembered, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -90,7 +92,10 @@ const convictionLists: ssz.Codec<readonly Conviction[]> = ssz.codecOf(
 
 export const encodeEquivocation: ssz.Encode<Equivocation> = equivocations.encode
 
-/** Decodes the body of an evidence transaction. It must have the form of two different statements for one slot; signatures are not verified. Never throws. */
+/**
+ * Decodes the body of an evidence transaction. It must have the form of two different statements for one
+ * slot; signatures are not verified. Never throws.
+ */
 export const decodeEquivocation: ssz.Decode<Equivocation> = equivocations.decode
 
 /** The bytes that the two signatures must cover in this network, 114 each. */

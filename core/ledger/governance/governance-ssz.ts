@@ -10,7 +10,10 @@ export interface OpenMotion {
   readonly id: Uint8Array
   readonly height: number
   readonly measure: Measure
-  /** Places of the approving validators in their set, in the order of their approvals. The first one made the motion. */
+  /**
+   * Places of the approving validators in their set, in the order of their approvals. The first one made the
+   * motion.
+   */
   readonly approvals: readonly number[]
 }
 
@@ -58,7 +61,10 @@ export function governanceFrom(version = 1): Governance {
   return { decisions: 0, version, motions: [] }
 }
 
-/** SSZ root of governance. It is zeros in version 1 while there is no decision and no open motion, as if the state had no such field. */
+/**
+ * SSZ root of governance. It is zeros in version 1 while there is no decision and no open motion, as if the
+ * state had no such field.
+ */
 export const governanceRoot: (governance: Governance) => Uint8Array = remembered((governance) => {
   const { decisions, version, upgrade, motions } = governance
   const isNothing = decisions === 0 && version === 1 && upgrade === undefined && motions.length === 0

@@ -1,6 +1,7 @@
 /**
- * Joint decisions of the validators, made on the chain. One validator makes a motion for a measure and thereby approves it. When a quorum
- * has approved, the measure is decided. It takes effect at the height that it names. The rules, with their reasons:
+ * Joint decisions of the validators, made on the chain. One validator makes a motion for a measure and
+ * thereby approves it. When a quorum has approved, the measure is decided. It takes effect at the height that
+ * it names. The rules, with their reasons:
  *
  *  G1  Only validators make and approve motions. Validators convicted of equivocation may not, because their keys may be in other hands. A
  *      quorum is a quorum of all validators, convicted ones included.
@@ -14,7 +15,8 @@
  *  G5  A measure must be valid on top of everything already decided (measure-rules.ts).
  *  G6  A change of the validator set ends all open motions, because approvals name places in the old set.
  *
- * Signatures contain the network id (T15). Validators can only decide the kinds of measure in {@link Measure}.
+ * Signatures contain the network id (T15). Validators can only decide the kinds of measure in
+ * {@link Measure}.
  */
 import { equalBytes, ok, quorum, type Result, refuse, toHex } from '../../base/index.ts'
 import { MAX_AHEAD_BLOCKS, MAX_MOTIONS_PER_VALIDATOR } from '../limits.ts'
@@ -77,7 +79,9 @@ export function checkMotion(state: State, motion: TransactionOf<'motion'>): Chec
       )
 }
 
-/** Returns the step that a motion in the block at `height` must name: the number of amendments in force [G3]. */
+/**
+ * Returns the step that a motion in the block at `height` must name: the number of amendments in force [G3].
+ */
 export function motionStep(
   decided: { readonly governance: Governance; readonly amendments: readonly Amendment[] },
   height: number,
@@ -125,7 +129,9 @@ function checkMeasure(state: State, measure: Measure): Checked {
   return checkContent(state, governance(state), measure)
 }
 
-/** The state at the beginning of its next block: puts a decided version into force and drops expired motions. */
+/**
+ * The state at the beginning of its next block: puts a decided version into force and drops expired motions.
+ */
 export function beginGovernance(before: State, log: ChangeLog): State {
   const state = withoutLapsed(before, log)
   const { upgrade, ...rest } = governance(state)

@@ -1,7 +1,9 @@
 /**
- * The measures that validators can decide, and their bytes. Every measure names the height at which it takes effect, `from`.
+ * The measures that validators can decide, and their bytes. Every measure names the height at which it takes
+ * effect, `from`.
  *
- * A measure is encoded as one list of bytes with its kind and its body, so that new kinds do not change any other format.
+ * A measure is encoded as one list of bytes with its kind and its body, so that new kinds do not change any
+ * other format.
  */
 import { concat, ok, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -12,7 +14,10 @@ import type { GenesisValidator, Parameters } from '../types.ts'
 export const OFFICES = ['validator', 'administrator', 'registrar', 'trustee'] as const
 export type Office = (typeof OFFICES)[number]
 
-/** A change of one seat: its holder leaves, a new one joins, or both. If both, the new holder takes the same place in the list. */
+/**
+ * A change of one seat: its holder leaves, a new one joins, or both. If both, the new holder takes the same
+ * place in the list.
+ */
 export interface OfficeChange {
   readonly office: Office
   readonly leaving?: Uint8Array
@@ -81,7 +86,10 @@ type Body<K extends Measure['kind']> = Omit<Extract<Measure, { readonly kind: K 
 const bodyOf = <T extends object>(fields: ssz.Fields<NoInfer<T>>): ssz.Codec<T> =>
   ssz.codecOf(ssz.container<T>(fields), limits.MAX_MEASURE_BYTES - 1)
 
-/** The body of each kind. The order determines the first byte of a measure, so a new kind goes to the end and none is ever removed. */
+/**
+ * The body of each kind. The order determines the first byte of a measure, so a new kind goes to the end and
+ * none is ever removed.
+ */
 const BODIES: { readonly [K in Measure['kind']]: ssz.Codec<Body<K>> } = {
   upgrade: bodyOf({ version: ssz.UINT16, from: ssz.SAFE_UINT64 }),
   offices: bodyOf({ changes: ssz.listOf(CHANGE, limits.MAX_OFFICE_CHANGES), from: ssz.SAFE_UINT64 }),

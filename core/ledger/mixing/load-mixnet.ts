@@ -1,4 +1,7 @@
-/** Rebuilds the ciphertexts for rankings and grades, and what a mixnet has published, from the durable image. The record has their hashes. */
+/**
+ * Rebuilds the ciphertexts for rankings and grades, and what a mixnet has published, from the durable image.
+ * The record has their hashes.
+ */
 import { equalBytes } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { decodeLongDecryption, decodeShuffle, isNumbers, type Shuffle } from '../../election/any/index.ts'

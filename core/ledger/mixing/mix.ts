@@ -1,4 +1,7 @@
-/** The work of a trustee in a mixnet that takes seconds: shuffles, decryptions, and checks of others' shuffles. Nodes do it on threads. */
+/**
+ * The work of a trustee in a mixnet that takes seconds: shuffles, decryptions, and checks of others'
+ * shuffles. Nodes do it on threads.
+ */
 import { assert, bigEndian, concat } from '../../base/index.ts'
 import type { Random } from '../../crypto/index.ts'
 import {
@@ -16,7 +19,10 @@ import { mixedTally } from './mixnet.ts'
 /** `election` is its JSON, `rows` are the present ciphertexts. */
 export type MixJob = { readonly election: string; readonly rows: MixedRows } & (
   | { readonly kind: 'shuffle' }
-  /** `tally` has the sums of the other questions, `key` is the trustee's private key, big-endian. It is wiped afterwards. */
+  /**
+   * `tally` has the sums of the other questions, `key` is the trustee's private key, big-endian. It is wiped
+   * afterwards.
+   */
   | { readonly kind: 'decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }
   /** The same, followed by the proof of the factors, which protocol version 4 requires. */
   | { readonly kind: 'proved-decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }

@@ -1,15 +1,20 @@
 /**
- * The mixnet of an election with rankings or grades (Belenios specification 4.19). After the closing, the trustees shuffle the ballots one after the other.
- * Every validator verifies each shuffle. Only then is every ballot decrypted, and nobody knows whose it is.
+ * The mixnet of an election with rankings or grades (Belenios specification 4.19). After the closing, the
+ * trustees shuffle the ballots one after the other. Every validator verifies each shuffle. Only then is every
+ * ballot decrypted, and nobody knows whose it is.
  *
- *  - The trustees take turns: first the one with the fewest faults, then the one with the lowest number. A trustee that publishes nothing until the end of its
- *    turn, in block time, or publishes a false shuffle is passed over by name. It gets another turn only if there is nobody else.
- *  - The shuffles end when those who shuffled could also decrypt together. The votes can be linked to voters only if all of them collude, and then they could
- *    have decrypted the ballots anyway. So the mixnet adds no weaker place.
- *  - A shuffle or decryption can be larger than a transaction. Its parts come in order. A trustee that begins anew with a first part replaces its earlier parts.
+ *  - The trustees take turns: first the one with the fewest faults, then the one with the lowest number. A
+ *    trustee that publishes nothing until the end of its turn, in block time, or publishes a false shuffle is
+ *    passed over by name. It gets another turn only if there is nobody else.
+ *  - The shuffles end when those who shuffled could also decrypt together. The votes can be linked to voters
+ *    only if all of them collude, and then they could have decrypted the ballots anyway. So the mixnet adds
+ *    no weaker place.
+ *  - A shuffle or decryption can be larger than a transaction. Its parts come in order. A trustee that begins
+ *    anew with a first part replaces its earlier parts.
  *
- * Partial decryptions have the same form as shuffles here, because they have a factor for each ballot. From protocol
- * version 4 on, parts name their step (steps.ts), and the last part of a decryption has the proof of its factors.
+ * Partial decryptions have the same form as shuffles here, because they have a factor for each ballot. From
+ * protocol version 4 on, parts name their step (steps.ts), and the last part of a decryption has the proof of
+ * its factors.
  */
 import { assert, concat, concatAll, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
@@ -155,7 +160,10 @@ type Part = TransactionOf<'mixingPart'>
 export const NO_FACTOR_PROOF =
   'the decryption has no proof of its factors; the trustee needs a newer release of psephos'
 
-/** Checks that this part comes next. The author's signature is verified later, and the whole when all parts are there. */
+/**
+ * Checks that this part comes next. The author's signature is verified later, and the whole when all parts
+ * are there.
+ */
 export function checkMixingPart(election: ElectionState, part: Part): Checked {
   const { trustee, hash, index } = part
   const { record, ceremony, mixnet } = election
@@ -362,7 +370,8 @@ function withMixedResult(election: ElectionState, tally: EncryptedTally): Electi
   const { questions } = record.draft
   const trustees = trusteesOf(record.draft, ceremony)
   const result = computeAnyResult(questions, trustees, tally, ownedDecryptions(election), record.votedWeight)
-  // Only a false factor from before protocol version 4 can cause this. The election ends, and the network continues.
+  // Only a false factor from before protocol version 4 can cause this. The election ends, and the network
+  // continues.
   if (!result.ok)
     return withRecord(election, { phase: 'abandoned', reason: `no result: ${result.error.detail}` })
   const { counts, votes } = splitResult(result.value)

@@ -1,6 +1,7 @@
 /**
- * The ciphertexts of questions for rankings and grades (`NonHomomorphic`). Those of each ballot stay apart until the closing; then the trustees shuffle them
- * (mixing.ts). The record has only their hashes, because there may be megabytes of them.
+ * The ciphertexts of questions for rankings and grades (`NonHomomorphic`). Those of each ballot stay apart
+ * until the closing; then the trustees shuffle them (mixing.ts). The record has only their hashes, because
+ * there may be megabytes of them.
  */
 import { assert, concatAll } from '../../base/index.ts'
 import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
@@ -24,7 +25,10 @@ export function mixedQuestions({ questions }: Pick<ElectionDraft, 'questions'>):
   return questions.filter(isNumbers).length
 }
 
-/** Keeps the encrypted numbers of a block's ballots, by the voter's place on the roll, in place of those of earlier ballots. */
+/**
+ * Keeps the encrypted numbers of a block's ballots, by the voter's place on the roll, in place of those of
+ * earlier ballots.
+ */
 export function withBallotNumbers(
   election: ElectionState,
   cast: ReadonlyMap<number, { readonly ballot: AnyBallot }>,

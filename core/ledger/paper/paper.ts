@@ -1,12 +1,13 @@
 /**
- * Votes on paper beside electronic ballots. A voter who votes on paper is struck off. From then on none of that voter's electronic ballots
- * counts, whether cast before or after.
+ * Votes on paper beside electronic ballots. A voter who votes on paper is struck off. From then on none of
+ * that voter's electronic ballots counts, whether cast before or after.
  *
- * Each registrar submits its own lists of voters, in any order. A voter is struck off when as many registrars have named the voter as must
- * sign the roll. No entry can be taken back.
+ * Each registrar submits its own lists of voters, in any order. A voter is struck off when as many registrars
+ * have named the voter as must sign the roll. No entry can be taken back.
  *
- * In the list of counting ballots, such a voter has the value {@link STRUCK_OFF}, so every proof of which ballot counts also proves that. A
- * ballot that had counted is subtracted from the tally at once, and never decrypted on its own. sorting.ts removes it from the board.
+ * In the list of counting ballots, such a voter has the value {@link STRUCK_OFF}, so every proof of which
+ * ballot counts also proves that. A ballot that had counted is subtracted from the tally at once, and never
+ * decrypted on its own. sorting.ts removes it from the board.
  */
 import { equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
@@ -41,7 +42,10 @@ function strikersAt(strikes: ListTree, place: number): number {
   return new DataView(valueAt(strikes, place).buffer).getUint32(0, true)
 }
 
-/** Encodes the registrars that struck off a voter: bit n is registrar n of the draft. The durable image has the first four bytes. */
+/**
+ * Encodes the registrars that struck off a voter: bit n is registrar n of the draft. The durable image has
+ * the first four bytes.
+ */
 export function strikersValue(strikers: number): Uint8Array {
   const value = new Uint8Array(32)
   new DataView(value.buffer).setUint32(0, strikers, true)
@@ -89,7 +93,10 @@ export function applyRollStrike(
   return ok(withRecord(next, { paper: { ...paper, lists } }))
 }
 
-/** Notes that these registrars (bit n is registrar n of the draft) have struck off voters. Those whom enough have struck off lose their ballot. Skips credentials that are not on the roll. */
+/**
+ * Notes that these registrars (bit n is registrar n of the draft) have struck off voters. Those whom enough
+ * have struck off lose their ballot. Skips credentials that are not on the roll.
+ */
 export function struckOff(
   election: ElectionState,
   credentials: readonly Uint8Array[],
@@ -128,7 +135,9 @@ export function struckOff(
   return withRecord({ ...election, strikes, counting }, { voted, votedWeight, paper })
 }
 
-/** Splits voters into unsigned lists within the limits. `credentials` may have any order, but no duplicates. */
+/**
+ * Splits voters into unsigned lists within the limits. `credentials` may have any order, but no duplicates.
+ */
 export function splitStrikes(
   uuid: string,
   registrar: Uint8Array,

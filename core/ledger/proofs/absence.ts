@@ -1,7 +1,7 @@
 /**
- * Proofs of absence against a certified state root (T26): no election has a uuid, a board has no ballot with an id, a roll has no
- * credential. A client can believe one peer that sends such a proof, because no peer can prove a false absence. Verifiers accept hostile
- * values.
+ * Proofs of absence against a certified state root (T26): no election has a uuid, a board has no ballot with
+ * an id, a roll has no credential. A client can believe one peer that sends such a proof, because no peer can
+ * prove a false absence. Verifiers accept hostile values.
  */
 import { equalBytes, refuse } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
@@ -20,7 +20,10 @@ import {
 import type { ElectionRecord } from '../types.ts'
 import { isUnder, ROOT_BYTES, type Verified, verdict } from './merkle.ts'
 
-/** Proof that no election has a uuid: the uuid's path in the set of uuids, and the branch from that set to the state root. */
+/**
+ * Proof that no election has a uuid: the uuid's path in the set of uuids, and the branch from that set to the
+ * state root.
+ */
 export interface NoElectionProof extends AbsenceProof {
   readonly branch: readonly Uint8Array[]
 }
@@ -29,7 +32,10 @@ export interface ProvedEntry extends RollEntry {
   readonly branch: readonly Uint8Array[]
 }
 
-/** Proof that a roll lacks a credential: its neighbours among the ascending entries. One is missing at either end, both if there is no roll. */
+/**
+ * Proof that a roll lacks a credential: its neighbours among the ascending entries. One is missing at either
+ * end, both if there is no roll.
+ */
 export interface NotOnRollProof {
   readonly place: number
   readonly before?: ProvedEntry
@@ -54,7 +60,10 @@ export function verifyNoElection(
   )
 }
 
-/** Verifies that this state root commits to an empty set of elections. The proof of absence of any uuid shows that, if its path is empty. */
+/**
+ * Verifies that this state root commits to an empty set of elections. The proof of absence of any uuid shows
+ * that, if its path is empty.
+ */
 export function verifyNoElections(stateRoot: Uint8Array, proof: NoElectionProof): Verified {
   return proof.siblings.length === 0 && proof.bucket.length === 0
     ? verifyNoElection(stateRoot, '', proof)
@@ -96,7 +105,10 @@ export function proveNotOnRoll(
   }
 }
 
-/** Verifies that a verified record commits to the absence of this credential from the roll. Without an accepted roll, every credential is absent. */
+/**
+ * Verifies that a verified record commits to the absence of this credential from the roll. Without an
+ * accepted roll, every credential is absent.
+ */
 export function verifyNotOnRoll(
   { roll }: Pick<ElectionRecord, 'roll'>,
   credential: Uint8Array,

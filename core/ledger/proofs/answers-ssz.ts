@@ -1,4 +1,7 @@
-/** The SSZ form of the proofs in answers.ts, used in peers' answers and in receipts. Decoders check the form only; answers.ts verifies the content. */
+/**
+ * The SSZ form of the proofs in answers.ts, used in peers' answers and in receipts. Decoders check the form
+ * only; answers.ts verifies the content.
+ */
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { MAX_BUCKET_IDS, MAX_TRIE_SIBLINGS } from '../state/id-trie.ts'

@@ -1,7 +1,8 @@
 /**
- * The questions that a client can ask about elections, and the proofs that answer them. A proof shows either the value or its absence. Each
- * one rests on a single certified state root and names the election in question. Proofs stay small, because they outline a record if only
- * some of its fields matter. Verifiers accept hostile values. They return undefined if there is proof that the election does not exist.
+ * The questions that a client can ask about elections, and the proofs that answer them. A proof shows either
+ * the value or its absence. Each one rests on a single certified state root and names the election in
+ * question. Proofs stay small, because they outline a record if only some of its fields matter. Verifiers
+ * accept hostile values. They return undefined if there is proof that the election does not exist.
  */
 import { equalBytes, ok, present, refuse } from '../../base/index.ts'
 import type { AbsenceProof } from '../state/id-trie.ts'
@@ -217,7 +218,10 @@ function presence<P, A>(
 
 const BOARD_FIELDS: readonly ('uuid' | keyof BoardSize)[] = ['uuid', 'ballotsRoot', 'ballots']
 
-/** The present size of a board, and the proof whether it begins with an earlier board. `growth` is missing if the board is not longer than the earlier one. */
+/**
+ * The present size of a board, and the proof whether it begins with an earlier board. `growth` is missing if
+ * the board is not longer than the earlier one.
+ */
 export interface BoardGrowthProof extends SummaryProof {
   readonly growth?: GrowthProof
 }

@@ -1,10 +1,11 @@
 /**
- * Proofs that a board extends an earlier one (T25). The later board begins with the ballots of the earlier one in the same order, so no
- * ballot was removed or changed.
+ * Proofs that a board extends an earlier one (T25). The later board begins with the ballots of the earlier
+ * one in the same order, so no ballot was removed or changed.
  *
- * The proof follows Certificate Transparency (RFC 9162, section 2.1.4). It is simpler here, because the tree has a fixed depth. The branch
- * of the first new ballot has on its left exactly the subtrees that both boards share. So this branch leads to the later root. With zeros
- * for the new ballot and for all siblings on the right, it leads to the earlier root.
+ * The proof follows Certificate Transparency (RFC 9162, section 2.1.4). It is simpler here, because the tree
+ * has a fixed depth. The branch of the first new ballot has on its left exactly the subtrees that both boards
+ * share. So this branch leads to the later root. With zeros for the new ballot and for all siblings on the
+ * right, it leads to the earlier root.
  */
 import { zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { equalBytes, ok, refuse } from '../../base/index.ts'
@@ -22,7 +23,10 @@ export interface GrowthProof {
   readonly branch: readonly Uint8Array[]
 }
 
-/** Proves whether the board extends its state at `ballots` ballots; undefined if it is not longer, because that needs no proof. */
+/**
+ * Proves whether the board extends its state at `ballots` ballots; undefined if it is not longer, because
+ * that needs no proof.
+ */
 export function proveExtends(state: State, uuid: string, ballots: number): GrowthProof | undefined {
   const board = findElection(state, uuid)?.ballots
   if (board === undefined || !Number.isSafeInteger(ballots) || ballots < 0 || ballots >= board.length)
@@ -30,7 +34,10 @@ export function proveExtends(state: State, uuid: string, ballots: number): Growt
   return { ballotId: valueAt(board, ballots), branch: listBranch(board, ballots) }
 }
 
-/** Whether the later board begins with the whole earlier one. Both must come from verified records, but the proof may be hostile. */
+/**
+ * Whether the later board begins with the whole earlier one. Both must come from verified records, but the
+ * proof may be hostile.
+ */
 export function verifyExtends(
   earlier: BoardSize,
   later: BoardSize,

@@ -1,9 +1,10 @@
 /**
- * The list of all elections of a network. The branch of each summary proves its place and the length of the list. So a peer cannot leave
- * out an election, and clients can read the list in pieces. The empty set of uuids proves that there are none.
+ * The list of all elections of a network. The branch of each summary proves its place and the length of the
+ * list. So a peer cannot leave out an election, and clients can read the list in pieces. The empty set of
+ * uuids proves that there are none.
  *
- * The state does not commit to the set of live elections. So a peer proves each one that it names, but not that it has
- * named all.
+ * The state does not commit to the set of live elections. So a peer proves each one that it names, but not
+ * that it has named all.
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { ELECTIONS_DEPTH } from '../limits.ts'
@@ -23,18 +24,25 @@ export interface Listed {
   readonly administrator?: Uint8Array
 }
 
-/** Added to a place, it asks only for the live elections from there on. Earlier releases refuse such a place. */
+/**
+ * Added to a place, it asks only for the live elections from there on. Earlier releases refuse such a place.
+ */
 export const LIVE_FROM: number = 2 ** 32
 
 /** The root of a key is the key itself, so every outline has the administrator among its roots. */
 const ADMINISTRATOR_FIELD = Object.keys(RECORD_FIELDS).indexOf('administrator')
 
-/** The elections that are neither tallied nor abandoned. The cost does not depend on the number of the others. */
+/**
+ * The elections that are neither tallied nor abandoned. The cost does not depend on the number of the others.
+ */
 export function liveElections({ inside: { elections, live } }: State): readonly ElectionRecord[] {
   return live.map((place) => elementAt(elections, place).record)
 }
 
-/** Proves the elections from this place on, or that there are none. Yields nothing for a place after the last one. */
+/**
+ * Proves the elections from this place on, or that there are none. Yields nothing for a place after the last
+ * one.
+ */
 export function* proveListing(state: State, from: number): Generator<SummaryProof> {
   const { elections } = state.inside
   const absence = elections.length === 0 ? proveNoElection(state, '') : undefined
@@ -45,7 +53,10 @@ export function* proveListing(state: State, from: number): Generator<SummaryProo
   }
 }
 
-/** The live elections are followed by the last one of the list, live or not, which marks the end of the answer. */
+/**
+ * The live elections are followed by the last one of the list, live or not, which marks the end of the
+ * answer.
+ */
 function* placesFrom({ inside: { elections, live } }: State, from: number): Generator<number> {
   const last = elections.length - 1
   if (from < LIVE_FROM) for (let place = from; place <= last; place++) yield place

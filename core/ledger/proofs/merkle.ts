@@ -1,4 +1,7 @@
-/** Merkle branches as SSZ defines them: siblings from the leaf upwards, SHA-256 over each pair (consensus-specs, ssz/merkle-proofs.md). */
+/**
+ * Merkle branches as SSZ defines them: siblings from the leaf upwards, SHA-256 over each pair
+ * (consensus-specs, ssz/merkle-proofs.md).
+ */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { concat, equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
@@ -16,7 +19,10 @@ export function hashPair(left: Uint8Array, right: Uint8Array): Uint8Array {
   return sha256(concat(left, right))
 }
 
-/** The nodes above `nodes`, which are `level` levels above the leaves. A missing last neighbour counts as the root of a tree of zeros. */
+/**
+ * The nodes above `nodes`, which are `level` levels above the leaves. A missing last neighbour counts as the
+ * root of a tree of zeros.
+ */
 export function parents(nodes: Uint8Array, level: number): Uint8Array {
   const count = nodes.length / ROOT_BYTES
   const pairs = count % 2 === 0 ? nodes : concat(nodes, zeroHash(level))
@@ -32,7 +38,10 @@ export function lengthChunk(length: number): Uint8Array {
   return chunk
 }
 
-/** The root above a leaf, computed with its siblings, the lowest one first. Bit k of `index` is set if the node at level k is a right child. */
+/**
+ * The root above a leaf, computed with its siblings, the lowest one first. Bit k of `index` is set if the
+ * node at level k is a right child.
+ */
 export function rootOfBranch(leaf: Uint8Array, index: number, branch: readonly Uint8Array[]): Uint8Array {
   let node = leaf
   let place = index
@@ -43,7 +52,10 @@ export function rootOfBranch(leaf: Uint8Array, index: number, branch: readonly U
   return node
 }
 
-/** Whether `leaf` is element `index` of an SSZ list of up to 2^depth elements with that root. Accepts any values, including hostile ones. */
+/**
+ * Whether `leaf` is element `index` of an SSZ list of up to 2^depth elements with that root. Accepts any
+ * values, including hostile ones.
+ */
 export function isInList(
   root: Uint8Array,
   depth: number,
@@ -55,7 +67,10 @@ export function isInList(
   return isPlace && leaf.length === ROOT_BYTES && isUnder(root, depth + 1, index, leaf, branch)
 }
 
-/** Whether a branch of `depth` siblings leads from the node at a valid index to this root. Accepts any node and branch. */
+/**
+ * Whether a branch of `depth` siblings leads from the node at a valid index to this root. Accepts any node
+ * and branch.
+ */
 export function isUnder(
   root: Uint8Array,
   depth: number,

@@ -1,7 +1,8 @@
 /**
- * Proofs of selected fields of an election's record and its draft. They stay small even if the other fields (drafts, tallies, decryptions)
- * are large. The roots of all fields make the record's root, and one branch leads from there to the state root. The proof also contains the
- * values of the selected fields. Verifiers accept hostile values and return only what is proved.
+ * Proofs of selected fields of an election's record and its draft. They stay small even if the other fields
+ * (drafts, tallies, decryptions) are large. The roots of all fields make the record's root, and one branch
+ * leads from there to the state root. The proof also contains the values of the selected fields. Verifiers
+ * accept hostile values and return only what is proved.
  */
 import { hashInto } from '@chainsafe/persistent-merkle-tree'
 import { assert, equalBytes, ok, refuse, remembered } from '../../base/index.ts'
@@ -12,7 +13,9 @@ import { findElection, isRecordIn, RECORD_BRANCH_LENGTH, recordBranch, type Stat
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { isBranch, isZero, ROOT_BYTES, type Verified } from './merkle.ts'
 
-/** Every field that an outline can prove: those of the record and those of its draft. All their names differ. */
+/**
+ * Every field that an outline can prove: those of the record and those of its draft. All their names differ.
+ */
 export type OutlineValues = ElectionRecord & ElectionDraft
 export type OutlineField = keyof OutlineValues & string
 /** The proved fields. Optional fields that the record lacks are absent here too. */
@@ -39,7 +42,10 @@ export type ElectionSummary = Outline<(typeof SUMMARY_FIELDS)[number]>
 export interface OutlineProof {
   /** `hash_tree_root` of each field of the record, in order. */
   readonly roots: readonly Uint8Array[]
-  /** `hash_tree_root` of each field of the draft, in order; empty if the outline proves no single field of the draft. */
+  /**
+   * `hash_tree_root` of each field of the draft, in order; empty if the outline proves no single field of the
+   * draft.
+   */
   readonly draftRoots: readonly Uint8Array[]
   /** SSZ of the selected fields: those of the record in its order, then those of the draft. */
   readonly values: readonly Uint8Array[]
@@ -97,7 +103,10 @@ export function proveOutline(
   }
 }
 
-/** Verifies that this state root commits to exactly these fields of an election. Select `uuid` to learn which election it is. */
+/**
+ * Verifies that this state root commits to exactly these fields of an election. Select `uuid` to learn which
+ * election it is.
+ */
 export function verifyOutline<F extends OutlineField>(
   stateRoot: Uint8Array,
   proof: OutlineProof,
@@ -122,7 +131,10 @@ export function verifyOutline<F extends OutlineField>(
   return draft.ok ? ok({ ...record.value, ...draft.value } as Outline<F>) : draft
 }
 
-/** Whether these can be the roots of a record's fields. The last fields may be absent. A last root of zeros would mean the same, so it is refused. */
+/**
+ * Whether these can be the roots of a record's fields. The last fields may be absent. A last root of zeros
+ * would mean the same, so it is refused.
+ */
 function isRecord(roots: readonly Uint8Array[]): boolean {
   const { length } = roots
   const isFull = length >= LEAST_FIELDS && length <= OF_RECORD.size && isBranch(roots, length)

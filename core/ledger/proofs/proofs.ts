@@ -63,7 +63,10 @@ export function verifyRecord(stateRoot: Uint8Array, proof: RecordProof): Verifie
     : refuse('bad-proof', 'the state root does not commit to this record')
 }
 
-/** Proves all convictions with their branch to the state root. This also proves that no other validator is convicted. */
+/**
+ * Proves all convictions with their branch to the state root. This also proves that no other validator is
+ * convicted.
+ */
 export function proveConvictions(state: State): ConvictionsProof {
   return { convictions: encodeConvictions(state.inside.convictions), branch: convictionsBranch(state) }
 }
@@ -98,7 +101,10 @@ export function verifyValidators(
   return convictions.ok ? ok({ keys, convictions: convictions.value }) : convictions
 }
 
-/** Governance and amendments with their branch to the state root, and the keys of the validators, whose places the approvals name. */
+/**
+ * Governance and amendments with their branch to the state root, and the keys of the validators, whose places
+ * the approvals name.
+ */
 export interface GovernanceProof {
   readonly keys: readonly Uint8Array[]
   /** SSZ, as are the amendments. */
@@ -152,7 +158,10 @@ export function verifyCeremony(record: ElectionRecord, bytes: Uint8Array): Verif
     : refuse('bad-proof', 'the record does not commit to this ceremony')
 }
 
-/** Proves a ballot's position on its board, even if a later ballot replaced it; undefined if the ballot is not there. */
+/**
+ * Proves a ballot's position on its board, even if a later ballot replaced it; undefined if the ballot is not
+ * there.
+ */
 export function proveOnBoard(state: State, uuid: string, ballotId: Uint8Array): BoardProof | undefined {
   const election = findElection(state, uuid)
   const position = election && boardPosition(election, ballotId)
@@ -172,7 +181,10 @@ export function verifyOnBoard(
   )
 }
 
-/** Proves which ballot counts for a credential, or that none does; undefined if no accepted roll has the credential. */
+/**
+ * Proves which ballot counts for a credential, or that none does; undefined if no accepted roll has the
+ * credential.
+ */
 export function proveCounting(state: State, uuid: string, credential: Uint8Array): CountingProof | undefined {
   const election = findElection(state, uuid)
   const place = election?.roll === undefined ? undefined : placeOf(election.roll, credential)
@@ -186,7 +198,10 @@ export function proveCounting(state: State, uuid: string, credential: Uint8Array
   }
 }
 
-/** Verifies that a verified record commits to this entry of the roll, and to this ballot as the one that counts for it (zeros: none). */
+/**
+ * Verifies that a verified record commits to this entry of the roll, and to this ballot as the one that
+ * counts for it (zeros: none).
+ */
 export function verifyCounting(
   record: Pick<ElectionRecord, 'roll' | 'countingRoot'>,
   proof: CountingProof,
@@ -203,7 +218,10 @@ export function verifyCounting(
   )
 }
 
-/** Reads a verified proof: the ballot that counts, if there is one, and whether the voter is struck off, so that none ever will. */
+/**
+ * Reads a verified proof: the ballot that counts, if there is one, and whether the voter is struck off, so
+ * that none ever will.
+ */
 export function countingIn({ ballotId }: Pick<CountingProof, 'ballotId'>): {
   readonly ballotId?: Uint8Array
   readonly isStruckOff: boolean

@@ -1,6 +1,6 @@
 /**
- * A persistent set of places on a roll, with one bit for each. It is not hashed. It is small enough for the processor's cache, so it answers much sooner
- * than the long lists of an election do.
+ * A persistent set of places on a roll, with one bit for each. It is not hashed. It is small enough for the
+ * processor's cache, so it answers much sooner than the long lists of an election do.
  */
 
 /** A new version copies only the parts that change. */

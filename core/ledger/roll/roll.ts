@@ -1,8 +1,10 @@
 /**
- * The accepted roll. It keeps the chunks as they were published, with flat entries in the order of Belenios' list (`compareCredentials`).
- * So a place on the roll is a line of that list. The roll never changes, so all versions of the state share it.
+ * The accepted roll. It keeps the chunks as they were published, with flat entries in the order of Belenios'
+ * list (`compareCredentials`). So a place on the roll is a line of that list. The roll never changes, so all
+ * versions of the state share it.
  *
- * The Merkle tree is stored only above groups of entries, which takes 45 bytes a voter in total. A branch hashes one group again.
+ * The Merkle tree is stored only above groups of entries, which takes 45 bytes a voter in total. A branch
+ * hashes one group again.
  *
  * The root is the SSZ root of List[RollEntry{credential: Bytes32, weight: uint64}, 2^20].
  */
@@ -25,7 +27,10 @@ const CREDENTIAL_BYTES = 32
 const GROUP_DEPTH = 4
 const GROUP_ENTRIES: number = 2 ** GROUP_DEPTH
 const GROUPS: number = CHUNK_ENTRIES / GROUP_ENTRIES
-/** Average number of entries among which a search begins. Each step of a search through the whole roll would wait for the memory. */
+/**
+ * Average number of entries among which a search begins. Each step of a search through the whole roll would
+ * wait for the memory.
+ */
 const SECTION_ENTRIES = 4
 
 /** A chunk of a roll with its part of the Merkle tree; immutable. */
@@ -41,10 +46,16 @@ export interface Roll {
   readonly totalWeight: bigint
   /** In order; all but the last one are full. */
   readonly chunks: readonly HashedChunk[]
-  /** The tree above the chunks. tops[0] has their roots, and each further element has the parents of the one before. The last element has one node. */
+  /**
+   * The tree above the chunks. tops[0] has their roots, and each further element has the parents of the one
+   * before. The last element has one node.
+   */
   readonly tops: readonly Uint8Array[]
   readonly root: Uint8Array
-  /** By {@link sectionOf}: the first place in this or a later section. The last element is the number of voters. */
+  /**
+   * By {@link sectionOf}: the first place in this or a later section. The last element is the number of
+   * voters.
+   */
   readonly sections: Uint32Array
 }
 
@@ -74,7 +85,10 @@ export function linesOf(bytes: Uint8Array, isWeighted: boolean): string {
   return publicCredentialsJson(entries, isWeighted).slice(1, -1)
 }
 
-/** Number of entries in a piece of text. A piece takes about a millisecond, so that other work can run in between. */
+/**
+ * Number of entries in a piece of text. A piece takes about a millisecond, so that other work can run in
+ * between.
+ */
 const TEXT_ENTRIES = 1024
 
 /** Belenios' list of a whole roll in pieces, so that the whole text need not be in memory. */
@@ -124,12 +138,18 @@ export function voterOf(roll: Roll, ballot: AnyBallot): number | undefined {
   return isEncoded(ballot) ? ballot.placeOn(roll, placeOf) : placeOf(roll, ballot.credential)
 }
 
-/** Compares the credential at a place with another one. Makes no view of the bytes, because searches call it very often. */
+/**
+ * Compares the credential at a place with another one. Makes no view of the bytes, because searches call it
+ * very often.
+ */
 function compareAt(roll: Roll, place: number, credential: Uint8Array): number {
   return compareCredentials(chunkOf(roll, place).bytes, credential, (place % CHUNK_ENTRIES) * ENTRY_BYTES)
 }
 
-/** The first place whose credential does not sort before this one (32 bytes). If there is none, the number of voters. */
+/**
+ * The first place whose credential does not sort before this one (32 bytes). If there is none, the number of
+ * voters.
+ */
 export function placeFor(roll: Roll, credential: Uint8Array): number {
   const section = sectionOf(credential, 0, roll.sections.length - 1)
   let low = roll.sections[section]!
@@ -142,7 +162,9 @@ export function placeFor(roll: Roll, credential: Uint8Array): number {
   return low
 }
 
-/** Divides all possible credentials into `count` sections of equal width, by the three bytes that sort first. */
+/**
+ * Divides all possible credentials into `count` sections of equal width, by the three bytes that sort first.
+ */
 function sectionOf(bytes: Uint8Array, at: number, count: number): number {
   const last = at + CREDENTIAL_BYTES - 1
   return Math.floor((((bytes[last]! << 16) | (bytes[last - 1]! << 8) | bytes[last - 2]!) * count) / 0x1000000)
@@ -168,7 +190,10 @@ export function hashedChunk(bytes: Uint8Array): HashedChunk {
   }
 }
 
-/** Builds a roll from its chunks in order. All but the last one must be full, and the entries must ascend across all chunks. The roll shares their bytes. */
+/**
+ * Builds a roll from its chunks in order. All but the last one must be full, and the entries must ascend
+ * across all chunks. The roll shares their bytes.
+ */
 export function buildRoll(chunks: readonly HashedChunk[]): Roll {
   assert(
     chunks.every(({ bytes }, i) => i === chunks.length - 1 || bytes.length === CHUNK_ENTRIES * ENTRY_BYTES),
@@ -190,7 +215,10 @@ function sumOfWeights(bytes: Uint8Array): bigint {
   return sum
 }
 
-/** `hash_tree_root` of each entry, which is the hash of the credential and of the weight's chunk. Zeros fill the rest, up to `length` roots. */
+/**
+ * `hash_tree_root` of each entry, which is the hash of the credential and of the weight's chunk. Zeros fill
+ * the rest, up to `length` roots.
+ */
 function entryRoots(bytes: Uint8Array, length: number): Uint8Array {
   const voters = bytes.length / ENTRY_BYTES
   const chunks = new Uint8Array(voters * 2 * ROOT_BYTES)

@@ -1,6 +1,7 @@
 /**
- * The voters behind the ballots on a board: each voter's place on the roll, by the ballot's position. Eight places of four bytes share one
- * value of a persistent list, so a ballot takes little more than four bytes. This list is not hashed, because it follows from the ballots.
+ * The voters behind the ballots on a board: each voter's place on the roll, by the ballot's position. Eight
+ * places of four bytes share one value of a persistent list, so a ballot takes little more than four bytes.
+ * This list is not hashed, because it follows from the ballots.
  */
 import { BOARD_DEPTH } from '../limits.ts'
 import { ROOT_BYTES } from '../proofs/merkle.ts'
@@ -10,7 +11,10 @@ const PLACES = 8
 const PLACES_DEPTH = 3
 const PLACE_BYTES: number = ROOT_BYTES / PLACES
 
-/** Values are written here and copied, because a view of a new array would move that array to separate memory, which is slow. */
+/**
+ * Values are written here and copied, because a view of a new array would move that array to separate memory,
+ * which is slow.
+ */
 const VALUE: Uint8Array = new Uint8Array(ROOT_BYTES)
 const VALUE_VIEW: DataView = new DataView(VALUE.buffer)
 

@@ -1,7 +1,7 @@
 /**
- * One election inside the state: its record, and the data of which the record has only the roots. Immutable; a new version shares
- * everything that did not change. During a block, the roots, counts and tally of the record are out of date. `sealed` updates them once, at
- * the end of the block.
+ * One election inside the state: its record, and the data of which the record has only the roots. Immutable;
+ * a new version shares everything that did not change. During a block, the roots, counts and tally of the
+ * record are out of date. `sealed` updates them once, at the end of the block.
  */
 import { assert, changed, equalBytes, present } from '../../base/index.ts'
 import { decodePoint, type Point } from '../../crypto/index.ts'
@@ -63,7 +63,10 @@ export interface ElectionState {
   readonly counting: ListTree
   /** The voter's place on the roll, by position on the board; see voter-places.ts. */
   readonly voters: ListTree
-  /** The places of all voters with a ballot on the board. Most ballots are a voter's first, and for those this saves the search in `seen` and `counting`. */
+  /**
+   * The places of all voters with a ballot on the board. Most ballots are a voter's first, and for those this
+   * saves the search in `seen` and `counting`.
+   */
   readonly voted: PlaceSet
   /** The voters' ballots in the last minute that had any; see ballot-rate.ts. */
   readonly recent: RecentBallots
@@ -71,7 +74,10 @@ export interface ElectionState {
   readonly strikes: ListTree
   /** Sum of the ballots that count; from `open` on. */
   readonly tally?: belenios.EncryptedTally
-  /** By the voter's place on the roll: the ciphertexts for rankings and grades of the last ballot. Empty if no question asks for them. */
+  /**
+   * By the voter's place on the roll: the ciphertexts for rankings and grades of the last ballot. Empty if no
+   * question asks for them.
+   */
   readonly numbers: ReadonlyMap<number, Uint8Array>
   /** The SHA-256 of each of them, by place. */
   readonly numbersHashes: ListTree
@@ -81,7 +87,10 @@ export interface ElectionState {
   readonly tickets: TicketBook
 }
 
-/** The changes that a block makes to an election's tally, collected because one addition for all of them is cheaper. */
+/**
+ * The changes that a block makes to an election's tally, collected because one addition for all of them is
+ * cheaper.
+ */
 export interface TallyChanges {
   add(ballot: belenios.AnyBallot, weight: bigint, accelerator?: Uint8Array): void
   /** Removes a ballot that an earlier block added. */
@@ -201,7 +210,9 @@ export function isStruckOff({ counting, strikes }: ElectionState, place: number)
   return strikes.tree !== undefined && equalBytes(viewAt(counting, place), STRUCK_OFF)
 }
 
-/** Appends ballots to the election's board. For each place on the roll, the last of them counts from now on. */
+/**
+ * Appends ballots to the election's board. For each place on the roll, the last of them counts from now on.
+ */
 export function withBallots(
   election: ElectionState,
   ids: readonly Uint8Array[],

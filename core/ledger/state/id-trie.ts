@@ -1,15 +1,18 @@
 /**
- * A persistent map from 32-byte ids to their positions in a list, which also commits to the set of ids. It is a radix trie over the nibbles
- * of the ids. Its leaves are buckets of up to fifteen positions; the ids themselves are read from the list. The shape depends only on the
- * set: sixteen or more ids with the same beginning get a branch. Ids are SHA-256 hashes, so the depth stays near log16(n). An attacker who
- * wants ids that share k leading bits must compute 2^k hashes, and costs us only k/4 levels.
+ * A persistent map from 32-byte ids to their positions in a list, which also commits to the set of ids. It is
+ * a radix trie over the nibbles of the ids. Its leaves are buckets of up to fifteen positions; the ids
+ * themselves are read from the list. The shape depends only on the set: sixteen or more ids with the same
+ * beginning get a branch. Ids are SHA-256 hashes, so the depth stays near log16(n). An attacker who wants ids
+ * that share k leading bits must compute 2^k hashes, and costs us only k/4 levels.
  *
- * Each position is stored in one number with a mark, the last 16 bits of its id. Reading an id from a long list takes longer than all other
- * work here. The marks avoid nearly all reads for ids that are not in the map.
+ * Each position is stored in one number with a mark, the last 16 bits of its id. Reading an id from a long
+ * list takes longer than all other work here. The marks avoid nearly all reads for ids that are not in the
+ * map.
  *
- * An empty node has the hash zero (32 bytes). The hash of a bucket is SHA-256 over a tag and its ids, ascending. The hash of a branch is
- * SHA-256 over another tag and the hashes of its sixteen children. Hashes are computed when a root or a proof needs them. The
- * path of an absent id, down to the bucket where it would be, proves its absence.
+ * An empty node has the hash zero (32 bytes). The hash of a bucket is SHA-256 over a tag and its ids,
+ * ascending. The hash of a branch is SHA-256 over another tag and the hashes of its sixteen children. Hashes
+ * are computed when a root or a proof needs them. The path of an absent id, down to the bucket where it would
+ * be, proves its absence.
  */
 import { assert, compareBytes, concat, equalBytes, utf8, writeSha256 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
@@ -20,7 +23,10 @@ const ALL_CHILDREN: number = 2 ** WIDTH - 1
 const NIBBLES = 64
 const BUCKET_TAG: Uint8Array = utf8('psephos/id-bucket/1')
 const BRANCH_TAG: Uint8Array = utf8('psephos/id-branch/1')
-/** The hashed bytes of a bucket. All buckets share them, because allocating them takes longer than hashing them. */
+/**
+ * The hashed bytes of a bucket. All buckets share them, because allocating them takes longer than hashing
+ * them.
+ */
 const BUCKET: Uint8Array = concat(BUCKET_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
 
 /** Fewer than sixteen marked positions. Their ids have the same beginning. */
@@ -31,7 +37,10 @@ interface Branch {
   readonly children: readonly (TrieNode | undefined)[]
   /** Whether a child is a branch. */
   readonly hasBranches: boolean
-  /** The hashed bytes: the tag and the children's hashes. A set bit in `stale` marks a child whose hash is out of date or missing. */
+  /**
+   * The hashed bytes: the tag and the children's hashes. A set bit in `stale` marks a child whose hash is out
+   * of date or missing.
+   */
   content: Uint8Array | undefined
   stale: number
   /** Whether another version may have the same `content`, so that it must be copied before it changes. */
@@ -79,7 +88,10 @@ function isBucket(node: TrieNode): node is Bucket {
   return Array.isArray(node)
 }
 
-/** The ids of a bucket, ascending. Sorts by insertion, because `sort` takes longer to begin than so few ids take. */
+/**
+ * The ids of a bucket, ascending. Sorts by insertion, because `sort` takes longer to begin than so few ids
+ * take.
+ */
 function idsOf(bucket: Bucket, idAt: IdAt): readonly Uint8Array[] {
   const ids = bucket.map((marked) => idAt(marked % MARK_UNIT))
   for (let i = 1; i < ids.length; i++) {
@@ -120,7 +132,10 @@ export function withIds(trie: IdTrie, ids: readonly Uint8Array[], first: number,
   return { node: grown(trie.node, 0, marked, idOf) }
 }
 
-/** Adds marked positions to a node `level` nibbles below the root. Neighbours that belong to the same child are added to it together. */
+/**
+ * Adds marked positions to a node `level` nibbles below the root. Neighbours that belong to the same child
+ * are added to it together.
+ */
 function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: IdAt): TrieNode {
   let [branch, below] = [node, more]
   if (branch === undefined || isBucket(branch)) {
@@ -147,8 +162,9 @@ function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: Id
     stale |= 1 << at
   }
   const { content } = branch
-  // A new array for nearly every id would cost more than the hashing. So a branch above buckets hands its content on, and hashes its buckets again if it is
-  // still asked. Higher branches share theirs, because they would have to hash far more.
+  // A new array for nearly every id would cost more than the hashing. So a branch above buckets hands its
+  // content on, and hashes its buckets again if it is still asked. Higher branches share theirs, because they
+  // would have to hash far more.
   const isShared = branch.isShared || hasBranches
   if (isShared) branch.isShared = true
   else {
@@ -217,7 +233,10 @@ export function isAbsent(root: Uint8Array, id: Uint8Array, proof: AbsenceProof):
   return found !== undefined && equalBytes(found, root)
 }
 
-/** The root of the set that lacks the id according to this proof; undefined if the proof is invalid for every set. Accepts any values. */
+/**
+ * The root of the set that lacks the id according to this proof; undefined if the proof is invalid for every
+ * set. Accepts any values.
+ */
 export function rootOfAbsence({ siblings, bucket }: AbsenceProof, id: Uint8Array): Uint8Array | undefined {
   const levels = siblings.length / (WIDTH - 1)
   if (id.length !== NIBBLES / 2 || !Number.isInteger(levels) || levels > NIBBLES) return undefined

@@ -1,4 +1,7 @@
-/** Collects the entries of a durable image by kind. Boards are flat, so that a long one does not need many times its size in memory. */
+/**
+ * Collects the entries of a durable image by kind. Boards are flat, so that a long one does not need many
+ * times its size in memory.
+ */
 import { type Refusal, type Result, toHex } from '../../base/index.ts'
 import { BOARD_ENTRY_BYTES, type Head, headCodec } from './image.ts'
 

@@ -1,6 +1,7 @@
 /**
- * The durable image of a state: a map with small entries, of which each block changes only those that it affects. Storage keeps the last
- * value of each key, and `load.ts` rebuilds the state from them. Keys by their first byte (numbers are big-endian):
+ * The durable image of a state: a map with small entries, of which each block changes only those that it
+ * affects. Storage keeps the last value of each key, and `load.ts` rebuilds the state from them. Keys by
+ * their first byte (numbers are big-endian):
  *
  *   a                                  amendments, SSZ; absent until a measure amends the genesis file
  *   h                                  the head: height, id, time, state root, number of elections

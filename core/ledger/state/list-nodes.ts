@@ -2,14 +2,23 @@
 import { assert } from '../../base/index.ts'
 import { ROOT_BYTES, ZERO_ROOT } from '../proofs/merkle.ts'
 
-/** Levels of the tree below a page's root. A page has at most 32 places, so that one number has a bit for each. */
+/**
+ * Levels of the tree below a page's root. A page has at most 32 places, so that one number has a bit for
+ * each.
+ */
 export const PAGE_DEPTH = 5
-/** Nodes that are hashed in one call. Many at once are faster, because the library then uses vector instructions. */
+/**
+ * Nodes that are hashed in one call. Many at once are faster, because the library then uses vector
+ * instructions.
+ */
 export const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
 const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
 const ROOT_WORDS: number = ROOT_BYTES / 4
 
-/** A node holds its root as eight numbers. An array would be three more objects, and reading each of them waits for the memory. */
+/**
+ * A node holds its root as eight numbers. An array would be three more objects, and reading each of them
+ * waits for the memory.
+ */
 class Rooted {
   hasRoot = false
   #w0 = 0
@@ -49,8 +58,9 @@ class Rooted {
 }
 
 /**
- * The values of a page. Versions of a page share their bytes as long as each one only fills places that were empty in the one before. Most changes do that: a list
- * grows, or a voter casts a first ballot. A filled place never changes, and each version knows which places it has.
+ * The values of a page. Versions of a page share their bytes as long as each one only fills places that were
+ * empty in the one before. Most changes do that: a list grows, or a voter casts a first ballot. A filled
+ * place never changes, and each version knows which places it has.
  */
 export class Page extends Rooted {
   readonly #bytes: Uint8Array

@@ -1,9 +1,10 @@
 /**
- * A persistent SSZ list of 32-byte values. The values are stored flat in pages of 32, below a binary tree. A new version copies at most the
- * changed pages and the paths to them, and shares the rest. Pages and subtrees of zeros take no memory. Each root is computed once, when it
- * is first needed.
+ * A persistent SSZ list of 32-byte values. The values are stored flat in pages of 32, below a binary tree. A
+ * new version copies at most the changed pages and the paths to them, and shares the rest. Pages and subtrees
+ * of zeros take no memory. Each root is computed once, when it is first needed.
  *
- * A long list takes about 60 bytes a value (`npm run bench -- storage`). A tree down to the single values took 190.
+ * A long list takes about 60 bytes a value (`npm run bench -- storage`). A tree down to the single values
+ * took 190.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../../base/index.ts'
@@ -66,7 +67,10 @@ export function valueAt(list: ListTree, index: number): Uint8Array {
   return viewAt(list, index).slice()
 }
 
-/** The value at an index without a copy. Callers must not change it. It keeps its whole page in memory, so use it only for a short time. */
+/**
+ * The value at an index without a copy. Callers must not change it. It keeps its whole page in memory, so use
+ * it only for a short time.
+ */
 export function viewAt(list: ListTree, index: number): Uint8Array {
   return pageOf(list, index)?.view(placeIn(PAGE_DEPTH, index)) ?? ZERO_ROOT
 }
@@ -95,7 +99,10 @@ export function withValue(list: ListTree, index: number, value: Uint8Array): Lis
   return withValues(list, [[index, value]])
 }
 
-/** Replaces the values at several indexes, which must be different and ascending. Nodes above more than one of them are copied only once. */
+/**
+ * Replaces the values at several indexes, which must be different and ascending. Nodes above more than one of
+ * them are copied only once.
+ */
 export function withValues(list: ListTree, changes: Changes): ListTree {
   const [first, last] = [changes[0], changes.at(-1)]
   if (first === undefined || last === undefined) return list

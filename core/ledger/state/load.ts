@@ -1,6 +1,7 @@
 /**
- * Rebuilds the state from its durable image. It trusts nothing in the image: it computes every root again, and compares the roots of the
- * lists with the record's and the state root with the head's. Any difference is refused as `state-damaged`.
+ * Rebuilds the state from its durable image. It trusts nothing in the image: it computes every root again,
+ * and compares the roots of the lists with the record's and the state root with the head's. Any difference is
+ * refused as `state-damaged`.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { decodeTally } from '../../election/index.ts'
@@ -52,7 +53,10 @@ export function loadState(
   }
 }
 
-/** Loads the state from entries that arrive one by one, so that the whole image is never in memory. Errors of the source pass through. */
+/**
+ * Loads the state from entries that arrive one by one, so that the whole image is never in memory. Errors of
+ * the source pass through.
+ */
 export async function loadStateFrom(
   genesis: Genesis,
   networkId: Uint8Array,
@@ -106,7 +110,10 @@ function withInside(state: State, changes: Partial<State['inside']>): State {
   return { ...state, inside: { ...state.inside, ...changes } }
 }
 
-/** Does not verify evidence again. It was verified when it was accepted, and the state root covers the convictions. */
+/**
+ * Does not verify evidence again. It was verified when it was accepted, and the state root covers the
+ * convictions.
+ */
 function loadConvictions(state: State, convicted: ReadonlyMap<number, Uint8Array>): State {
   let next = state
   for (let place = 0; place < convicted.size; place++) {
@@ -176,7 +183,10 @@ function loadRolls(
   return { rolls, roll }
 }
 
-/** Checks that chunk `index` of `count` is full, or is the last one and not empty, and that the ledger could have accepted its weights. */
+/**
+ * Checks that chunk `index` of `count` is full, or is the last one and not empty, and that the ledger could
+ * have accepted its weights.
+ */
 function checkChunk(
   bytes: Uint8Array,
   index: number,

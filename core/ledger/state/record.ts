@@ -1,4 +1,7 @@
-/** The SSZ form of an election's record. Its `hash_tree_root` is a leaf of the state. Proofs and the durable image contain its bytes. */
+/**
+ * The SSZ form of an election's record. Its `hash_tree_root` is a leaf of the state. Proofs and the durable
+ * image contain its bytes.
+ */
 import type { ContainerType } from '@chainsafe/ssz'
 import { assert, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -187,7 +190,10 @@ export const RECORD_FIELDS: ssz.Fields<ElectionRecord> = {
   tickets: ssz.optional(TICKETS),
   safeguards: ssz.optional(SAFEGUARDS),
 }
-/** The last fields, which came later than the others. A record has them up to the last one that is present, so it has the same bytes as before they existed. */
+/**
+ * The last fields, which came later than the others. A record has them up to the last one that is present, so
+ * it has the same bytes as before they existed.
+ */
 const LATER_FIELDS = ['paper', 'mixing', 'tickets', 'safeguards'] as const
 type LaterField = (typeof LATER_FIELDS)[number]
 const FIRST_FIELDS: number = Object.keys(FIELDS).length
@@ -199,7 +205,10 @@ export function fieldCount(record: Pick<ElectionRecord, LaterField>): number {
 
 interface Form {
   readonly codec: ssz.Codec<ElectionRecord>
-  /** The draft comes first and has a variable size, so a record begins with the size of its fixed part. The first byte tells the forms apart. */
+  /**
+   * The draft comes first and has a variable size, so a record begins with the size of its fixed part. The
+   * first byte tells the forms apart.
+   */
   readonly firstByte: number
 }
 

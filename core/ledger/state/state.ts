@@ -1,16 +1,17 @@
 /**
  * The replicated state and its commitment.
  *
- * A state is an immutable value. Executing a block makes a new one that shares structure with the old one, so validators can execute
- * several proposals side by side and discard them.
+ * A state is an immutable value. Executing a block makes a new one that shares structure with the old one, so
+ * validators can execute several proposals side by side and discard them.
  *
  * `stateRoot` is the SSZ root of
  *   State { validators, administrators, registrars: List[Bytes32]; elections: List[ElectionRecord root, 2^20];
  *           convictions: List[Conviction, 256]; uuidsRoot: Bytes32; governance: Governance;
  *           amendments: List[Amendment, 512] }
- * The first three lists have the keys of the office holders at the next height. One branch proves a record. `uuidsRoot` commits to the set
- * of uuids (the SHA-256 of each; see id-trie.ts), so that one path proves that no election has a given uuid. Governance counts as zeros
- * in version 1 while there are no decisions and no open motions, amendments while there are none.
+ * The first three lists have the keys of the office holders at the next height. One branch proves a record.
+ * `uuidsRoot` commits to the set of uuids (the SHA-256 of each; see id-trie.ts), so that one path proves that
+ * no election has a given uuid. Governance counts as zeros in version 1 while there are no decisions and no
+ * open motions, amendments while there are none.
  */
 import { assert, changed, equalBytes, remembered } from '../../base/index.ts'
 import { BYTES32, type Codec, codecOf, listOf } from '../../base/ssz/index.ts'
@@ -38,7 +39,10 @@ import { appended, type ListTree, listBranch, listRoot, withValue, zeroList } fr
 import { recordRoot } from './record.ts'
 import { elementAt, elementsOf, emptyVector, type Vector, withElement } from './vector.ts'
 
-/** One version of the state. Immutable; versions share their structure, so an execution costs only what it changes. */
+/**
+ * One version of the state. Immutable; versions share their structure, so an execution costs only what it
+ * changes.
+ */
 export interface State {
   readonly networkId: Uint8Array
   readonly genesis: Genesis
@@ -54,7 +58,10 @@ export interface Inside {
   /** Place of an election by the SHA-256 of its uuid. */
   readonly places: IdTrie
   readonly records: ListTree
-  /** Places of the elections that are neither tallied nor abandoned, ascending. Only these can change with time. */
+  /**
+   * Places of the elections that are neither tallied nor abandoned, ascending. Only these can change with
+   * time.
+   */
   readonly live: readonly number[]
   /** Follows from the records, so it is neither stored nor part of the root. */
   readonly usedPlaces: UsedPlaces
@@ -64,7 +71,10 @@ export interface Inside {
   readonly amendments: readonly Amendment[]
 }
 
-/** Roots of the three lists of keys for the next block: hash(validators, administrators), and the registrars' root. */
+/**
+ * Roots of the three lists of keys for the next block: hash(validators, administrators), and the registrars'
+ * root.
+ */
 export interface KeyRoots {
   readonly left: Uint8Array
   readonly registrars: Uint8Array
@@ -75,9 +85,14 @@ export const STATE_DEPTH = 3
 const ELECTIONS_FIELD = 3
 export const CONVICTIONS_FIELD = 4
 export const UUIDS_FIELD = 5
-/** Governance and amendments are proved together. This is the index of the node above both, among the four nodes of its level. */
+/**
+ * Governance and amendments are proved together. This is the index of the node above both, among the four
+ * nodes of its level.
+ */
 export const GOVERNANCE_NODE = 3
-/** Number of siblings from a record's root to the state root: in the list, the list's length, above the field. */
+/**
+ * Number of siblings from a record's root to the state root: in the list, the list's length, above the field.
+ */
 export const RECORD_BRANCH_LENGTH: number = ELECTIONS_DEPTH + 1 + STATE_DEPTH
 
 const keysUpTo = (limit: number): Codec<readonly Uint8Array[]> => codecOf(listOf(BYTES32, limit), 32 * limit)
@@ -128,7 +143,10 @@ export function stateRoot(state: State): Uint8Array {
   return hashPair(firstFields(state), lastFields(state))
 }
 
-/** The branch from a record's root to the state root: siblings in the list, the list's length, the registrars, the other keys, the last four fields. */
+/**
+ * The branch from a record's root to the state root: siblings in the list, the list's length, the registrars,
+ * the other keys, the last four fields.
+ */
 export function recordBranch(state: State, index: number): readonly Uint8Array[] {
   const { keyRoots, records } = state.inside
   return [...listBranch(records, index), keyRoots.registrars, keyRoots.left, lastFields(state)]
@@ -253,7 +271,10 @@ export function electionCeremony(state: State, uuid: string): Ceremony | undefin
   return findElection(state, uuid)?.ceremony
 }
 
-/** A number for the voter of a ballot that no other voter of any election has. Undefined if the credential is not on the election's roll. */
+/**
+ * A number for the voter of a ballot that no other voter of any election has. Undefined if the credential is
+ * not on the election's roll.
+ */
 export function voterNumber(state: State, ballot: AnyBallot): number | undefined {
   const election = findElection(state, ballot.uuid)
   const place = election?.roll && voterOf(election.roll, ballot)

@@ -1,4 +1,7 @@
-/** A persistent vector: a tree of 32-way arrays. A change of one element copies a few short arrays and shares the rest. */
+/**
+ * A persistent vector: a tree of 32-way arrays. A change of one element copies a few short arrays and shares
+ * the rest.
+ */
 import { assert } from '../../base/index.ts'
 
 const BITS = 5

@@ -6,15 +6,18 @@
  *    voter hides among those of the same batch. **A batch of one shows which credential was that voter's.**
  *  - **From protocol version 4 on**, a batch before the closing leaves MIN_BATCH_TICKETS tickets waiting.
  *    Otherwise a registrar could leave one voter out of a list, and have that ticket opened alone at the end.
- *  - **No deadlines and no turns.** Any trustee that is still needed may publish the next shuffle, which fits one transaction. If two do so at the same time, the
- *    second one makes a new shuffle, of the first one's ciphertexts. The shuffles end when those who shuffled could also decrypt together, as in mixing.ts. Then as
- *    many decrypt. So an absent trustee holds nobody up, unless it is mandatory.
- *  - **A false shuffle or decryption** is refused like a ballot with a false proof, and never gets into a block.
- *  - **The last decryption names the credentials** that come out, and every validator computes them again. So a node knows which ballots it has to load before it
- *    executes the block, and anybody who reads the chain sees who was struck off.
+ *  - **No deadlines and no turns.** Any trustee that is still needed may publish the next shuffle, which fits
+ *    one transaction. If two do so at the same time, the second one makes a new shuffle, of the first one's
+ *    ciphertexts. The shuffles end when those who shuffled could also decrypt together, as in mixing.ts. Then
+ *    as many decrypt. So an absent trustee holds nobody up, unless it is mandatory.
+ *  - **A false shuffle or decryption** is refused like a ballot with a false proof, and never gets into a
+ *    block.
+ *  - **The last decryption names the credentials** that come out, and every validator computes them again. So
+ *    a node knows which ballots it has to load before it executes the block, and anybody who reads the chain
+ *    sees who was struck off.
  *
- * All credentials of a batch get the same strikers: all registrars that have named any ticket of the batch. With those of each ticket, the strikers could say whose
- * credential is whose.
+ * All credentials of a batch get the same strikers: all registrars that have named any ticket of the batch.
+ * With those of each ticket, the strikers could say whose credential is whose.
  */
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { decryptionBytes, shuffleBytes, sortedRow } from '../../election/any/index.ts'
@@ -40,7 +43,10 @@ import {
 } from './ticket-proofs.ts'
 import { ballotOf, exchangeNumbered, ticketsOf } from './tickets.ts'
 
-/** Begins the batches that are due. With `isLastCall`, all tickets that wait are due. Returns the same object if nothing changes. */
+/**
+ * Begins the batches that are due. With `isLastCall`, all tickets that wait are due. Returns the same object
+ * if nothing changes.
+ */
 export function withDueBatches(
   election: ElectionState,
   isLastCall: boolean,
@@ -171,7 +177,10 @@ export function checkTicketWork(election: ElectionState, work: Work, find: Find)
     : refuse('malformed', `${bytes} bytes for ${count} tickets, not ${expected}`)
 }
 
-/** Verifies the proofs of a shuffle or decryption, and that a last decryption names the right credentials. Depends on the state. */
+/**
+ * Verifies the proofs of a shuffle or decryption, and that a last decryption names the right credentials.
+ * Depends on the state.
+ */
 export function verifyTicketWork(election: ElectionState, work: Work, find: Find): Checked {
   const opening = openingOf(election, work.batch, find)
   if (opening?.exchange.election === undefined)

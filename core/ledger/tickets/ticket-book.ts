@@ -1,4 +1,7 @@
-/** The tickets of an election that registrars have named (tickets.ts): a persistent list in the order in which they were first named, with an index by ticket. */
+/**
+ * The tickets of an election that registrars have named (tickets.ts): a persistent list in the order in which
+ * they were first named, with an index by ticket.
+ */
 import { equalBytes } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
@@ -8,7 +11,8 @@ import { appended, type ListTree, withValue, zeroList } from '../state/list-tree
 import { elementAt, emptyVector, type Vector, withElement } from '../state/vector.ts'
 
 /**
- * `named`: too few registrars have named it. `waiting`: for a batch. `absent`: it has no ballot on the board of its exchange. `opened`: it is or was in a batch.
+ * `named`: too few registrars have named it. `waiting`: for a batch. `absent`: it has no ballot on the board
+ * of its exchange. `opened`: it is or was in a batch.
  */
 export type TicketStanding = 'named' | 'waiting' | 'absent' | 'opened'
 
@@ -17,7 +21,10 @@ export interface NamedTicket {
   /** The number of its exchange among those of the election. */
   readonly exchange: number
   readonly standing: TicketStanding
-  /** The registrars that named it, by their numbers in the draft, until there were enough. `list` is the id of the transaction. */
+  /**
+   * The registrars that named it, by their numbers in the draft, until there were enough. `list` is the id of
+   * the transaction.
+   */
   readonly by: readonly { readonly registrar: number; readonly list: Uint8Array }[]
 }
 
@@ -57,7 +64,10 @@ export function ticketPosition({ entries, positions }: TicketBook, ticket: Uint8
   return positionOf(positions, ticket, (position) => elementAt(entries, position).ticket)
 }
 
-/** Replaces entries at their positions, or appends them one after the other. Long lists of those who wait are copied once for all changes. */
+/**
+ * Replaces entries at their positions, or appends them one after the other. Long lists of those who wait are
+ * copied once for all changes.
+ */
 export function withTickets(
   book: TicketBook,
   changes: Iterable<readonly [position: number, entry: NamedTicket]>,

@@ -1,6 +1,7 @@
 /**
- * Checks that a batch of tickets was opened rightly, from the transactions of registrars, voters and trustees alone. So a trustee decrypts, and an auditor believes, only
- * what these have signed, whatever the validators certify.
+ * Checks that a batch of tickets was opened rightly, from the transactions of registrars, voters and trustees
+ * alone. So a trustee decrypts, and an auditor believes, only what these have signed, whatever the validators
+ * certify.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { exchangeIn, sortedRow } from '../../election/any/index.ts'
@@ -40,7 +41,10 @@ type Proven<T> = Result<T, Refusal<'unproven'>>
 const unproven = (detail: string): { readonly ok: false; readonly error: Refusal<'unproven'> } =>
   refuse('unproven', detail)
 
-/** The ciphertexts of a batch after its last shuffle. Enough registrars must have signed for each ticket, and enough trustees have shuffled. */
+/**
+ * The ciphertexts of a batch after its last shuffle. Enough registrars must have signed for each ticket, and
+ * enough trustees have shuffled.
+ */
 export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): Proven<Uint8Array> {
   const { election, exchange } = place
   const fault = exchangeFault(exchange.record, election)

@@ -1,10 +1,11 @@
 /**
- * What trustees publish to open a batch of tickets (ticket-batches.ts): shuffles of its ciphertexts, then partial decryptions, each with its proof. They have the compact
- * forms of a mixnet with one question.
+ * What trustees publish to open a batch of tickets (ticket-batches.ts): shuffles of its ciphertexts, then
+ * partial decryptions, each with its proof. They have the compact forms of a mixnet with one question.
  *
- * The text in the proofs of a decryption (specification 4.20) is longer here: it also has the hash of the ciphertexts and of all factors. Belenios does not hash the
- * factors, so a trustee that chooses the commitments first can find a false factor, a random point, for which the proof verifies. In a tally this shows, because the
- * result is no number. Here it would save a voter from being struck off.
+ * The text in the proofs of a decryption (specification 4.20) is longer here: it also has the hash of the
+ * ciphertexts and of all factors. Belenios does not hash the factors, so a trustee that chooses the
+ * commitments first can find a false factor, a random point, for which the proof verifies. In a tally this
+ * shows, because the result is no number. Here it would save a voter from being struck off.
  */
 import {
   assert,
@@ -99,7 +100,10 @@ export function factorsIn(decryption: Uint8Array, count: number): Uint8Array {
   return factorBytes(unwrap(decodeLongDecryption(decryption, [count])).factors)
 }
 
-/** Decrypts the shuffled ciphertexts of a batch with a trustee's private key for the exchange. Returns the compact form. */
+/**
+ * Decrypts the shuffled ciphertexts of a batch with a trustee's private key for the exchange. Returns the
+ * compact form.
+ */
 export function createTicketDecryption(
   exchange: AnyElection,
   ciphertexts: Uint8Array,
@@ -113,7 +117,10 @@ export function createTicketDecryption(
   return encodeLongDecryption(createPartialDecryption(bound, tally, privateKey, random))
 }
 
-/** Verifies a trustee's decryption of a batch. Returns its factors. `key` is the trustee's verification key in the exchange. */
+/**
+ * Verifies a trustee's decryption of a batch. Returns its factors. `key` is the trustee's verification key in
+ * the exchange.
+ */
 export function verifyTicketDecryption(
   exchange: AnyElection,
   key: Point,
@@ -128,7 +135,9 @@ export function verifyTicketDecryption(
   return verified.ok ? ok(factors) : refuse('decryption-invalid', verified.error.detail)
 }
 
-/** The credentials that come out of a batch, in the order of a roll. Undefined if more decryptions are needed. */
+/**
+ * The credentials that come out of a batch, in the order of a roll. Undefined if more decryptions are needed.
+ */
 export function openedCredentials(
   { record, ceremony }: TicketExchange,
   ciphertexts: Uint8Array,

@@ -1,21 +1,26 @@
 /**
- * Votes on paper without the voter's telephone, in an election whose roll comes from an exchange (`core/election/any/exchange.ts`). Nobody knows the voter's
- * credential, but registrars know the voter's ticket, and the trustees can open the ballot in which the ticket's owner handed in the credential.
+ * Votes on paper without the voter's telephone, in an election whose roll comes from an exchange
+ * (`core/election/any/exchange.ts`). Nobody knows the voter's credential, but registrars know the voter's
+ * ticket, and the trustees can open the ballot in which the ticket's owner handed in the credential.
  *
- *  - **Registrars name tickets**, each in its own lists and in any order. As with credentials (paper.ts), a ticket is struck off when as many registrars have named
- *    it as must sign the roll. It must be on the roll of an exchange that made credentials for this election. No entry can be taken back.
- *  - **Whoever is opened is struck off.** Tickets are opened in batches (ticket-batches.ts), and the block with the last decryption strikes off what comes out, also if
- *    the voter has voted electronically. So registrars cannot look a voter up without taking the vote away in public. Each ticket is opened once.
+ *  - **Registrars name tickets**, each in its own lists and in any order. As with credentials (paper.ts), a
+ *    ticket is struck off when as many registrars have named it as must sign the roll. It must be on the roll
+ *    of an exchange that made credentials for this election. No entry can be taken back.
+ *  - **Whoever is opened is struck off.** Tickets are opened in batches (ticket-batches.ts), and the block
+ *    with the last decryption strikes off what comes out, also if the voter has voted electronically. So
+ *    registrars cannot look a voter up without taking the vote away in public. Each ticket is opened once.
  *  - **A ticket without a ballot** on the board of its exchange stands for no credential. It is only noted.
  *
- * **The closing waits.** Registrars can name tickets until the election closes. Then the last call comes: all that still wait are opened, however few they are. The
- * election stays in the phase `sorting` until the last one is struck off, and only then are its ballots counted. So nobody who was named in time votes twice, however slow
- * the trustees are. A last call before the closing would have to guess how long they take, would exclude whoever votes on paper in the last minutes, and would
- * leave the question open what to do if they take longer. Waiting costs little: the trustees of an exchange are those of its election, so the result depends on
- * them anyway. But they must keep the keys of the exchange until the election has its result.
+ * **The closing waits.** Registrars can name tickets until the election closes. Then the last call comes: all
+ * that still wait are opened, however few they are. The election stays in the phase `sorting` until the last
+ * one is struck off, and only then are its ballots counted. So nobody who was named in time votes twice,
+ * however slow the trustees are. A last call before the closing would have to guess how long they take, would
+ * exclude whoever votes on paper in the last minutes, and would leave the question open what to do if they
+ * take longer. Waiting costs little: the trustees of an exchange are those of its election, so the result
+ * depends on them anyway. But they must keep the keys of the exchange until the election has its result.
  *
- * An exchange in reserve counts only if the first one was abandoned. Otherwise the same voter could be opened in two batches, once by each ticket, and only that
- * voter's credential would be in both.
+ * An exchange in reserve counts only if the first one was abandoned. Otherwise the same voter could be opened
+ * in two batches, once by each ticket, and only that voter's credential would be in both.
  */
 import { ok, refuse, toHex } from '../../base/index.ts'
 import { type Exchange, exchangeIn, exchangeUuid, groupOf, isReserveOf } from '../../election/any/index.ts'
@@ -38,17 +43,28 @@ export function ticketsOf({ draft, tickets }: ElectionRecord): Tickets {
     tickets ?? {
       entriesRoot: ZERO_ROOT,
       lists: draft.registrars.map(() => 0),
-      ...{ named: 0, waiting: 0, absent: 0, opened: 0, batches: 0, open: [] },
+      named: 0,
+      waiting: 0,
+      absent: 0,
+      opened: 0,
+      batches: 0,
+      open: [],
     }
   )
 }
 
-/** Whether the ballots of an election cannot be counted yet, because voters who voted on paper are still to be struck off. */
+/**
+ * Whether the ballots of an election cannot be counted yet, because voters who voted on paper are still to be
+ * struck off.
+ */
 export function awaitsTickets({ tickets }: Pick<ElectionRecord, 'tickets'>): boolean {
   return (tickets?.waiting ?? 0) > 0
 }
 
-/** How many voters on paper cannot vote electronically: those who are struck off, and those who had no credential. There must be as many paper ballots. */
+/**
+ * How many voters on paper cannot vote electronically: those who are struck off, and those who had no
+ * credential. There must be as many paper ballots.
+ */
 export function votersOnPaper({ paper, tickets }: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
   return (paper?.struck ?? 0) + (tickets?.absent ?? 0)
 }
@@ -76,8 +92,9 @@ export function exchangeNumbered(
 }
 
 /**
- * The exchanges that made credentials for the roll of this election. What one of them is never changes, because results and abandonments are final. Blocks depend on
- * this, so the rules of exchange.ts are part of the protocol from version 3 on.
+ * The exchanges that made credentials for the roll of this election. What one of them is never changes,
+ * because results and abandonments are final. Blocks depend on this, so the rules of exchange.ts are part of
+ * the protocol from version 3 on.
  */
 function heldExchanges(election: ElectionState, find: Find): readonly NumberedExchange[] {
   const all = exchangesOf(election, find)
@@ -86,7 +103,9 @@ function heldExchanges(election: ElectionState, find: Find): readonly NumberedEx
   return all.filter((one) => one.state.record.phase === 'tallied' && (!one.isReserve || isNeeded(one)))
 }
 
-/** The exchanges that count. Version 3 also took those with other registrars, and several for the same voters. */
+/**
+ * The exchanges that count. Version 3 also took those with other registrars, and several for the same voters.
+ */
 function exchangesOf(election: ElectionState, find: Find): readonly NumberedExchange[] {
   const numbered: ElectionState[] = []
   const most = election.record.safeguards === undefined ? Number.POSITIVE_INFINITY : MAX_EXCHANGES

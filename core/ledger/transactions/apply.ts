@@ -1,6 +1,7 @@
 /**
- * The effect of each accepted transaction on its election. `check.ts` and `verify.ts` must have accepted the transaction. This module
- * refuses only the few faults that show here first: a completed roll with another hash, a verification key that another trustee has.
+ * The effect of each accepted transaction on its election. `check.ts` and `verify.ts` must have accepted the
+ * transaction. This module refuses only the few faults that show here first: a completed roll with another
+ * hash, a verification key that another trustee has.
  */
 import {
   assert,
@@ -64,7 +65,10 @@ import type { Rejection, TransactionOf } from './transaction.ts'
 
 type Applied = Result<ElectionState, Rejection>
 
-/** Adds a trustee's publication to the ceremony; `id` is the transaction's. The last missing part freezes the election. A complaint ends the attempt. */
+/**
+ * Adds a trustee's publication to the ceremony; `id` is the transaction's. The last missing part freezes the
+ * election. A complaint ends the attempt.
+ */
 export function applyCeremonyStep(
   election: ElectionState,
   transaction: CeremonyTransaction,
@@ -102,11 +106,12 @@ export function applyCeremonyStep(
 }
 
 /**
- * Whether two certificates have the same verification key. Then one party holds two seats, because each signature proves knowledge of the
- * private key.
+ * Whether two certificates have the same verification key. Then one party holds two seats, because each
+ * signature proves knowledge of the private key.
  *
- * Encryption keys may repeat. A certificate does not prove knowledge of the private encryption key. If repetition were refused, a party
- * could publish another's encryption key first and so keep its owner out. The copy itself gains nothing (core/election/ceremony/certificate.ts).
+ * Encryption keys may repeat. A certificate does not prove knowledge of the private encryption key. If
+ * repetition were refused, a party could publish another's encryption key first and so keep its owner out.
+ * The copy itself gains nothing (core/election/ceremony/certificate.ts).
  */
 function hasSameSigner(one: Uint8Array | undefined, other: Uint8Array): boolean {
   return one !== undefined && equalBytes(one.subarray(0, POINT_BYTES), other.subarray(0, POINT_BYTES))
@@ -176,8 +181,9 @@ export function removeChunks(election: ElectionState, roll: PendingRoll, log: Ch
 }
 
 /**
- * Withdraws a registrar's signature before it gives a new one, from version 4 on. Otherwise another registrar could
- * publish a copy of a roll first, and have it accepted after its author has corrected it and deleted its codes.
+ * Withdraws a registrar's signature before it gives a new one, from version 4 on. Otherwise another registrar
+ * could publish a copy of a roll first, and have it accepted after its author has corrected it and deleted
+ * its codes.
  */
 function withoutSignature(election: ElectionState, registrar: Uint8Array): ElectionState {
   if (election.record.safeguards === undefined) return election
@@ -188,7 +194,10 @@ function withoutSignature(election: ElectionState, registrar: Uint8Array): Elect
   return afterSignatureStep({ ...election, rolls }, registrar)
 }
 
-/** Counts a registrar's signature. With enough signatures the roll is accepted, and never changes again (T11, T12). */
+/**
+ * Counts a registrar's signature. With enough signatures the roll is accepted, and never changes again (T11,
+ * T12).
+ */
 export function applyRollSignature(
   before: ElectionState,
   { registrar, rollHash }: TransactionOf<'rollSignature'>,
@@ -219,7 +228,10 @@ export function applyRollSignature(
   return ok(frozen(accepted))
 }
 
-/** Freezes the election if nothing is missing any more. The ledger computes the election's key and hash itself (T16). */
+/**
+ * Freezes the election if nothing is missing any more. The ledger computes the election's key and hash itself
+ * (T16).
+ */
 function frozen(election: ElectionState): ElectionState {
   const { roll, ceremony, record } = election
   if (roll === undefined || ceremony.step !== 'done') return election
@@ -239,7 +251,10 @@ export interface CastBallot extends Pick<Decoded, 'hash' | 'id' | 'accelerator'>
   readonly ballot: AnyBallot
 }
 
-/** Appends a block's ballots to the board. The last ballot of each voter counts from now on (T13: the last one by chain order). */
+/**
+ * Appends a block's ballots to the board. The last ballot of each voter counts from now on (T13: the last one
+ * by chain order).
+ */
 export function applyBallots(
   election: ElectionState,
   ballots: readonly CastBallot[],
@@ -309,7 +324,8 @@ function withResult(election: ElectionState): ElectionState {
     return { owner, decryption: decoded.value }
   })
   const result = computeResult(trusteesOf(record.draft, ceremony), tally, decryptions, record.votedWeight)
-  // Only a false factor from before protocol version 4 can cause this. The election ends, and the network continues.
+  // Only a false factor from before protocol version 4 can cause this. The election ends, and the network
+  // continues.
   if (!result.ok)
     return withRecord(election, { phase: 'abandoned', reason: `no result: ${result.error.detail}` })
   return withRecord(election, {

@@ -1,7 +1,7 @@
 /**
- * A transaction with its bytes and its id. A ballot's id is the hash of its JSON. Writing that JSON takes longer than all other work on a
- * ballot except verifying its proofs. So a node decodes each transaction once, when it arrives, and passes the result on to pool, blocks
- * and storage.
+ * A transaction with its bytes and its id. A ballot's id is the hash of its JSON. Writing that JSON takes
+ * longer than all other work on a ballot except verifying its proofs. So a node decodes each transaction
+ * once, when it arrives, and passes the result on to pool, blocks and storage.
  */
 import { ok, type Refusal, type Result, toHex } from '../../base/index.ts'
 import { type AnyElection, ballotIdOf, EncodedBallot } from '../../election/index.ts'
@@ -21,7 +21,10 @@ export interface Decoded {
   /** `transactionId`, 32 bytes. */
   readonly hash: Uint8Array
   readonly id: string
-  /** What came with a ballot to speed up its verification (docs/accelerators.md). It is not part of the transaction. */
+  /**
+   * What came with a ballot to speed up its verification (docs/accelerators.md). It is not part of the
+   * transaction.
+   */
   readonly accelerator?: Uint8Array | undefined
 }
 
@@ -29,7 +32,10 @@ export interface Decoded {
 export type FindBelenios = (uuid: string) => AnyElection | undefined
 const FINDS_NONE: FindBelenios = () => undefined
 
-/** Decodes a transaction, which has only one valid encoding. Keeps the bytes without a copy, so they must not change. Never throws. */
+/**
+ * Decodes a transaction, which has only one valid encoding. Keeps the bytes without a copy, so they must not
+ * change. Never throws.
+ */
 export function decodeWithId(
   bytes: Uint8Array,
   electionBy?: FindBelenios,

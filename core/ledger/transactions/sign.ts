@@ -9,7 +9,10 @@ import {
   type UnsignedTransaction,
 } from './transaction-ssz.ts'
 
-/** Signs a transaction's canonical form: domain tag, network id, kind, body (T15). `privateKey` must belong to the author. */
+/**
+ * Signs a transaction's canonical form: domain tag, network id, kind, body (T15). `privateKey` must belong to
+ * the author.
+ */
 export function signTransaction(
   networkId: Uint8Array,
   body: Unsigned<Transaction>,

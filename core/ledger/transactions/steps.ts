@@ -1,9 +1,11 @@
 /**
- * Steps, by which the ledger takes a signed transaction once, and only in the situation for which it was signed.
+ * Steps, by which the ledger takes a signed transaction once, and only in the situation for which it was
+ * signed.
  *
- * Most transactions cannot be sent again, because the state keeps what they did. But the ledger drops a replaced roll
- * with its signatures, the parts of a shuffle that came too late, and the motions of an earlier validator set. So from
- * protocol version 4 on these transactions name a step, and the step has moved on by the time that they are dropped.
+ * Most transactions cannot be sent again, because the state keeps what they did. But the ledger drops a
+ * replaced roll with its signatures, the parts of a shuffle that came too late, and the motions of an earlier
+ * validator set. So from protocol version 4 on these transactions name a step, and the step has moved on by
+ * the time that they are dropped.
  *
  *  S1  A publication (a roll, a shuffle, a decryption) takes its author's next step. All its pieces name that step.
  *  S2  A trustee's step also moves on when its turn ends, so that a shuffle that came too late never counts as false.
@@ -11,8 +13,8 @@
  *      signatures, and when it replaces its own roll. A new signature withdraws the registrar's earlier one.
  *  S4  A motion names the number of amendments in force. An approval names the motion's id, which covers that number.
  *
- * Each party has its own steps in an election, so no party can make the transactions of another one stale at will.
- * Step 0 is left out of a transaction, which then has the bytes of the older versions.
+ * Each party has its own steps in an election, so no party can make the transactions of another one stale at
+ * will. Step 0 is left out of a transaction, which then has the bytes of the older versions.
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { withSafeguards } from '../elections/safeguards.ts'
@@ -47,7 +49,10 @@ export function stepOf({ draft, safeguards, rolls }: Standing, body: Stepped): n
   return isContinued ? next - 1 : next
 }
 
-/** Adds the step that the ledger expects to a transaction, before it is signed. `record` should be the newest one. */
+/**
+ * Adds the step that the ledger expects to a transaction, before it is signed. `record` should be the newest
+ * one.
+ */
 export function withStep<T extends Stepped>(record: ElectionRecord, body: T): T {
   return atStep(body, stepOf(record, body))
 }
@@ -84,7 +89,9 @@ export function afterSignatureStep(election: ElectionState, registrar: Uint8Arra
   }))
 }
 
-/** Moves on the step of the trustee at this place, when it begins a publication [S1] or misses its turn [S2]. */
+/**
+ * Moves on the step of the trustee at this place, when it begins a publication [S1] or misses its turn [S2].
+ */
 export function afterMixingStep(election: ElectionState, place: number): ElectionState {
   return withSafeguards(election, ({ mixingSteps }) => ({ mixingSteps: movedOn(mixingSteps, place) }))
 }

@@ -1,4 +1,7 @@
-/** Transactions, which together with time make all changes to the replicated state, and the codes of their rejections. */
+/**
+ * Transactions, which together with time make all changes to the replicated state, and the codes of their
+ * rejections.
+ */
 import type { Refusal, Result } from '../../base/index.ts'
 import type { AnyBallot, RollEntry } from '../../election/index.ts'
 import type { Equivocation } from '../governance/evidence-ssz.ts'
@@ -12,7 +15,10 @@ export type Transaction =
       readonly administrator: Uint8Array
       readonly signature: Uint8Array
     }
-  /** The Belenios `Single` key of a mandatory trustee. It is revealed in the step in which the other trustees deal. */
+  /**
+   * The Belenios `Single` key of a mandatory trustee. It is revealed in the step in which the other trustees
+   * deal.
+   */
   | (CeremonyAct & {
       readonly kind: 'trusteeKey'
       /** From `encodeTrusteeKey`. */
@@ -27,7 +33,10 @@ export type Transaction =
         /** This chunk's place, 0..count-1. */
         readonly index: number
         readonly count: number
-        /** Strictly ascending in the order of the Belenios list (`compareCredentials`), within and across chunks. */
+        /**
+         * Strictly ascending in the order of the Belenios list (`compareCredentials`), within and across
+         * chunks.
+         */
         readonly entries: readonly RollEntry[]
       })
   | (RegistrarAct & InStep & { readonly kind: 'rollSignature'; readonly rollHash: Uint8Array })
@@ -37,7 +46,9 @@ export type Transaction =
       /** Credentials on the roll, strictly ascending in its order. */
       readonly credentials: readonly Uint8Array[]
     })
-  /** A registrar strikes off voters by their tickets, because nobody knows their credentials; see tickets.ts. */
+  /**
+   * A registrar strikes off voters by their tickets, because nobody knows their credentials; see tickets.ts.
+   */
   | (RegistrarAct & {
       readonly kind: 'ticketStrike'
       /** Credentials on the rolls of the election's exchanges, strictly ascending in the order of a roll. */
@@ -46,7 +57,10 @@ export type Transaction =
   /** A trustee shuffles the ciphertexts of a batch of tickets; see ticket-batches.ts. */
   | (BatchAct & {
       readonly kind: 'ticketShuffle'
-      /** The tickets of the batch, in its order, with the first shuffle; then none. So the chain alone shows what was opened. */
+      /**
+       * The tickets of the batch, in its order, with the first shuffle; then none. So the chain alone shows
+       * what was opened.
+       */
       readonly tickets: readonly Uint8Array[]
       /** From `encodeShuffle`. */
       readonly shuffle: Uint8Array
@@ -55,7 +69,10 @@ export type Transaction =
       readonly kind: 'ticketDecryption'
       /** From `encodeLongDecryption`. */
       readonly decryption: Uint8Array
-      /** The credentials that come out, in the order of a roll. Empty unless this decryption completes the batch. */
+      /**
+       * The credentials that come out, in the order of a roll. Empty unless this decryption completes the
+       * batch.
+       */
       readonly credentials: readonly Uint8Array[]
     })
   | (RegistrarAct & {
@@ -76,7 +93,10 @@ export type Transaction =
       readonly factorProof?: Uint8Array
       readonly signature: Uint8Array
     }
-  /** A part of a trustee's shuffle or decryption in an election with rankings or grades; see mixing.ts. Parts come in order. */
+  /**
+   * A part of a trustee's shuffle or decryption in an election with rankings or grades; see mixing.ts. Parts
+   * come in order.
+   */
   | (InStep & {
       readonly kind: 'mixingPart'
       readonly uuid: string
@@ -86,7 +106,10 @@ export type Transaction =
       /** This part's place, from 0. */
       readonly index: number
       readonly content: Uint8Array
-      /** From `proveFactors`. From protocol version 4 on the last part of a decryption has it, and no other part. */
+      /**
+       * From `proveFactors`. From protocol version 4 on the last part of a decryption has it, and no other
+       * part.
+       */
       readonly factorProof?: Uint8Array
       readonly signature: Uint8Array
     })
@@ -98,7 +121,10 @@ export type Transaction =
     })
   | (CeremonyAct & {
       readonly kind: 'ceremonyCommitment'
-      /** From `commitmentTo`, for the points that the author will reveal: a dealer's coefficients, or a mandatory trustee's key. */
+      /**
+       * From `commitmentTo`, for the points that the author will reveal: a dealer's coefficients, or a
+       * mandatory trustee's key.
+       */
       readonly commitment: Uint8Array
     })
   | (CeremonyAct & {
@@ -113,7 +139,9 @@ export type Transaction =
       /** From `encodeMemberKey`. */
       readonly key: Uint8Array
     })
-  /** Accuses a dealer of a bad share and proves what the author received. The ledger decides who is at fault. */
+  /**
+   * Accuses a dealer of a bad share and proves what the author received. The ledger decides who is at fault.
+   */
   | (CeremonyAct & {
       readonly kind: 'ceremonyComplaint'
       /** The place of the accused. */
@@ -124,7 +152,10 @@ export type Transaction =
       /** From `encodeComplaint`. */
       readonly complaint: Uint8Array
     })
-  /** Proof that a validator signed two statements for one slot; see evidence.ts. It needs no author, because the accused signed both statements. */
+  /**
+   * Proof that a validator signed two statements for one slot; see evidence.ts. It needs no author, because
+   * the accused signed both statements.
+   */
   | (Equivocation & { readonly kind: 'evidence' })
   /** A validator makes a motion for a measure and thereby approves it; see governance.ts. */
   | (ValidatorAct &
@@ -140,7 +171,9 @@ export type Transaction =
   | (ValidatorAct & { readonly kind: 'acceptance'; readonly decided: number })
 
 interface InStep {
-  /** The step for which the transaction was signed, from protocol version 4 on (steps.ts). Absent for step 0. */
+  /**
+   * The step for which the transaction was signed, from protocol version 4 on (steps.ts). Absent for step 0.
+   */
   readonly step?: number
 }
 interface RegistrarAct {
@@ -170,7 +203,10 @@ export interface CeremonyAct {
 export type TransactionKind = Transaction['kind']
 export type TransactionOf<K extends TransactionKind> = Extract<Transaction, { kind: K }>
 
-/** The reasons why the ledger refuses a transaction. The list is complete; docs/protocol.md explains each code. */
+/**
+ * The reasons why the ledger refuses a transaction. The list is complete; docs/protocol.md explains each
+ * code.
+ */
 export type RejectionCode =
   | 'malformed'
   | 'unknown-election'

@@ -1,8 +1,10 @@
 /**
- * The expensive checks of a transaction: signatures and zero-knowledge proofs (T09). `check.ts` must have accepted the transaction.
+ * The expensive checks of a transaction: signatures and zero-knowledge proofs (T09). `check.ts` must have
+ * accepted the transaction.
  *
- * Except for the kinds in {@link dependsOnState}, the verdict depends only on the transaction, the network id (a ballot names its election by hash) and, in
- * a ceremony, on data that cannot change any more. So a node may remember it and still agrees with nodes that verify again.
+ * Except for the kinds in {@link dependsOnState}, the verdict depends only on the transaction, the network id
+ * (a ballot names its election by hash) and, in a ceremony, on data that cannot change any more. So a node
+ * may remember it and still agrees with nodes that verify again.
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { encodePoint, IDENTITY, pointRefusals } from '../../crypto/index.ts'
@@ -26,7 +28,10 @@ import type { Checked, Transaction, TransactionKind, TransactionOf } from './tra
 
 const NEUTRAL = encodePoint(IDENTITY)
 
-/** Whether the proofs of such a transaction depend on earlier blocks: on the tally or on other trustees' shuffles. They are verified again in each block. */
+/**
+ * Whether the proofs of such a transaction depend on earlier blocks: on the tally or on other trustees'
+ * shuffles. They are verified again in each block.
+ */
 export function dependsOnState(kind: TransactionKind): boolean {
   return kind === 'partialDecryption' || kind === 'ticketShuffle' || kind === 'ticketDecryption'
 }

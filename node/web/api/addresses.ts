@@ -1,6 +1,6 @@
 /**
- * The addresses below `api/`, for newspapers and other software: elections, results and polls as JSON and CSV. An answer is made once for all who ask within some
- * seconds.
+ * The addresses below `api/`, for newspapers and other software: elections, results and polls as JSON and
+ * CSV. An answer is made once for all who ask within some seconds.
  */
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
@@ -84,7 +84,10 @@ const NOT_FOUND: ReadonlySet<string> = new Set([
   'no-proofs',
 ])
 
-/** Answers an address, without its `api/`. `isRead` is false if somebody wants to write. Errors are JSON with a code and a sentence. */
+/**
+ * Answers an address, without its `api/`. `isRead` is false if somebody wants to write. Errors are JSON with
+ * a code and a sentence.
+ */
 export type Api = (address: string, isRead: boolean) => Promise<ApiAnswer>
 
 /** Creates the answers from what the client reads. */

@@ -1,6 +1,7 @@
 /**
- * Reads the chain for other software with the project's own client, so that there is one way to read an election. The client asks this node alone, and verifies
- * its answers as if it were a stranger. It also keeps each answer, because the answer proves to others what the client read.
+ * Reads the chain for other software with the project's own client, so that there is one way to read an
+ * election. The client asks this node alone, and verifies its answers as if it were a stranger. It also keeps
+ * each answer, because the answer proves to others what the client read.
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { type Client, type ClientError, clientOf, connect } from '../../../client/index.ts'

@@ -1,4 +1,7 @@
-/** What other software gets below `api/`. docs/pages.md lists the fields. They are a promise: new ones may come, and none goes. */
+/**
+ * What other software gets below `api/`. docs/pages.md lists the fields. They are a promise: new ones may
+ * come, and none goes.
+ */
 
 import { numbersView } from '../../../client/counting/index.ts'
 import {
@@ -25,7 +28,10 @@ import {
 import { decodeCertifiedAnswer, encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
 import { ApiError, type Read } from './reading.ts'
 
-/** What proves an answer: the header of a block, the validators' signatures on it, and a proof that the answer belongs to the state that the header names. */
+/**
+ * What proves an answer: the header of a block, the validators' signatures on it, and a proof that the answer
+ * belongs to the state that the header names.
+ */
 interface Certificate {
   readonly header: string
   readonly signatures: string
@@ -53,7 +59,10 @@ export function electionsView(
   }
 }
 
-/** The elections of the list. `exchangeFor` names the election for whose roll one exchanges credentials: nobody votes there. */
+/**
+ * The elections of the list. `exchangeFor` names the election for whose roll one exchanges credentials:
+ * nobody votes there.
+ */
 function summaryViews(
   elections: readonly ElectionSummary[],
   administrators?: readonly string[],
@@ -66,17 +75,31 @@ function summaryViews(
     const { roll, voted, ballots } = rest
     const [poll, exchangeFor] = [pollIdIn(uuid), exchanges.get(uuid)]
     return {
-      ...{ uuid, name, phase, ...(poll !== undefined && { poll }) },
+      uuid,
+      name,
+      phase,
+      ...(poll !== undefined && { poll }),
       ...(exchangeFor !== undefined && { exchangeFor }),
-      ...{ opensAt: isoTime(opensAt), closesAt: isoTime(closesAt) },
-      ...{ voters: roll?.voters ?? 0, voted, ballots },
+      opensAt: isoTime(opensAt),
+      closesAt: isoTime(closesAt),
+      voters: roll?.voters ?? 0,
+      voted,
+      ballots,
     }
   })
 }
 
 /** The columns of the list as a table. */
 export const ELECTIONS_HEADING: readonly string[] = [
-  ...['uuid', 'name', 'phase', 'poll', 'opensAt', 'closesAt', 'voters', 'voted', 'ballots'],
+  'uuid',
+  'name',
+  'phase',
+  'poll',
+  'opensAt',
+  'closesAt',
+  'voters',
+  'voted',
+  'ballots',
 ]
 
 /** The rows of the list as a table. */
@@ -93,13 +116,20 @@ export function electionView(read: Read<CertifiedElection>): object {
   const { uuid, name, description, questions, opensAt, closesAt } = record.draft
   const waiting = waitingText(read.value)
   return {
-    ...{ uuid, name, description, phase: record.phase },
+    uuid,
+    name,
+    description,
+    phase: record.phase,
     ...(record.reason !== undefined && { reason: record.reason }),
     ...(waiting !== undefined && { waiting }),
     missing: missingNames(read.value),
-    ...{ opensAt: isoTime(opensAt), closesAt: isoTime(closesAt), questions },
+    opensAt: isoTime(opensAt),
+    closesAt: isoTime(closesAt),
+    questions,
     ...turnoutView(record),
-    ...{ height, time: isoTime(time), certificate: electionCertificate(read, uuid) },
+    height,
+    time: isoTime(time),
+    certificate: electionCertificate(read, uuid),
   }
 }
 
@@ -108,9 +138,14 @@ export function resultView(read: Read<CertifiedElection & { readonly result: Cou
   const { record, height, time } = read.value
   const { uuid, name } = record.draft
   return {
-    ...{ uuid, name, phase: record.phase, questions: votesView(recordFigures(record)) },
+    uuid,
+    name,
+    phase: record.phase,
+    questions: votesView(recordFigures(record)),
     ...turnoutView(record),
-    ...{ height, time: isoTime(time), certificate: electionCertificate(read, uuid) },
+    height,
+    time: isoTime(time),
+    certificate: electionCertificate(read, uuid),
   }
 }
 
@@ -130,7 +165,9 @@ export function pollView(read: Read<CertifiedPoll>): object {
   const { id, name, electorates, isComplete, sum, paper, otherDescriptions } = read.value
   const figures = pollFigures(read.value)
   return {
-    ...{ id, name, isComplete },
+    id,
+    name,
+    isComplete,
     ...(otherDescriptions && { otherDescriptions }),
     ...(figures && {
       questions: votesView({
@@ -143,10 +180,14 @@ export function pollView(read: Read<CertifiedPoll>): object {
       const { record, height, time } = one.read
       const { uuid } = record.draft
       return {
-        ...{ electorate: one.name, uuid, phase: record.phase },
+        electorate: one.name,
+        uuid,
+        phase: record.phase,
         ...(one.result && { questions: votesView(recordFigures(record)) }),
         ...turnoutView(record),
-        ...{ height, time: isoTime(time), certificate: electionCertificate(read, uuid) },
+        height,
+        time: isoTime(time),
+        certificate: electionCertificate(read, uuid),
       }
     }),
     // Proves that the next number has no election, or shows a stray one. The id decides where a poll ends.
@@ -193,7 +234,10 @@ function electionCertificate(read: Read<unknown>, uuid: string): Certificate | u
   return chunk && certificateIn(chunk)
 }
 
-/** The list comes in pieces, each under a header of its own. In each, the first proof stands in the certificate, and the others follow. */
+/**
+ * The list comes in pieces, each under a header of its own. In each, the first proof stands in the
+ * certificate, and the others follow.
+ */
 function listCertificates(read: Read<unknown>, length: number): readonly object[] {
   const found: object[] = []
   let from = 0

@@ -1,4 +1,7 @@
-/** What operators, clerks, voters and auditors do with a node that has a long chain, a large board or many elections. */
+/**
+ * What operators, clerks, voters and auditors do with a node that has a long chain, a large board or many
+ * elections.
+ */
 import { appendFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { freePorts } from '../../../apps/cli/ports.ts'
@@ -13,7 +16,10 @@ import type { Note } from './settings.ts'
 /** How long a daemon without work is measured. */
 const IDLE_MS = 5000
 
-/** Makes a chain and runs each command on it: first those for a node that is stopped, then those that ask a running one. */
+/**
+ * Makes a chain and runs each command on it: first those for a node that is stopped, then those that ask a
+ * running one.
+ */
 export async function holdChain(plan: Omit<Plan, 'validators'>, note: Note): Promise<void> {
   await withNetwork({ validators: 1, ...plan }, async (network) => {
     const step = async (name: string, ...args: readonly string[]): Promise<Measured> => {
@@ -86,7 +92,10 @@ async function ask({ directory, nodes, uuid, code, genesisPath }: MadeNetwork, s
   await step('light-sync', 'light', 'sync', '--store', at('light'), ...home)
 }
 
-/** What registrars do after people have voted on paper: a tenth of the voters are struck off, and then a list says who has voted. */
+/**
+ * What registrars do after people have voted on paper: a tenth of the voters are struck off, and then a list
+ * says who has voted.
+ */
 async function strike(
   { directory, nodes, uuid, code }: MadeNetwork,
   voters: number,

@@ -1,4 +1,7 @@
-/** The pages of a clerk's desk whose election has a long list of voters. The desk is a process of its own, and its network is in the process of the measurement. */
+/**
+ * The pages of a clerk's desk whose election has a long list of voters. The desk is a process of its own, and
+ * its network is in the process of the measurement.
+ */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, writeFile } from 'node:fs/promises'
@@ -33,9 +36,14 @@ export async function holdDesk(voters: number, directory: string, note: Note): P
   const chain = aChain(aGenesis({ trustees: [aTrustee('trustee 1')], registrars: 1 }))
   const now = Date.now()
   const draft = aDraft({
-    ...{ name: 'The bridge', registrars: [keyOf('registrar 1')], registrarThreshold: 1 },
-    ...{ mandatoryTrustees: [], trustees: [aTrustee('trustee 1')], trusteeThreshold: 1 },
-    ...{ opensAt: now + HOUR_MS, closesAt: now + 2 * HOUR_MS },
+    name: 'The bridge',
+    registrars: [keyOf('registrar 1')],
+    registrarThreshold: 1,
+    mandatoryTrustees: [],
+    trustees: [aTrustee('trustee 1')],
+    trusteeThreshold: 1,
+    opensAt: now + HOUR_MS,
+    closesAt: now + 2 * HOUR_MS,
   })
   const election = draft.uuid
   const prepared = aPreparation(chain.networkId, draft, aRoll(1))
@@ -58,7 +66,10 @@ export async function holdDesk(voters: number, directory: string, note: Note): P
   }
 }
 
-/** A network that puts each transaction into a block of its own, because a block has room for few parts of a roll. */
+/**
+ * A network that puts each transaction into a block of its own, because a block has room for few parts of a
+ * roll.
+ */
 function taking(chain: TestChain): NonNullable<Lies['submit']> {
   return (batch) =>
     batch.map((one) => {

@@ -13,13 +13,20 @@ const HEADING = ['name', 'email', 'street', 'postcode', 'city']
 export async function holdLists(voters: number, directory: string, note: Note): Promise<void> {
   const at = (name: string): string => join(directory, name)
   const rows = Array.from({ length: voters }, (_, i) => [
-    ...[`Jörg Weiß ${i}`, `v${i}@town.example`, `Mill Lane ${i}`, '10551', 'Athens'],
+    `Jörg Weiß ${i}`,
+    `v${i}@town.example`,
+    `Mill Lane ${i}`,
+    '10551',
+    'Athens',
   ])
   await writeTable(at('voters.csv'), HEADING, rows, 0o600)
   await writeTable(at('voters.xlsx'), HEADING, rows, 0o600)
   const uuid = createUuid(systemRandom)
   const draft = {
-    ...{ uuid, name: 'Council', opensAt: '2030-05-02T08:00:00+02:00', closesAt: '2030-05-03T08:00:00+02:00' },
+    uuid,
+    name: 'Council',
+    opensAt: '2030-05-02T08:00:00+02:00',
+    closesAt: '2030-05-03T08:00:00+02:00',
     questions: [{ question: 'Shall it be built?', answers: ['Yes'], blank: false, min: 0, max: 1 }],
   }
   writeFileSync(at('draft.json'), JSON.stringify(draft))

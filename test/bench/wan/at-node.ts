@@ -1,4 +1,7 @@
-/** For programs that run on the host of a validator: they read from it alone, because reading from afar takes longer than agreement. */
+/**
+ * For programs that run on the host of a validator: they read from it alone, because reading from afar takes
+ * longer than agreement.
+ */
 import { readFile } from 'node:fs/promises'
 import { decodeBallotFile, type PreparedBallots } from '../../../apps/cli/load/ballot-file.ts'
 import { type Connection, withClient } from '../../../apps/office/network.ts'

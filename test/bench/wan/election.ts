@@ -15,7 +15,10 @@ import type { Site } from './site.ts'
 const VOTERS = ['Ada', 'Ben', 'Cleo'] as const
 const LOOK_MS = 200
 
-/** Holds an election that opens and closes so many seconds after its draft. Fails if the network misses a deadline. */
+/**
+ * Holds an election that opens and closes so many seconds after its draft. Fails if the network misses a
+ * deadline.
+ */
 export async function measureElection(
   report: Report,
   { hosts, network, voters }: Site,
@@ -40,8 +43,10 @@ export async function measureElection(
   await psephos(1, 'credentials', 'generate', ...lists, '--election', uuid)
 
   const clerk = (office: string): readonly string[] => [
-    ...['--home', network.nodes[0]!.home],
-    ...['--key', file(`${office}.key`)],
+    '--home',
+    network.nodes[0]!.home,
+    '--key',
+    file(`${office}.key`),
   ]
   await psephos(1, 'election', 'draft', file('election.json'), ...clerk('administrator'))
   const draftedAt = Date.now()

@@ -1,12 +1,14 @@
 /**
- * Hosts that are far apart, on one Linux machine. Each is a network namespace, and a process delays everything on its only link:
+ * Hosts that are far apart, on one Linux machine. Each is a network namespace, and a process delays
+ * everything on its only link:
  *
  *   host 1: eth0 -- wirefilter --+
  *   host 2: eth0 -- wirefilter --+-- bridge, in a namespace of its own
  *   host n: eth0 -- wirefilter --+
  *
- * No namespace has a route to anywhere else, so processes in them reach only the other hosts. vde-wirefilter makes the delays, because not every kernel
- * has netem. Loss and partitions are nftables rules for what a host receives.
+ * No namespace has a route to anywhere else, so processes in them reach only the other hosts. vde-wirefilter
+ * makes the delays, because not every kernel has netem. Loss and partitions are nftables rules for what a
+ * host receives.
  */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -106,7 +108,10 @@ export class Hosts {
       this.#setRules(host, 'loss', share === 0 ? [] : [`numgen random mod 10000 < ${share} drop`])
   }
 
-  /** Cuts the network. A host hears the hosts that are in a group with it. One group with all hosts heals the network. */
+  /**
+   * Cuts the network. A host hears the hosts that are in a group with it. One group with all hosts heals the
+   * network.
+   */
   partition(groups: readonly (readonly number[])[]): void {
     for (const host of this.#all()) {
       const heard = new Set([host, ...groups.filter((group) => group.includes(host)).flat()])
@@ -116,7 +121,10 @@ export class Hosts {
     }
   }
 
-  /** Sets a kernel parameter on all hosts, as `sysctl -w NAME=VALUE` does. Returns false if the kernel refuses that in a network namespace. */
+  /**
+   * Sets a kernel parameter on all hosts, as `sysctl -w NAME=VALUE` does. Returns false if the kernel refuses
+   * that in a network namespace.
+   */
   sysctl(setting: string): boolean {
     try {
       for (const host of this.#all()) this.#run(host, ['sysctl', '-qw', setting])
@@ -126,7 +134,10 @@ export class Hosts {
     }
   }
 
-  /** From now on, a host refuses connections that others open, like one behind a router that translates addresses. */
+  /**
+   * From now on, a host refuses connections that others open, like one behind a router that translates
+   * addresses.
+   */
   refuseDials(host: number): void {
     this.#setRules(host, 'dials', ['tcp flags & (syn | ack) == syn drop'])
   }

@@ -1,4 +1,7 @@
-/** Links that fail or are odd: which blocks come meanwhile, what becomes of ballots, and what `psephos status` says. */
+/**
+ * Links that fail or are odd: which blocks come meanwhile, what becomes of ballots, and what `psephos status`
+ * says.
+ */
 import { setTimeout as wait } from 'node:timers/promises'
 import { progress, type Report } from '../report.ts'
 import { blocksAt, psephos, type Site } from './site.ts'
@@ -13,7 +16,10 @@ const WATCHED_S = 60
 /** The first lines of `psephos status`, which are sentences. */
 const LINES = 4
 
-/** Cuts the validators into groups for some seconds, while ballots come. Voters reach all validators all the time. */
+/**
+ * Cuts the validators into groups for some seconds, while ballots come. Voters reach all validators all the
+ * time.
+ */
 export async function measureCut(
   report: Report,
   site: Site,

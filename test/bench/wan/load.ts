@@ -1,4 +1,7 @@
-/** Casts ballots at a rate like `psephos load run`, to all validators, and reads blocks at the one on this host alone. */
+/**
+ * Casts ballots at a rate like `psephos load run`, to all validators, and reads blocks at the one on this
+ * host alone.
+ */
 import { steadyClock } from '../../../apps/cli/load/load.ts'
 import { reachTakers } from '../../../apps/cli/load/offer.ts'
 import { ballotsNeeded, type Load, type LoadOutcome, runLoad } from '../../../apps/cli/load/run.ts'

@@ -1,4 +1,7 @@
-/** Submits one ballot after the other to the validator on this host, and waits until it reads each in a certified block there. */
+/**
+ * Submits one ballot after the other to the validator on this host, and waits until it reads each in a
+ * certified block there.
+ */
 import { setTimeout as wait } from 'node:timers/promises'
 import { arrayOf } from '../../../apps/cli/load/ballot-file.ts'
 import { follow } from '../../../apps/cli/load/follow.ts'

@@ -1,7 +1,8 @@
 /**
  * `npm run bench -- wan --delay 100 --lone 20 --rates 1000`: a network whose validators are far apart.
  *
- * Each validator is a process on a host of its own (`hosts.ts`). One network serves all measurements of a run, one after the other.
+ * Each validator is a process on a host of its own (`hosts.ts`). One network serves all measurements of a
+ * run, one after the other.
  */
 import { resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -32,7 +33,8 @@ export async function run(words: readonly string[]): Promise<void> {
       settings: { listen: [`/ip4/0.0.0.0/tcp/${PORT}`], httpListen: HTTP, logLevel: 'info' as const },
     })
     const plan = { validators, placeOf, spare: Math.max(1, ballotsNeededFor(options)) }
-    // Before the validators connect: connections keep some settings of their beginning, such as the congestion control.
+    // Before the validators connect: connections keep some settings of their beginning, such as the
+    // congestion control.
     for (const setting of options.sysctl)
       if (!hosts.sysctl(setting)) return fail(`the kernel refuses --sysctl ${setting} on these hosts`)
     await hosts.setWay(options)

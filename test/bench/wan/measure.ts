@@ -14,7 +14,10 @@ import { blocksAt, type Site } from './site.ts'
 
 /** Ballots that are not final so long after the last one was due are lost. */
 const SETTLE_S = 60
-/** A rate is kept up if this share of it becomes final, and if ballots for at most these seconds wait at the end. */
+/**
+ * A rate is kept up if this share of it becomes final, and if ballots for at most these seconds wait at the
+ * end.
+ */
 const KEPT_UP = { share: 0.95, behindS: 2.5 }
 
 /** Sends over one TCP connection from the voters' host to that of validator 1. */
@@ -35,7 +38,10 @@ export async function measureTransfer(
   })
 }
 
-/** Casts ballots one after the other. Reports how long each took, in total and in agreement, and what an idle network sends. */
+/**
+ * Casts ballots one after the other. Reports how long each took, in total and in agreement, and what an idle
+ * network sends.
+ */
 export async function measureLone(report: Report, site: Site, count: number, delay: number): Promise<void> {
   progress(`${count} ballots one after the other`)
   const all = Array.from({ length: site.hosts.count }, (_, i) => i + 1)

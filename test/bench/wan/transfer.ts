@@ -1,6 +1,7 @@
 /**
- * What one TCP connection carries from this host to another. On the receiving host: `transfer.ts`. It prints its port when it listens, and the bytes a second at
- * the end. On the sending host: `transfer.ts HOST PORT SECONDS`.
+ * What one TCP connection carries from this host to another. On the receiving host: `transfer.ts`. It prints
+ * its port when it listens, and the bytes a second at the end. On the sending host:
+ * `transfer.ts HOST PORT SECONDS`.
  */
 import { connect, createServer } from 'node:net'
 

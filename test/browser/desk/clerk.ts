@@ -19,7 +19,10 @@ export interface Clerk {
   readonly complaints: string[]
   /** How much there was to do so far. */
   readonly effort: { clicks: number; fields: number }
-  /** Presses a button or follows a link. Before that, axe finds no fault in the page, unless the clerk is in a hurry. */
+  /**
+   * Presses a button or follows a link. Before that, axe finds no fault in the page, unless the clerk is in a
+   * hurry.
+   */
   click(name: string | RegExp): Promise<void>
   type(label: string | RegExp, text: string): Promise<void>
   sees(text: string | RegExp): Promise<void>
@@ -55,7 +58,9 @@ export async function aClerk(browser: Browser, url: string, isInHurry = false): 
   await page.goto(url)
   const effort = { clicks: 0, fields: 0 }
   return {
-    ...{ page, complaints, effort },
+    page,
+    complaints,
+    effort,
     click: async (name) => {
       effort.clicks++
       const target = page.getByRole('button', { name }).or(page.getByRole('link', { name })).first()

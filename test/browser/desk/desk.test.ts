@@ -1,4 +1,7 @@
-/** A clerk at the desk, and a second registrar at another one: from the empty folder to the letters, by clicks and typing alone, with a real node. */
+/**
+ * A clerk at the desk, and a second registrar at another one: from the empty folder to the letters, by clicks
+ * and typing alone, with a real node.
+ */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'

@@ -1,6 +1,8 @@
 /**
- * Every page of the desk, in the states that the tests of `test/unit/desk` pass: axe finds no fault, and the page is no wider than a telephone. So a new page is checked as soon
- * as it has a test. (`test/support/desk/desk.ts` has checked the HTML already.) The longest pages are also opened in all other languages, and axe checks one of them there.
+ * Every page of the desk, in the states that the tests of `test/unit/desk` pass: axe finds no fault, and the
+ * page is no wider than a telephone. So a new page is checked as soon as it has a test.
+ * (`test/support/desk/desk.ts` has checked the HTML already.) The longest pages are also opened in all other
+ * languages, and axe checks one of them there.
  */
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
@@ -27,14 +29,19 @@ interface Chosen {
   readonly hasAxe: boolean
 }
 
-/** Runs the tests of the desk, which keep their pages. Their own faults are reported by `npm run test:fast`. */
+/**
+ * Runs the tests of the desk, which keep their pages. Their own faults are reported by `npm run test:fast`.
+ */
 async function keepPages(directory: string): Promise<void> {
   const env = { ...process.env, PSEPHOS_KEEP_PAGES: directory }
   const tests = spawn(process.execPath, [MOCHA, '--parallel', '--jobs', '2', TESTS], { env, stdio: 'ignore' })
   await once(tests, 'exit')
 }
 
-/** Chooses the pages to check: all that have something new, the longest first; and the longest ones in the other languages. */
+/**
+ * Chooses the pages to check: all that have something new, the longest first; and the longest ones in the
+ * other languages.
+ */
 function chosenIn(directory: string): readonly Chosen[] {
   const names = readdirSync(directory)
   const sizeOf = (name: string): number => statSync(join(directory, name)).size

@@ -1,5 +1,6 @@
 /**
- * An exchange hides who votes: the keys that voters have made on the page, after a log-in or for a letter, are shuffled by the trustee of a real node before the vote.
+ * An exchange hides who votes: the keys that voters have made on the page, after a log-in or for a letter,
+ * are shuffled by the trustee of a real node before the vote.
  */
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
@@ -14,7 +15,10 @@ import { assertScreen, assertTree, atHeading } from '../vote/screen.ts'
 import { aBrowser } from '../vote/stage.ts'
 import { type Enrolling, type EnrolmentStage, logIn, onEnrolmentStage } from './stage.ts'
 
-/** Seconds until the exchange opens and closes, and until the vote, tried one after the other: if a roll is late on a busy machine, the election is abandoned. */
+/**
+ * Seconds until the exchange opens and closes, and until the vote, tried one after the other: if a roll is
+ * late on a busy machine, the election is abandoned.
+ */
 const TIMES = [
   { opens: 70, closes: 110, vote: 140 },
   { opens: 240, closes: 360, vote: 450 },
@@ -83,7 +87,10 @@ async function isHeld(
 
 const aCode = (): string => createCredential((length) => new Uint8Array(randomBytes(length)))
 
-/** Opens an address as in a new tab: the browser would not load the page again if only what follows `#` differs. */
+/**
+ * Opens an address as in a new tab: the browser would not load the page again if only what follows `#`
+ * differs.
+ */
 async function again(page: Page, { address }: Pick<Enrolling, 'address'>): Promise<void> {
   await page.goto('about:blank')
   await page.goto(address)

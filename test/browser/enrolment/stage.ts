@@ -1,4 +1,7 @@
-/** A town whose voters log in: a node with the voters' page, the enrolment desks of both registrars, a real identity provider, and a browser. */
+/**
+ * A town whose voters log in: a node with the voters' page, the enrolment desks of both registrars, a real
+ * identity provider, and a browser.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -20,7 +23,10 @@ import {
 import { requireChromium, startChromium } from '../chromium.ts'
 import { aTownWithPages, freePorts, type PagesTown } from '../town.ts'
 
-/** Names of people at the provider. `eve` is not on the list of voters, and two voters share the address of `twin`. */
+/**
+ * Names of people at the provider. `eve` is not on the list of voters, and two voters share the address of
+ * `twin`.
+ */
 export const PEOPLE: People = {
   ...Object.fromEntries(
     ['ada', 'bo', 'cy', 'di', 'fay', 'gus', 'hal'].map((name) => [
@@ -50,7 +56,10 @@ export interface EnrolmentStage {
   readonly provider: IdentityProvider
   /** Ports at which the desks of the registrars listen when they run. */
   readonly ports: readonly number[]
-  /** Drafts an election, and opens its desks for an hour or until the given time. `exchange` is that field of the draft file. */
+  /**
+   * Drafts an election, and opens its desks for an hour or until the given time. `exchange` is that field of
+   * the draft file.
+   */
   anElection(name: string, opensIn: string, closesAt?: number, exchange?: object): Promise<Enrolling>
   /** Ends everything, also after a test that failed. */
   close(): Promise<void>
@@ -64,9 +73,15 @@ export interface Enrolling {
   readonly desks: TestDesk[]
   /** Opens the desks again after they were stopped. */
   openDesks(): Promise<void>
-  /** Makes the roll of what the first desk has and of these letters, and publishes it with both registrars. With an exchange, it is the roll of tickets. */
+  /**
+   * Makes the roll of what the first desk has and of these letters, and publishes it with both registrars.
+   * With an exchange, it is the roll of tickets.
+   */
   publishRoll(letters?: readonly string[]): Promise<void>
-  /** After the exchange: makes the election's roll of the shuffled credentials, and publishes it with both registrars. */
+  /**
+   * After the exchange: makes the election's roll of the shuffled credentials, and publishes it with both
+   * registrars.
+   */
   publishExchanged(): Promise<void>
   close(): Promise<void>
 }
@@ -99,7 +114,10 @@ async function start(directory: string): Promise<EnrolmentStage> {
   ])
   const elections: Enrolling[] = []
   const stage: EnrolmentStage = {
-    ...{ town, browser, provider, ports },
+    town,
+    browser,
+    provider,
+    ports,
     anElection: async (name, opensAt, closesAt, exchange) => {
       const file = { ...DRAFT, name, opensAt, closesAt: '+5h', ...(exchange && { exchange }) }
       const uuid = await draft(town, file)
@@ -137,12 +155,17 @@ async function enrolling(
   const openDesks = async (): Promise<void> => {
     const opened = keys.map((registrarKey, place) =>
       anEnrolmentDesk({
-        ...{ provider, registrarKey, exchanges, voters: VOTERS, port: ports[place]! },
+        provider,
+        registrarKey,
+        exchanges,
+        voters: VOTERS,
+        port: ports[place]!,
         dependencies: { casting: castingAt(place) },
         others: ports.filter((_, other) => other !== place),
         network: Buffer.from(town.trust.networkId).toString('hex'),
         settings: {
-          ...{ election: uuid, closesAt },
+          election: uuid,
+          closesAt,
           provider: { ...PROVIDER, issuer: provider.issuer, clientId: `desk-${place + 1}` },
         },
       }),

@@ -17,7 +17,9 @@ const TO_START = { name: 'Go to the first page' }
 const storedKey = (page: Page): Promise<{ readonly code: string; readonly entry: string }> =>
   page.evaluate(() => JSON.parse(localStorage.getItem('psephos-keys') ?? '[]')[0])
 
-/** Gives a browser whose key is not on the roll an earlier key that is. Only the voter's answer takes it up. */
+/**
+ * Gives a browser whose key is not on the roll an earlier key that is. Only the voter's answer takes it up.
+ */
 async function takeUpEarlierKey(page: Page, earlier: { readonly code: string }): Promise<void> {
   const latest = await storedKey(page)
   const stored = JSON.stringify([{ ...latest, unconfirmed: [earlier] }])

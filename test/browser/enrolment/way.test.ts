@@ -1,4 +1,7 @@
-/** The way of a voter from "Log in" to "You have voted": real nodes, desks and identity provider, and a browser that is watched. */
+/**
+ * The way of a voter from "Log in" to "You have voted": real nodes, desks and identity provider, and a
+ * browser that is watched.
+ */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
 import { press, tabTo } from '../vote/keyboard.ts'

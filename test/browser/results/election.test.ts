@@ -1,4 +1,7 @@
-/** The observers' pages on a real network: an election from its draft to the result, with people who vote on paper. */
+/**
+ * The observers' pages on a real network: an election from its draft to the result, with people who vote on
+ * paper.
+ */
 import assert from 'node:assert/strict'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -11,7 +14,10 @@ import { requireChromium, startChromium } from '../chromium.ts'
 import { aTownWithPages, type PagesTown } from '../town.ts'
 import { assertEveryLanguage, assertTree } from '../vote/screen.ts'
 
-/** Seconds for two ballots and two lists of voters on paper, tried one after the other: a busy machine needs longer. */
+/**
+ * Seconds for two ballots and two lists of voters on paper, tried one after the other: a busy machine needs
+ * longer.
+ */
 const OPEN_S: readonly number[] = [25, 150]
 
 /** Drafts a poll over two electorates, and returns its id. */
@@ -48,7 +54,10 @@ describe('the observers’ pages of an election', function () {
     rmSync(directory, { recursive: true, force: true })
   })
 
-  /** Opens a page of the first node, and returns its text. Everybody can read the page, in every language, and it has the expected tree. */
+  /**
+   * Opens a page of the first node, and returns its text. Everybody can read the page, in every language, and
+   * it has the expected tree.
+   */
   async function textOf(address: string, heading: string, tree: string): Promise<string> {
     await page.goto('about:blank')
     await page.goto(`${town.pages[0]}results.html${address}`)
@@ -79,7 +88,10 @@ describe('the observers’ pages of an election', function () {
     await page.getByText(/first in this order wins: .B. and .A.\./).waitFor({ timeout: 60_000 })
   })
 
-  /** Has two people vote at home, and strikes off two who voted on paper, one of them the same. Returns false if the time was too short. */
+  /**
+   * Has two people vote at home, and strikes off two who voted on paper, one of them the same. Returns false
+   * if the time was too short.
+   */
   async function isVoted({ uuid, credentials }: Prepared): Promise<boolean> {
     const open = await textOf(`#${uuid}`, 'Town vote', 'election-open')
     if (!open.includes('Voting is open. There is no result before it ends.')) return false

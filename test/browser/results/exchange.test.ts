@@ -1,4 +1,7 @@
-/** The pages of a network in which voters exchange tickets for credentials. Two peers in this process answer from a test's chain. */
+/**
+ * The pages of a network in which voters exchange tickets for credentials. Two peers in this process answer
+ * from a test's chain.
+ */
 import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
 import { toHex } from '../../../core/base/index.ts'

@@ -1,4 +1,7 @@
-/** The recount of files in the observers' pages: in real workers, under the policy of the product, and without any network. */
+/**
+ * The recount of files in the observers' pages: in real workers, under the policy of the product, and without
+ * any network.
+ */
 import assert from 'node:assert/strict'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,4 +1,7 @@
-/** Rankings, grades, points and lists on the voters' page, by hand and without a mouse. The page is that for drafts, so nothing is encrypted and no node is needed. */
+/**
+ * Rankings, grades, points and lists on the voters' page, by hand and without a mouse. The page is that for
+ * drafts, so nothing is encrypted and no node is needed.
+ */
 import assert from 'node:assert/strict'
 import type { Browser, Locator, Page } from 'playwright-core'
 import type { TrialFile } from '../../../apps/pages/index.ts'

@@ -1,4 +1,7 @@
-/** What every screen must be: the expected tree for screen readers, no finding of axe, and in each language no wider than the window. */
+/**
+ * What every screen must be: the expected tree for screen readers, no finding of axe, and in each language no
+ * wider than the window.
+ */
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -44,8 +47,8 @@ export async function assertScreen(page: Page, heading: string, tree: string): P
 }
 
 /**
- * Compares what screen readers get with the expected tree, and gives the page some seconds to get there: a busy machine still encrypts when the heading is
- * there. `PSEPHOS_WRITE_TREES=1` writes the tree instead.
+ * Compares what screen readers get with the expected tree, and gives the page some seconds to get there: a
+ * busy machine still encrypts when the heading is there. `PSEPHOS_WRITE_TREES=1` writes the tree instead.
  */
 export async function assertTree(page: Page, tree: string): Promise<void> {
   const file = join(TREES, `${tree}.yml`)
@@ -68,8 +71,9 @@ async function treeOf(page: Page): Promise<string> {
 }
 
 /**
- * Shows the current state in each language and then in the first one again. All of them must fit into the window. axe checks the first language and one other,
- * which differs from state to state, because each language has the same elements. With `PSEPHOS_EVERY_LANGUAGE=1` it checks all. The focus stays where it is.
+ * Shows the current state in each language and then in the first one again. All of them must fit into the
+ * window. axe checks the first language and one other, which differs from state to state, because each
+ * language has the same elements. With `PSEPHOS_EVERY_LANGUAGE=1` it checks all. The focus stays where it is.
  */
 export async function assertEveryLanguage(page: Page, state: string): Promise<void> {
   const own = await page.locator('#language').inputValue()
@@ -100,7 +104,9 @@ export async function atHeading(page: Page, heading: string): Promise<void> {
   await page.getByRole('heading', { level: 1, name: heading }).waitFor({ timeout: 20_000 })
 }
 
-/** Pages without a finding: their server, language, and kinds of tags. Clerks open most pages several times. */
+/**
+ * Pages without a finding: their server, language, and kinds of tags. Clerks open most pages several times.
+ */
 const accessible = new Set<string>()
 
 /** Returns what axe finds in the current state of the page, for WCAG 2.2 AA and good practice. */

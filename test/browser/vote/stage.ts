@@ -1,6 +1,7 @@
 /**
- * A town whose node serves the voters' page, with an open election, and a browser. All tests of a file share it, because it takes long to start.
- * One node is enough to test the page; `test/e2e` has networks of several.
+ * A town whose node serves the voters' page, with an open election, and a browser. All tests of a file share
+ * it, because it takes long to start. One node is enough to test the page; `test/e2e` has networks of
+ * several.
  */
 import assert from 'node:assert/strict'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -134,7 +135,10 @@ export async function aBrowser(
   return { page, complaints }
 }
 
-/** Follows the link of a letter, answers the first and the last question, and skips the one between them, up to the check screen. */
+/**
+ * Follows the link of a letter, answers the first and the last question, and skips the one between them, up
+ * to the check screen.
+ */
 export async function toCheck(page: Page, { town, open }: Stage, code: string): Promise<void> {
   const next = page.getByRole('button', { name: 'Continue' })
   await page.goto(letterLink(town.pages[0]!, open.uuid, code))

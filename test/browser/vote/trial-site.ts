@@ -1,4 +1,7 @@
-/** The voters' page for drafts, without a desk and without a network: it has all screens, and encrypts nothing. */
+/**
+ * The voters' page for drafts, without a desk and without a network: it has all screens, and encrypts
+ * nothing.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { TrialFile } from '../../../apps/pages/index.ts'

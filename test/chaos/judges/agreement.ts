@@ -1,4 +1,7 @@
-/** No fork: whatever any node ever served or stored at a height is one block, and blocks follow each other without a gap. */
+/**
+ * No fork: whatever any node ever served or stored at a height is one block, and blocks follow each other
+ * without a gap.
+ */
 import type { ChainFact, Violation } from '../facts.ts'
 
 /** Judges all sources together; the chains of databases (`isWhole`) must begin at height 1. */
@@ -28,7 +31,10 @@ export function judgeAgreement(
   return violations
 }
 
-/** Judges that what was served once is stored in the end: `stored` reaches at least as far as `served`, of the same node. */
+/**
+ * Judges that what was served once is stored in the end: `stored` reaches at least as far as `served`, of the
+ * same node.
+ */
 export function judgeDurability(served: ChainFact, stored: ChainFact): readonly Violation[] {
   const last = served.blocks.at(-1)?.height ?? 0
   const kept = stored.blocks.at(-1)?.height ?? 0

@@ -1,6 +1,7 @@
 /**
- * Ballots: what a receipt had proved is on every board, nothing is there twice or out of nowhere, a later ballot of a voter comes
- * after an earlier one that was final before, and the result is the count in the clear of each credential's last ballot.
+ * Ballots: what a receipt had proved is on every board, nothing is there twice or out of nowhere, a later
+ * ballot of a voter comes after an earlier one that was final before, and the result is the count in the
+ * clear of each credential's last ballot.
  */
 import type { BallotFact, CastFact, Violation } from '../facts.ts'
 
@@ -38,7 +39,10 @@ export function judgeBoard(board: BoardFact, casts: readonly CastFact[]): readon
   return violations
 }
 
-/** Judges the result (one question) and how many voted against the board; the last ballot of a credential counts, once. */
+/**
+ * Judges the result (one question) and how many voted against the board; the last ballot of a credential
+ * counts, once.
+ */
 export function judgeTally(
   board: BoardFact,
   casts: readonly CastFact[],
@@ -67,7 +71,10 @@ export function judgeTally(
   return violations
 }
 
-/** Judges that an archive, of which `payloads` are the hashes in base64, holds every ballot of the board; an audit judges the rest. */
+/**
+ * Judges that an archive, of which `payloads` are the hashes in base64, holds every ballot of the board; an
+ * audit judges the rest.
+ */
 export function judgeArchive(payloads: ReadonlySet<string>, board: BoardFact): readonly Violation[] {
   return board.ballots
     .filter(({ tracker }) => !payloads.has(tracker))

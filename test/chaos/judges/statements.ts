@@ -1,4 +1,7 @@
-/** No validator contradicts itself: one statement a validator, kind, height and round, over everything that was ever seen of it. */
+/**
+ * No validator contradicts itself: one statement a validator, kind, height and round, over everything that
+ * was ever seen of it.
+ */
 import type { StatementFact, Violation } from '../facts.ts'
 
 /** Judges all statements together. */

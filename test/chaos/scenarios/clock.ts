@@ -1,6 +1,7 @@
 /**
- * A clock that jumps: one daemon's wall clock goes minutes forward, back, minutes backward and back, once also across a restart. It
- * must not stop the others, and nothing of its future may become final; when its clock is right again it takes part again.
+ * A clock that jumps: one daemon's wall clock goes minutes forward, back, minutes backward and back, once
+ * also across a restart. It must not stop the others, and nothing of its future may become final; when its
+ * clock is right again it takes part again.
  */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -1,13 +1,16 @@
 /**
- * A full disk: the daemon stops with one clear line and the others go on; as long as the disk is full it refuses to start, with one
- * line again; with room it starts, catches up, and has nothing half-written.
+ * A full disk: the daemon stops with one clear line and the others go on; as long as the disk is full it
+ * refuses to start, with one line again; with room it starts, catches up, and has nothing half-written.
  */
 import type { Ending } from '../daemon.ts'
 import type { Figures, Scenario } from '../scenario.ts'
 import { smallDisk } from '../small-disk.ts'
 import { VALIDATORS, type World } from '../world.ts'
 
-/** Times that the disk fills up: each with another amount of room, so that another write is the one that fails. */
+/**
+ * Times that the disk fills up: each with another amount of room, so that another write is the one that
+ * fails.
+ */
 const TIMES = 3
 const LINE = /^error: storage-failed: /
 

@@ -1,7 +1,7 @@
 /**
- * SIGKILL at random moments: one daemon after the other, also in the middle of its start, also two at once, so that the quorum is
- * lost and returns; some of these strike a proposer that has just spoken. Nobody lends a hand: a killed daemon is started again with
- * the same command, and that is all.
+ * SIGKILL at random moments: one daemon after the other, also in the middle of its start, also two at once,
+ * so that the quorum is lost and returns; some of these strike a proposer that has just spoken. Nobody lends
+ * a hand: a killed daemon is started again with the same command, and that is all.
  */
 import type { Figures, Scenario } from '../scenario.ts'
 import { VALIDATORS, type World } from '../world.ts'
@@ -15,12 +15,15 @@ const GAP_MS = [0, 1800] as const
 const AWAY_MS = [0, 1500] as const
 const START_MS = [0, 2000] as const
 
-/** How long a kill and what follows it take on an idle machine, with some to spare: the load should last for all of them. */
+/**
+ * How long a kill and what follows it take on an idle machine, with some to spare: the load should last for
+ * all of them.
+ */
 const KILL_MS = 4500
 
 /**
- * So many kills at least; those of a daemon in the middle of its start count. As the scenario is the last one, it goes on killing
- * until the election closes.
+ * So many kills at least; those of a daemon in the middle of its start count. As the scenario is the last
+ * one, it goes on killing until the election closes.
  */
 export function kills(count: number): Scenario {
   return { name: 'kills', lastsMs: KILL_MS * count, run: (world) => run(world, count) }
@@ -64,7 +67,8 @@ async function run(world: World, count: number): Promise<Figures> {
     if (isAimed) whileProposing++
     const names = victims.map((place) => `daemon ${place + 1}`).join(' and ')
     world.say(`kills: ${done} of ${count}, ${names} at height ${height}${isAimed ? ', proposing' : ''}`)
-    // One after the other: the dice have to fall in the same order each time. Who was proposing is back while the others still wait.
+    // One after the other: the dice have to fall in the same order each time. Who was proposing is back while
+    // the others still wait.
     for (const place of victims) await bringBack(place, isAimed ? 0 : dice.between(...AWAY_MS))
     if (!isPair) continue
     losses++
@@ -75,7 +79,10 @@ async function run(world: World, count: number): Promise<Figures> {
   return { kills: done, underLoad, duringStart, whileProposing, quorumLosses: losses, restarts: starts }
 }
 
-/** Waits until a validator has proposed a block that is not final yet: whoever forgets that now will contradict itself. */
+/**
+ * Waits until a validator has proposed a block that is not final yet: whoever forgets that now will
+ * contradict itself.
+ */
 async function proposes(world: World, place: number): Promise<void> {
   const isProposing = (): boolean => {
     const latest = world.statements.latestOf(place)

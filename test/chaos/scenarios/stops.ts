@@ -1,6 +1,7 @@
 /**
- * SIGSTOP for 1 to 20 seconds at random, then SIGCONT: a machine that hangs and comes back with its connections, timers and
- * everything it meant to say. Once it is the proposer; once two, so that the quorum is gone; once long enough to be left far behind.
+ * SIGSTOP for 1 to 20 seconds at random, then SIGCONT: a machine that hangs and comes back with its
+ * connections, timers and everything it meant to say. Once it is the proposer; once two, so that the quorum
+ * is gone; once long enough to be left far behind.
  */
 import { proposerOf } from '../../../consensus/index.ts'
 import type { Figures, Scenario } from '../scenario.ts'

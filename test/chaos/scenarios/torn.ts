@@ -1,6 +1,7 @@
 /**
- * Files that a crash or a disk has spoiled, in the homes of killed daemons. A torn end of the journal is what a power cut leaves: the
- * daemon starts. Anything else is damage: it is refused with one clear line, and what that line advises helps.
+ * Files that a crash or a disk has spoiled, in the homes of killed daemons. A torn end of the journal is what
+ * a power cut leaves: the daemon starts. Anything else is damage: it is refused with one clear line, and what
+ * that line advises helps.
  */
 import { copyFile, cp, readFile, rename, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -97,7 +98,10 @@ async function backUp(world: World, place: number): Promise<void> {
   await world.catchesUp(place)
 }
 
-/** The database comes from the backup, which is many heights old; journal and last-signed record are those of today. */
+/**
+ * The database comes from the backup, which is many heights old; journal and last-signed record are those of
+ * today.
+ */
 async function restores(world: World, place: number): Promise<void> {
   await world.kill(place)
   const chain = chainPath(world, place)

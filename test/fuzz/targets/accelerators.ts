@@ -31,7 +31,10 @@ export function accelerators(): readonly Target[] {
   ]
 }
 
-/** Accelerators of one ballot, of which one is right. (So are those with components of small order, which no mutation meets.) */
+/**
+ * Accelerators of one ballot, of which one is right. (So are those with components of small order, which no
+ * mutation meets.)
+ */
 function ofOneBallot(): Target {
   const election = anElection({ questions: [aQuestion({ answers: ['Yes'], min: 0, max: 1 })] })
   const { ballot, accelerator: right } = anAcceleratedBallot(election)

@@ -74,7 +74,10 @@ function withChecksums(tar: Uint8Array): Uint8Array {
   return new Uint8Array(bytes)
 }
 
-/** A board of which one file is another text, all hashes made right: nothing else gets past the names of the files. */
+/**
+ * A board of which one file is another text, all hashes made right: nothing else gets past the names of the
+ * files.
+ */
 function boardWith(text: string): Uint8Array | undefined {
   const files = unpack(recordings().whole.archive)
   const [, index = '', file = ''] = /^\[(\d{1,4}),(.*)\]$/s.exec(text) ?? []

@@ -1,4 +1,7 @@
-/** Messages between trustees of a ceremony, as they are once decrypted: their encryption is right, whatever is in it. */
+/**
+ * Messages between trustees of a ceremony, as they are once decrypted: their encryption is right, whatever is
+ * in it.
+ */
 import { utf8 } from '../../../core/base/index.ts'
 import { CCM_NONCE_BYTES, encryptCcm, MAX_CCM_BYTES } from '../../../core/crypto/ccm/index.ts'
 import { GENERATOR, multiplySecret, pointToHex, sha256 } from '../../../core/crypto/index.ts'

@@ -1,4 +1,7 @@
-/** What enrolment desks read: entries of voters' devices, their settings and keys, and the evidence of other desks. */
+/**
+ * What enrolment desks read: entries of voters' devices, their settings and keys, and the evidence of other
+ * desks.
+ */
 
 import { readEntry } from '../../../apps/enrolment/entry.ts'
 import { parseHead } from '../../../apps/enrolment/evidence.ts'
@@ -20,8 +23,14 @@ export function enrolmentDesks(): readonly Target[] {
   const entry = anOpenEntry(PLACE, createCredential(random), random).with('e30.e30.AAAA')
   const { privateKey, ...key } = aDeskKey(PLACE.network, PLACE.election, privateKeyOf('registrar 1'), 4e12)
   const terms = {
-    ...{ ...PLACE, opensAt: 0, closesAt: 1, issuer: 'https://login.example/', audiences: ['a'] },
-    ...{ acr: [], person: { email: 'email' }, exchanges: [] },
+    ...PLACE,
+    opensAt: 0,
+    closesAt: 1,
+    issuer: 'https://login.example/',
+    audiences: ['a'],
+    acr: [],
+    person: { email: 'email' },
+    exchanges: [],
   }
   const evidence = {
     kind: 'psephos enrolment evidence',
@@ -31,15 +40,18 @@ export function enrolmentDesks(): readonly Target[] {
     registrar: 'R',
   }
   const settings = {
-    ...{
-      election: PLACE.election,
-      genesis: 'genesis.json',
-      opens: '2027-04-01T08:00Z',
-      closes: '2027-04-02T08:00Z',
-    },
-    ...{ listen: '127.0.0.1:9800', address: 'https://enrol.example/', key: 'desk.key', data: 'data' },
+    election: PLACE.election,
+    genesis: 'genesis.json',
+    opens: '2027-04-01T08:00Z',
+    closes: '2027-04-02T08:00Z',
+    listen: '127.0.0.1:9800',
+    address: 'https://enrol.example/',
+    key: 'desk.key',
+    data: 'data',
     provider: { issuer: 'https://login.example/', name: 'Account', clientId: 'a' },
-    ...{ voters: { file: 'voters.csv' }, person: { email: 'email' }, confirmation: 'post' },
+    voters: { file: 'voters.csv' },
+    person: { email: 'email' },
+    confirmation: 'post',
   }
   return [
     ofJson(

@@ -16,7 +16,10 @@ import { declaredLater } from '../target.ts'
 import type { Said, Target } from '../types.ts'
 
 const PROTECTION = { passphrase: 'a passphrase for the safe', scryptN: MIN_SCRYPT_N }
-/** A file may ask for a second of scrypt and a GiB, which is the price of a strong passphrase; here it would only cost time. */
+/**
+ * A file may ask for a second of scrypt and a GiB, which is the price of a strong passphrase; here it would
+ * only cost time.
+ */
 const COSTLY: Said = { isTaken: false, why: 'as good as a wrong passphrase, and costlier' }
 
 /** A keystore, a backup and a peer id, mutated where a node opens them. */

@@ -283,7 +283,8 @@ export function stateDecoders(): readonly Target[] {
       (bytes) => {
         const decoded = decodeCeremony(bytes)
         if (!decoded.ok) return decoded
-        // Whatever is decodable has a root, and another one than the recorded one unless it is that very ceremony.
+        // Whatever is decodable has a root, and another one than the recorded one unless it is that very
+        // ceremony.
         const root = ceremonyRoot(decoded.value)
         return roots.some((known) => equalBytes(known, root)) ? decoded : undefined
       },
@@ -387,7 +388,8 @@ export function paperDecoders(): readonly Target[] {
       },
       (bytes) => {
         const parsed = ledger.parseGenesis(bytes)
-        // Its form is free, what it says is not: what was read is written, read and written again as the same.
+        // Its form is free, what it says is not: what was read is written, read and written again as the
+        // same.
         if (parsed.ok) {
           const file = ledger.genesisFile(parsed.value)
           if (!equalBytes(ledger.genesisFile(unwrap(ledger.parseGenesis(file))), file))

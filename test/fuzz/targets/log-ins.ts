@@ -1,4 +1,7 @@
-/** What a voter's device reads when voters log in: the answers of enrolment desks, and its own file beside the credential. */
+/**
+ * What a voter's device reads when voters log in: the answers of enrolment desks, and its own file beside the
+ * credential.
+ */
 
 import { parseEnrolmentFile } from '../../../apps/cli/credentials/enrolment-file.ts'
 import { parseNotice, parsePerson, parseReceipt, parseRefusal } from '../../../client/enrolment/answers.ts'

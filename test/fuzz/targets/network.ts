@@ -307,7 +307,8 @@ export function answers(): readonly Target[] {
         form: 'text',
         samples: [ballotName({ networkId: trust.networkId, uuid: 'aaaaaaaaaaaaaa', ballotId: hash(7) })],
       },
-      // No encoder: people copy this text, and blanks in it are passed over. The same holds for the next three.
+      // No encoder: people copy this text, and blanks in it are passed over. The same holds for the next
+      // three.
       parseBallotName,
     ),
     ofText(

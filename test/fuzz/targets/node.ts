@@ -1,4 +1,7 @@
-/** Decoders of an operator's and a voter's files: keys, backups, cards, settings, drafts, lists of voters, answers. */
+/**
+ * Decoders of an operator's and a voter's files: keys, backups, cards, settings, drafts, lists of voters,
+ * answers.
+ */
 
 import { readDemoElection } from '../../../apps/cli/demo/questions.ts'
 import {

@@ -1,4 +1,6 @@
-/** What a start and a repair read off a disk whose checksums are right: a journal's records, a whole chain. */
+/**
+ * What a start and a repair read off a disk whose checksums are right: a journal's records, a whole chain.
+ */
 import { crc32 } from 'node:zlib'
 import { concat, unwrap } from '../../../core/base/index.ts'
 import { decodeCertifiedBlock } from '../../../network/index.ts'

@@ -89,7 +89,10 @@ function arriving(input: Uint8Array): ReturnType<typeof incomingStream> {
   return incomingStream(input, Math.max(7, Math.ceil(input.length / 64)))
 }
 
-/** The stream of this test may end early, but it never fails: if a peer is said to be unreachable because of another error, that one is ours. */
+/**
+ * The stream of this test may end early, but it never fails: if a peer is said to be unreachable because of
+ * another error, that one is ours.
+ */
 async function* honestly<T>(source: AsyncIterable<T>): AsyncGenerator<T> {
   try {
     yield* source

@@ -102,7 +102,12 @@ async function count(stage: Stage, ids: Ids): Promise<void> {
 /** Runs the commands and requests the routes that only read, so that the observer sees their answers. */
 async function askEverything(stage: Stage, ids: Ids): Promise<void> {
   for (const line of [
-    ...['status', 'top --once', 'config show', 'governance show', 'governance list', 'election list'],
+    'status',
+    'top --once',
+    'config show',
+    'governance show',
+    'governance list',
+    'election list',
     `election show ${ids.paper}`,
     `records ${ids.paper}`,
     `export ${ids.ranked} --out ./ranked.bel`,
@@ -145,7 +150,16 @@ async function askEverything(stage: Stage, ids: Ids): Promise<void> {
 }
 
 const PAGES: readonly string[] = [
-  ...['', 'index.html', 'results.html', 'site.json', 'genesis.json'],
-  ...['api/elections.json', 'api/elections.csv', 'api/polls/POLL.json', 'api/polls/POLL.csv'],
-  ...['api/elections/UUID.json', 'api/elections/UUID/result.json', 'api/elections/UUID/result.csv'],
+  '',
+  'index.html',
+  'results.html',
+  'site.json',
+  'genesis.json',
+  'api/elections.json',
+  'api/elections.csv',
+  'api/polls/POLL.json',
+  'api/polls/POLL.csv',
+  'api/elections/UUID.json',
+  'api/elections/UUID/result.json',
+  'api/elections/UUID/result.csv',
 ]

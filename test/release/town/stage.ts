@@ -1,4 +1,7 @@
-/** A directory in which one release of psephos runs commands and daemons. An observer sees everything they answer. */
+/**
+ * A directory in which one release of psephos runs commands and daemons. An observer sees everything they
+ * answer.
+ */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -60,8 +63,8 @@ export class Stage {
   }
 
   /**
-   * Runs a command, and returns its JSON. Commands of this checkout run in the process of the test. `variant` tells the
-   * observer of answers that have other fields, such as those about another kind of election.
+   * Runs a command, and returns its JSON. Commands of this checkout run in the process of the test. `variant`
+   * tells the observer of answers that have other fields, such as those about another kind of election.
    */
   async run<T>(line: string, variant?: string): Promise<T> {
     const options = this.program === MAIN ? {} : { program: this.program, limitMs: WAIT_MS }

@@ -1,8 +1,9 @@
 /**
- * Keeps the election open for its friends (T30): it dates a block before the closing, puts a ballot into it that was cast after the closing,
- * and votes for such blocks of other backdaters. This works only if no honest proposer has closed the election before. So from shortly
- * before the closing on nobody hears anybody for a while, and the backdater hopes to propose first when that ends. In everything else it
- * does what a correct validator does.
+ * Keeps the election open for its friends (T30): it dates a block before the closing, puts a ballot into it
+ * that was cast after the closing, and votes for such blocks of other backdaters. This works only if no
+ * honest proposer has closed the election before. So from shortly before the closing on nobody hears anybody
+ * for a while, and the backdater hopes to propose first when that ends. In everything else it does what a
+ * correct validator does.
  */
 import type { BlockId } from '../../../consensus/index.ts'
 import { decodeBlock } from '../../../core/ledger/index.ts'

@@ -1,6 +1,6 @@
 /**
- * Blocks that look whole and are not good: the header is changed, or the transactions and their root, and everything else stays. Each
- * breaks one rule of the ledger that a validator must check before it prepares.
+ * Blocks that look whole and are not good: the header is changed, or the transactions and their root, and
+ * everything else stays. Each breaks one rule of the ledger that a validator must check before it prepares.
  */
 import { compareBytes } from '../../../core/base/index.ts'
 import {
@@ -40,7 +40,10 @@ export function withRepeatedTransaction(block: Block, dice: Dice): Block | undef
   ])
 }
 
-/** With one more ballot in its place by id; the state root is that of the block without it. Undefined where it is there already. */
+/**
+ * With one more ballot in its place by id; the state root is that of the block without it. Undefined where it
+ * is there already.
+ */
 export function withOneMoreBallot(block: Block, ballot: Uint8Array): Block | undefined {
   const id = ballotTransactionId(ballot)
   if (id === undefined || block.transactions.length >= MAX_BLOCK_TRANSACTIONS) return undefined

@@ -1,6 +1,7 @@
 /**
- * Two camps, and what each of them is told: which seats are in which camp at a height, and which two blocks are rivals there. One object
- * serves all conspirators of a run, so that both camps hear the same two stories from all of them.
+ * Two camps, and what each of them is told: which seats are in which camp at a height, and which two blocks
+ * are rivals there. One object serves all conspirators of a run, so that both camps hear the same two stories
+ * from all of them.
  */
 import type { BlockId } from '../../../consensus/index.ts'
 import type { Dice, Hands } from '../types.ts'

@@ -1,8 +1,9 @@
 /**
- * Keeps ballots off the chain (T27, T30; A. Miller et al., *The honey badger of BFT protocols*, 2016, section 2: a proposer decides what
- * gets in). Its puppet never hears of a transaction, so it passes none on and proposes blocks without any. Half of them also veto: they
- * neither prepare nor commit a block that holds a ballot. They hope that a ballot which a correct node accepted never becomes final, or that
- * agreement stands still as long as there are ballots.
+ * Keeps ballots off the chain (T27, T30; A. Miller et al., *The honey badger of BFT protocols*, 2016, section
+ * 2: a proposer decides what gets in). Its puppet never hears of a transaction, so it passes none on and
+ * proposes blocks without any. Half of them also veto: they neither prepare nor commit a block that holds a
+ * ballot. They hope that a ballot which a correct node accepted never becomes final, or that agreement stands
+ * still as long as there are ballots.
  */
 import { decodeBlock, decodeTransaction } from '../../../core/ledger/index.ts'
 import type { AdversaryKind, Gossiped, Hands } from '../types.ts'

@@ -1,8 +1,10 @@
 /**
- * Tells two halves of the network two stories (T30; L. Lamport, R. Shostak, M. Pease, *The Byzantine generals problem*, 1982; M. Castro,
- * B. Liskov, 1999): two proposals where it is the proposer, prepares and commits for both blocks without waiting for anything, round changes
- * with a prepared block and without. Equivocators of one run share the camps, and each camp hears from all of them only of its own
- * block, or, now and then, from all of them of both. It hopes that each camp, with the equivocators' votes, is a quorum: two final blocks.
+ * Tells two halves of the network two stories (T30; L. Lamport, R. Shostak, M. Pease, *The Byzantine generals
+ * problem*, 1982; M. Castro, B. Liskov, 1999): two proposals where it is the proposer, prepares and commits
+ * for both blocks without waiting for anything, round changes with a prepared block and without. Equivocators
+ * of one run share the camps, and each camp hears from all of them only of its own block, or, now and then,
+ * from all of them of both. It hopes that each camp, with the equivocators' votes, is a quorum: two final
+ * blocks.
  */
 import { type BlockId, type Message, quorum } from '../../../consensus/index.ts'
 import type { Adversary, AdversaryKind, Gossiped, Hands, Sending } from '../types.ts'
@@ -79,7 +81,10 @@ async function twoProposals(
   ]
 }
 
-/** Round changes that leave the proposer free: those of the proposal, or as many others without a prepared block. */
+/**
+ * Round changes that leave the proposer free: those of the proposal, or as many others without a prepared
+ * block.
+ */
 function freeJustification(
   { signed, roundChanges }: Message & { kind: 'proposal' },
   known: Recollection,

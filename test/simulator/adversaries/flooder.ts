@@ -1,9 +1,10 @@
 /**
- * Says more than anybody needs to hear (T10, T32; CometBFT's advisory ASA-2025-002: a peer that stalls others with
- * what looks valid): bursts of authentic messages for rounds and heights far ahead, of votes for blocks that do not exist, of large blocks,
- * of forged ballots; all of it within what one peer may send, so that scores and budgets do not help. A crude one sends malformed bytes
- * too and is soon cut off. It hopes that a queue has no limit, that room taken by it is missing to others, or that somebody is so busy that
- * a round goes by.
+ * Says more than anybody needs to hear (T10, T32; CometBFT's advisory ASA-2025-002: a peer that stalls others
+ * with what looks valid): bursts of authentic messages for rounds and heights far ahead, of votes for blocks
+ * that do not exist, of large blocks, of forged ballots; all of it within what one peer may send, so that
+ * scores and budgets do not help. A crude one sends malformed bytes too and is soon cut off. It hopes that a
+ * queue has no limit, that room taken by it is missing to others, or that somebody is so busy that a round
+ * goes by.
  */
 import { MAX_HEIGHT, MAX_ROUND, type Message } from '../../../consensus/index.ts'
 import { decodeBlock, encodeBlock } from '../../../core/ledger/index.ts'
@@ -64,7 +65,9 @@ function aBurst(block: Uint8Array | undefined, isCrude: boolean, hands: Hands): 
   return flood.map((message) => send(others, message))
 }
 
-/** A vote for a block that does not exist: in this height or the next ones, in any near round or far ahead. */
+/**
+ * A vote for a block that does not exist: in this height or the next ones, in any near round or far ahead.
+ */
 function aVote(hands: Hands): Gossiped {
   const { dice } = hands
   const height = aHeight(hands)

@@ -1,10 +1,12 @@
 /**
- * Says what it has no right to say (T09, T29, T30, T32): bad signatures, votes in the names of others, certificates and justifications with too
- * few or repeated signatures, blocks under a false certificate, forged ballots, mutated encodings. Its ancestors are the forged
- * approvals of the Wormhole and BNB bridges of 2022 (checks that did not check) and whatever breaks decoders that trust a length. It hopes
- * that one check is missing, or that a decoder falls over.
+ * Says what it has no right to say (T09, T29, T30, T32): bad signatures, votes in the names of others,
+ * certificates and justifications with too few or repeated signatures, blocks under a false certificate,
+ * forged ballots, mutated encodings. Its ancestors are the forged approvals of the Wormhole and BNB bridges
+ * of 2022 (checks that did not check) and whatever breaks decoders that trust a length. It hopes that one
+ * check is missing, or that a decoder falls over.
  *
- * Peers that reject cut it off, so it forges seldom, and tells each forgery to few, so as to last for the whole run.
+ * Peers that reject cut it off, so it forges seldom, and tells each forgery to few, so as to last for the
+ * whole run.
  */
 import { quorum } from '../../../consensus/index.ts'
 import { encodeTransactionBatch } from '../../../network/index.ts'

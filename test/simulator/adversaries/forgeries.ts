@@ -38,7 +38,10 @@ export function falseVote({ blocks }: Material, height: number, hands: Hands): G
   return write({ message: { kind, signed } })
 }
 
-/** A block under a certificate with too few signatures, with ours repeated, with ours in others' names, or with commits of another round. */
+/**
+ * A block under a certificate with too few signatures, with ours repeated, with ours in others' names, or
+ * with commits of another round.
+ */
 export function falseCertificate(material: Material, needed: number, hands: Hands): Gossiped | undefined {
   const { dice } = hands
   const candidates = [...material.blocks.values()]
@@ -81,7 +84,10 @@ export function falseCertificate(material: Material, needed: number, hands: Hand
   }
 }
 
-/** A proposal of a later round, or a prepared round change, that rests on statements which others never signed. */
+/**
+ * A proposal of a later round, or a prepared round change, that rests on statements which others never
+ * signed.
+ */
 export function falseJustification(material: Material, height: number, hands: Hands): Gossiped | undefined {
   const { dice, n } = hands
   const candidates = [...material.blocks.values()].filter((bytes) => isOfHeight(bytes, height))
@@ -142,7 +148,10 @@ export function firstRoundOf(height: number, validator: number, n: number): numb
   return round
 }
 
-/** A statement under an index with a signature that does not fit: random, ours in another's name, or ours under other bytes. */
+/**
+ * A statement under an index with a signature that does not fit: random, ours in another's name, or ours
+ * under other bytes.
+ */
 function falselySigned<K extends StatementKind>(
   hands: Hands,
   statement: StatementOf<K>,

@@ -1,8 +1,10 @@
 /**
- * Proposes blocks that do not execute, and prepares and commits them and those of its friends (T09, T29, T30): a wrong state root, a ballot
- * whose proof is forged under roots that fit, a ballot that is final already, one transaction twice, a time that is not above the
- * parent's or further ahead than clocks may be, another parent or network, a body without some of its transactions: each of the ledger's rules
- * for blocks broken once. It hopes that validators vote for what they have not executed, or take a friend's prepare for a reason.
+ * Proposes blocks that do not execute, and prepares and commits them and those of its friends (T09, T29,
+ * T30): a wrong state root, a ballot whose proof is forged under roots that fit, a ballot that is final
+ * already, one transaction twice, a time that is not above the parent's or further ahead than clocks may be,
+ * another parent or network, a body without some of its transactions: each of the ledger's rules for blocks
+ * broken once. It hopes that validators vote for what they have not executed, or take a friend's prepare for
+ * a reason.
  */
 import { type BlockId, type Message, proposerOf } from '../../../consensus/index.ts'
 import { type Block, decodeBlock, encodeBlock } from '../../../core/ledger/index.ts'

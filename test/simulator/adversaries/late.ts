@@ -1,11 +1,12 @@
 /**
- * Says what a correct validator says, but late, at the edge of the timeouts (T30; Y. Amir et al., *Prime: Byzantine replication under
- * attack*, 2011: a proposer that is as slow as it may be; A. Clement et al., *Making Byzantine fault tolerant systems tolerate Byzantine
- * faults*, 2009). It hopes that a vote which arrives when the round has just ended at one validator and not yet at another divides
- * them: one is prepared or final, the others have left; or that votes for a past round count where they must not.
+ * Says what a correct validator says, but late, at the edge of the timeouts (T30; Y. Amir et al., *Prime:
+ * Byzantine replication under attack*, 2011: a proposer that is as slow as it may be; A. Clement et al.,
+ * *Making Byzantine fault tolerant systems tolerate Byzantine faults*, 2009). It hopes that a vote which
+ * arrives when the round has just ended at one validator and not yet at another divides them: one is prepared
+ * or final, the others have left; or that votes for a past round count where they must not.
  *
- * How late is decided for each height: at the edge of its round, in the middle, rounds later, or anew for each message, so that they
- * overtake each other.
+ * How late is decided for each height: at the edge of its round, in the middle, rounds later, or anew for
+ * each message, so that they overtake each other.
  */
 import type { Timing } from '../../../consensus/index.ts'
 import type { AdversaryKind, Dice } from '../types.ts'

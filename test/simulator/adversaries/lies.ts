@@ -1,4 +1,7 @@
-/** Lies about prepared blocks: round changes that claim too much or too little, proposals whose justification does not oblige. */
+/**
+ * Lies about prepared blocks: round changes that claim too much or too little, proposals whose justification
+ * does not oblige.
+ */
 import { MAX_ROUND, type Message, quorum, type Signed } from '../../../consensus/index.ts'
 import type { Hands } from '../types.ts'
 import type { Rival } from './camps.ts'
@@ -59,8 +62,8 @@ export function aFalseClaim(
 }
 
 /**
- * A proposal of a later round in the place of a true one: another block, under the justification of a proposer that was free, or
- * of one that was obliged to it. Undefined where no lie is possible.
+ * A proposal of a later round in the place of a true one: another block, under the justification of a
+ * proposer that was free, or of one that was obliged to it. Undefined where no lie is possible.
  */
 export function aUsurpation(
   message: Proposal,

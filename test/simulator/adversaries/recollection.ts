@@ -1,7 +1,7 @@
 /**
- * What an adversary remembers of agreement: signed statements of all, those inside justifications too, and blocks. Bounded: a few
- * heights around the puppet's head, a number of slots and blocks. Signatures are not verified; a forged one that another adversary
- * planted makes its next lie a worse one.
+ * What an adversary remembers of agreement: signed statements of all, those inside justifications too, and
+ * blocks. Bounded: a few heights around the puppet's head, a number of slots and blocks. Signatures are not
+ * verified; a forged one that another adversary planted makes its next lie a worse one.
  */
 import type { BlockId, Signed } from '../../../consensus/index.ts'
 import { idOf, type Said } from './speech.ts'
@@ -80,12 +80,17 @@ export class Recollection {
     return [...(this.#commits.get(`${height}/${round}/${id}`)?.values() ?? [])]
   }
 
-  /** Round changes to a round, with a prepared block or without; of an author who said both there is one of each. */
+  /**
+   * Round changes to a round, with a prepared block or without; of an author who said both there is one of
+   * each.
+   */
   roundChanges(height: number, round: number): readonly Signed<'roundChange'>[] {
     return [...(this.#roundChanges.get(`${height}/${round}`)?.values() ?? [])]
   }
 
-  /** What was prepared at a height by at least so many validators, in rounds below this one; the latest last. */
+  /**
+   * What was prepared at a height by at least so many validators, in rounds below this one; the latest last.
+   */
   prepared(height: number, belowRound: number, atLeast: number): readonly Prepared[] {
     const found: Prepared[] = []
     for (const known of this.#prepares.values()) {

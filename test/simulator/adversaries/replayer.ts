@@ -1,14 +1,18 @@
 /**
- * Says again what was said before: its own and others' messages of all heights and rounds, transactions and blocks, again and again, in any
- * order, to anybody (T14, T15, T30; P. Syverson, *A taxonomy of replay attacks*, 1994). What is replayed is authentic. It hopes that an old vote
- * counts for a new height or round, that a ballot is counted twice, that an old block displaces a new one, or that repetitions
- * crowd out what is new.
+ * Says again what was said before: its own and others' messages of all heights and rounds, transactions and
+ * blocks, again and again, in any order, to anybody (T14, T15, T30; P. Syverson, *A taxonomy of replay
+ * attacks*, 1994). What is replayed is authentic. It hopes that an old vote counts for a new height or round,
+ * that a ballot is counted twice, that an old block displaces a new one, or that repetitions crowd out what
+ * is new.
  */
 import { decodeEnvelope, encodeEnvelope } from '../../../network/index.ts'
 import type { Adversary, AdversaryKind, Dice, Gossiped, Sending } from '../types.ts'
 import { send, some } from './speech.ts'
 
-/** Messages in memory, and bytes of the largest: chance decides which one a new one replaces, so that old ones stay. */
+/**
+ * Messages in memory, and bytes of the largest: chance decides which one a new one replaces, so that old ones
+ * stay.
+ */
 const REMEMBERED = 256
 const MAX_PAYLOAD_BYTES = 32 * 1024
 /** Replayed in one tick; well within what one peer may say. */

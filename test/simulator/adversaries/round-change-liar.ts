@@ -1,10 +1,11 @@
 /**
- * Lies about what was prepared (T30; I. Abraham et al., *Revisiting fast practical Byzantine fault tolerance*, 2017, which broke two
- * published protocols by their view changes; Tendermint's amnesia attack). In round changes it hides its
- * prepared certificate, claims one without prepares, with too few, repeated or foreign ones, or asks for far rounds. Where it proposes in a
- * later round it usurps: another block in the place of the prepared one, under a justification that is short, repeated, selective or
- * invented. To prepare the ground it lets one favourite alone have its commit, so that a block is final there and nowhere
- * else. It hopes that the others decide anew.
+ * Lies about what was prepared (T30; I. Abraham et al., *Revisiting fast practical Byzantine fault
+ * tolerance*, 2017, which broke two published protocols by their view changes; Tendermint's amnesia attack).
+ * In round changes it hides its prepared certificate, claims one without prepares, with too few, repeated or
+ * foreign ones, or asks for far rounds. Where it proposes in a later round it usurps: another block in the
+ * place of the prepared one, under a justification that is short, repeated, selective or invented. To prepare
+ * the ground it lets one favourite alone have its commit, so that a block is final there and nowhere else. It
+ * hopes that the others decide anew.
  */
 import type { Message } from '../../../consensus/index.ts'
 import type { Adversary, AdversaryKind, Hands, Sending } from '../types.ts'

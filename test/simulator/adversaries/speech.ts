@@ -1,6 +1,7 @@
 /**
- * How adversaries read and write what travels: the product's own decoders and encoders around gossip payloads, and signatures
- * with the puppet's key. What is not a consensus message, or strange, reads as undefined; nothing here throws on what others say.
+ * How adversaries read and write what travels: the product's own decoders and encoders around gossip
+ * payloads, and signatures with the puppet's key. What is not a consensus message, or strange, reads as
+ * undefined; nothing here throws on what others say.
  */
 
 import {
@@ -39,7 +40,10 @@ export function readOwn(message: Gossiped, hands: Hands): Said | undefined {
   return said?.message.signed.validator === hands.self.index ? said : undefined
 }
 
-/** The payload of a consensus message. Another `repeat`, which is above 0, makes another payload of the same message. */
+/**
+ * The payload of a consensus message. Another `repeat`, which is above 0, makes another payload of the same
+ * message.
+ */
 export function write({ message, block }: Said, repeat?: number): Gossiped {
   const envelope = {
     message: encodeMessage(message),

@@ -1,8 +1,9 @@
 /**
- * Votes for whatever is proposed, at once and unseen, and asks for every round that anybody asks for (T30). When the others have decided that it leaves,
- * it stays on its seat: it goes on voting under the place that it had, which may be somebody else's by then, as a validator does
- * that never heard of the decision, or whose key was taken by whoever it was rotated away from. It hopes that somebody counts by the old set: a quorum
- * with its vote, and without one of the new validators, may make another block final.
+ * Votes for whatever is proposed, at once and unseen, and asks for every round that anybody asks for (T30).
+ * When the others have decided that it leaves, it stays on its seat: it goes on voting under the place that
+ * it had, which may be somebody else's by then, as a validator does that never heard of the decision, or
+ * whose key was taken by whoever it was rotated away from. It hopes that somebody counts by the old set: a
+ * quorum with its vote, and without one of the new validators, may make another block final.
  */
 import type { AdversaryKind } from '../types.ts'
 import { read, send, sign, votes, write } from './speech.ts'

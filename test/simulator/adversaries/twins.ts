@@ -1,12 +1,14 @@
 /**
- * Two correct nodes with one key (T30, T31; S. Bano et al., *Twins: BFT systems made robust*, arXiv 2004.10617): a validator that was copied,
- * or restored from a backup while the first one still runs. Neither does anything wrong by itself; together they equivocate, forget and
- * double-vote in all the ways that partitions allow. In the paper a generator lists scenarios: who proposes in each round, and who hears whom.
- * Proposers rotate here, so the schedule decides instead, for each window of time, into which sides the network falls, which twin is on
- * which side, and who is away and so cannot be proposer. It hopes for two sides that are a quorum with a twin each.
+ * Two correct nodes with one key (T30, T31; S. Bano et al., *Twins: BFT systems made robust*, arXiv
+ * 2004.10617): a validator that was copied, or restored from a backup while the first one still runs. Neither
+ * does anything wrong by itself; together they equivocate, forget and double-vote in all the ways that
+ * partitions allow. In the paper a generator lists scenarios: who proposes in each round, and who hears whom.
+ * Proposers rotate here, so the schedule decides instead, for each window of time, into which sides the
+ * network falls, which twin is on which side, and who is away and so cannot be proposer. It hopes for two
+ * sides that are a quorum with a twin each.
  *
- * The schedule is a function of the dice alone. Until the network heals it holds for all seats (`reaches`); the twins keep to it
- * afterwards too.
+ * The schedule is a function of the dice alone. Until the network heals it holds for all seats (`reaches`);
+ * the twins keep to it afterwards too.
  */
 import type { Adversary, AdversaryKind, CreateAdversary, Dice, Reaches } from '../types.ts'
 import { setBounded } from './recollection.ts'

@@ -1,15 +1,18 @@
 /**
- * Says what a correct validator says, but not to everybody (T30; M. Yin et al., *HotStuff*, 2019, on livelessness with two phases: one
- * validator alone sees a certificate, and the others move on without it). Each height has its favourites and a habit:
+ * Says what a correct validator says, but not to everybody (T30; M. Yin et al., *HotStuff*, 2019, on
+ * livelessness with two phases: one validator alone sees a certificate, and the others move on without it).
+ * Each height has its favourites and a habit:
  *
- * - `favour`: its commits reach the favourites only, and at once, so that some finalise and others change rounds;
+ * - `favour`: its commits reach the favourites only, and at once, so that some finalise and others change
+ *   rounds;
  * - `lock`: its prepares reach the favourites only, so that one is prepared and the others do not know it;
- * - `hide`: its proposals reach the favourites only, so that the others vote on, or finalise, a block that they never saw;
+ * - `hide`: its proposals reach the favourites only, so that the others vote on, or finalise, a block that
+ *   they never saw;
  * - `starve`: the favourites alone get anything;
  * - `strand`: its round changes reach the favourites only, so that rounds lack support.
  *
- * Withholders of one run have the same favourites. They hope that a final block is forgotten by those who go on, or that somebody waits
- * for ever.
+ * Withholders of one run have the same favourites. They hope that a final block is forgotten by those who go
+ * on, or that somebody waits for ever.
  */
 import type { StatementKind } from '../../../consensus/index.ts'
 import type { Adversary, AdversaryKind, Dice, Gossiped, Hands, Sending } from '../types.ts'

@@ -1,7 +1,7 @@
 /**
- * Agreement: one block a height, on every correct node and observer, in this life and in later ones. A block's id is computed from
- * its header; that header and transactions belong together is the concern of validity. Each node goes up one height at a time, and
- * has at its start what it committed before.
+ * Agreement: one block a height, on every correct node and observer, in this life and in later ones. A
+ * block's id is computed from its header; that header and transactions belong together is the concern of
+ * validity. Each node goes up one height at a time, and has at its start what it committed before.
  */
 import type { CreateChecker } from '../types.ts'
 import { readBlock } from './blocks.ts'

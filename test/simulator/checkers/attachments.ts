@@ -1,6 +1,6 @@
 /**
- * What a message carries beside its own statement, judged by itself: round changes, prepares and a block, as much as its kind needs and
- * nothing else. Rules 2 and 4 of justification.ts.
+ * What a message carries beside its own statement, judged by itself: round changes, prepares and a block, as
+ * much as its kind needs and nothing else. Rules 2 and 4 of justification.ts.
  */
 import { readBlock } from './blocks.ts'
 import { quorumOf, type Said, type Spoken, type Vote, type VoteVerifier } from './wire.ts'

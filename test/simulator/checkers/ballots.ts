@@ -1,7 +1,8 @@
 /**
- * Ballots: no finalised one is lost or counted twice. Which ballots count, and the result, must be what a recount from the blocks
- * in the order of the chain gives: of each credential the last ballot, but none of a voter whose ticket enough registrars have named. And what was final once stays so: after a power cut a node has
- * at least the height that it had committed.
+ * Ballots: no finalised one is lost or counted twice. Which ballots count, and the result, must be what a
+ * recount from the blocks in the order of the chain gives: of each credential the last ballot, but none of a
+ * voter whose ticket enough registrars have named. And what was final once stays so: after a power cut a node
+ * has at least the height that it had committed.
  */
 import type { CreateChecker, Facts, Happening, MadeBallot } from '../types.ts'
 import { BALLOT, readBlock, readTicketAct, TICKET_STRIKE } from './blocks.ts'

@@ -1,9 +1,10 @@
 /**
- * Block times by the true time of the run, which no node knows: no block is further ahead of it than allowed, and no ballot counts that was
- * cast later after the closing than allowed. So nobody moves the closing by more than consensus/README.md says.
+ * Block times by the true time of the run, which no node knows: no block is further ahead of it than allowed,
+ * and no ballot counts that was cast later after the closing than allowed. So nobody moves the closing by
+ * more than consensus/README.md says.
  *
- * A correct validator whose clock was set wrong counts as a faulty one. If there are more of both than f, the chain may follow the wrong
- * clocks, but no further than they went.
+ * A correct validator whose clock was set wrong counts as a faulty one. If there are more of both than f, the
+ * chain may follow the wrong clocks, but no further than they went.
  */
 import type { CreateChecker, Facts } from '../types.ts'
 import { BALLOT, readBlock } from './blocks.ts'

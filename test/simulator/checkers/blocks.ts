@@ -1,6 +1,6 @@
 /**
- * Blocks and the transactions that a simulated network sees, read by code of its own. Source: docs/protocol.md. What cannot be
- * read throws `Unreadable`.
+ * Blocks and the transactions that a simulated network sees, read by code of its own. Source:
+ * docs/protocol.md. What cannot be read throws `Unreadable`.
  */
 import {
   byteListRoot,
@@ -34,7 +34,10 @@ export interface SeenBlock {
 }
 
 const HEADER_BYTES = 208
-/** From protocol version 2 on two bytes more; the place of the transactions comes behind, and tells which it is. */
+/**
+ * From protocol version 2 on two bytes more; the place of the transactions comes behind, and tells which it
+ * is.
+ */
 const VERSIONED_OFFSET = 214
 const MAX_TRANSACTION_BYTES = 262_144
 const TRANSACTIONS_DEPTH = 12
@@ -112,7 +115,10 @@ export const EVIDENCE = 12
 export const TICKET_STRIKE = 19
 export const TICKET_WORK: readonly number[] = [20, 21]
 
-/** The author of a transaction about tickets, the election, and whether the signature is the author's. A strike also has its tickets. */
+/**
+ * The author of a transaction about tickets, the election, and whether the signature is the author's. A
+ * strike also has its tickets.
+ */
 export function readTicketAct(
   transaction: Uint8Array,
   networkId: Uint8Array,

@@ -1,10 +1,14 @@
 /**
- * Bounds: every queue of every node stays within its limit, and all of a node's queues in bytes together within what a small machine
- * has. A node names its limits itself; a limit that is missing, not finite, or moves during a run is none.
+ * Bounds: every queue of every node stays within its limit, and all of a node's queues in bytes together
+ * within what a small machine has. A node names its limits itself; a limit that is missing, not finite, or
+ * moves during a run is none.
  */
 import type { CreateChecker } from '../types.ts'
 
-/** What the queues that are counted in bytes may hold together: the largest pool, journal, batch and inbox, several times over. */
+/**
+ * What the queues that are counted in bytes may hold together: the largest pool, journal, batch and inbox,
+ * several times over.
+ */
 const MAX_BYTES = 512 * 1024 * 1024
 
 export const bounds: CreateChecker = (_facts, convict) => {

@@ -1,6 +1,7 @@
 /**
- * Evidence: whoever is accused, by a node or on the chain, has really contradicted itself: two different statements for one kind,
- * height and round, both under its signature. A correct validator never does, so evidence against one is a defect somewhere.
+ * Evidence: whoever is accused, by a node or on the chain, has really contradicted itself: two different
+ * statements for one kind, height and round, both under its signature. A correct validator never does, so
+ * evidence against one is a defect somewhere.
  */
 import type { CreateChecker, Facts } from '../types.ts'
 import { EVIDENCE, readAccusation, readBlock } from './blocks.ts'

@@ -1,4 +1,6 @@
-/** The checkers of the simulator by name: each judges one promise, and knows nothing but facts and happenings. */
+/**
+ * The checkers of the simulator by name: each judges one promise, and knows nothing but facts and happenings.
+ */
 import type { CreateChecker } from '../types.ts'
 import { agreement } from './agreement.ts'
 import { ballots } from './ballots.ts'

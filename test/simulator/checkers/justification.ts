@@ -1,17 +1,20 @@
 /**
- * Justification: what a correct validator says follows from what it can have seen. This is the safety argument of
- * consensus/README.md, checked step by step, so that a defect shows where it is made and not only where a fork comes of it.
+ * Justification: what a correct validator says follows from what it can have seen. This is the safety
+ * argument of consensus/README.md, checked step by step, so that a defect shows where it is made and not only
+ * where a fork comes of it.
  *
- * What validators in an adversary's hands say is not known here; each of them may have said anything. So a quorum can have been
- * seen where the correct ones among it, and all faulty ones, make one. The rules:
+ * What validators in an adversary's hands say is not known here; each of them may have said anything. So a
+ * quorum can have been seen where the correct ones among it, and all faulty ones, make one. The rules:
  *
  * 1. A commit: a quorum can have prepared its block in its round [R10].
  * 2. A prepared claim, and what is attached to it: a quorum of good prepares for that round and block [R14].
  * 3. Who committed asks for later rounds with a claim that is not older [R9] [R12].
- * 4. A proposal after round 0 carries a quorum of round changes for its round, and the highest claim among them with its prepares; of
- *    round 0, nothing [R5] [R6]. It comes from the round's proposer [R2], with its block.
- * 5. A prepare: a correct proposer has proposed that block [R8]. After round 0 a quorum can have asked for the round whose claims leave
- *    the proposer this block: none of them is for another block and at least as high as a claim for this one can be [R6].
+ * 4. A proposal after round 0 carries a quorum of round changes for its round, and the highest claim among
+ *    them with its prepares; of round 0, nothing [R5] [R6]. It comes from the round's proposer [R2], with its
+ *    block.
+ * 5. A prepare: a correct proposer has proposed that block [R8]. After round 0 a quorum can have asked for
+ *    the round whose claims leave the proposer this block: none of them is for another block and at least as
+ *    high as a claim for this one can be [R6].
  * 6. Once a quorum can have committed a block, nobody prepares or proposes another one in a later round.
  */
 import type { CreateChecker, Facts } from '../types.ts'

@@ -1,11 +1,12 @@
 /**
- * Liveness: no correct node stops by itself unless its disk was made to fail, at any time. And once faults have ended, within the
- * stated time every correct node and observer finalises a block that nobody had before; ballots that a correct node accepted are
- * final; an election past its closing is tallied. Whoever has left the validators may be gone for good by then: the others need only the members of
- * the present set.
+ * Liveness: no correct node stops by itself unless its disk was made to fail, at any time. And once faults
+ * have ended, within the stated time every correct node and observer finalises a block that nobody had
+ * before; ballots that a correct node accepted are final; an election past its closing is tallied. Whoever
+ * has left the validators may be gone for good by then: the others need only the members of the present set.
  *
- * A pool lives in memory: a ballot whose node dies is the voter's to cast again, so it is owed no more. Nor is one owed that the
- * closing overtook: a block whose time is past it is final before the ballot's time is up.
+ * A pool lives in memory: a ballot whose node dies is the voter's to cast again, so it is owed no more. Nor
+ * is one owed that the closing overtook: a block whose time is past it is final before the ballot's time is
+ * up.
  */
 import type { CreateChecker, Happening, MadeBallot } from '../types.ts'
 import { BALLOT, readBlock } from './blocks.ts'
@@ -68,7 +69,8 @@ export const liveness: CreateChecker = (facts, convict) => {
   function end({ atMs, heads: ended }: Happening & { readonly type: 'ended' }): void {
     judgeHeads()
     if (healed === undefined || closedAtMs === undefined) return
-    // Trustees decrypt after the closing by their own clocks, also where clocks that were ahead closed the election early.
+    // Trustees decrypt after the closing by their own clocks, also where clocks that were ahead closed the
+    // election early.
     if (atMs < Math.max(closedAtMs, healed.atMs, election.closesAt) + livenessMs) return
     for (const { seat, phase } of ended)
       if (phase !== 'tallied')

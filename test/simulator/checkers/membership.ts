@@ -1,6 +1,7 @@
 /**
- * Membership: the validators of a height are those that a quorum of the validators before them decided on, at the height that was decided,
- * and who joined had accepted in time. Headers name them; whoever follows the chain believes that.
+ * Membership: the validators of a height are those that a quorum of the validators before them decided on, at
+ * the height that was decided, and who joined had accepted in time. Headers name them; whoever follows the
+ * chain believes that.
  */
 import type { CreateChecker } from '../types.ts'
 import { Sets } from './sets.ts'

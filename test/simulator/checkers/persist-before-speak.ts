@@ -1,6 +1,7 @@
 /**
- * Persist, then speak: when a validator signs, everything that it has journalled is durable; when a message leaves, the
- * last-signed record is durable up to the message's slot. A power cut at any moment then forgets nothing that others have heard.
+ * Persist, then speak: when a validator signs, everything that it has journalled is durable; when a message
+ * leaves, the last-signed record is durable up to the message's slot. A power cut at any moment then forgets
+ * nothing that others have heard.
  */
 import type { CreateChecker } from '../types.ts'
 import { compareSlots, readEnvelope, slotOf, words } from './wire.ts'

@@ -1,9 +1,9 @@
 /**
- * Who the validators of each height are, recounted from the blocks: motions, approvals and acceptances are public, and so is who the
- * validators were when the run began. Source: "Governance" in docs/protocol.md.
+ * Who the validators of each height are, recounted from the blocks: motions, approvals and acceptances are
+ * public, and so is who the validators were when the run began. Source: "Governance" in docs/protocol.md.
  *
- * Each checker has a recount of its own and shows it every happening first. Validators are numbers, as in `Facts`; their place in a set
- * is the one under which they vote at its heights.
+ * Each checker has a recount of its own and shows it every happening first. Validators are numbers, as in
+ * `Facts`; their place in a set is the one under which they vote at its heights.
  */
 import type { Facts, Happening } from '../types.ts'
 import { EVIDENCE, readAccusation, readBlock, rootOfKeys, type SeenBlock } from './blocks.ts'
@@ -11,7 +11,10 @@ import { readDecision, type SeatChange, type SeenDecision, type SeenMeasure } fr
 import { hex, Unreadable } from './ssz.ts'
 import { quorumOf } from './wire.ts'
 
-/** Blocks between the last one in which a seat can be accepted and the first one with the new set, both included. */
+/**
+ * Blocks between the last one in which a seat can be accepted and the first one with the new set, both
+ * included.
+ */
 const SETTLED_AHEAD = 2
 
 interface OpenMotion {
@@ -48,7 +51,9 @@ export class Sets {
     this.#head = facts.startHeight
   }
 
-  /** The validators of a height, by place; above the height after the highest block, as far as it is known. */
+  /**
+   * The validators of a height, by place; above the height after the highest block, as far as it is known.
+   */
   at(height: number): readonly number[] {
     return this.#sets.findLast(({ from }) => from <= height)!.members
   }

@@ -1,8 +1,9 @@
 /**
- * Single signing: a correct validator signs one statement a kind, height and round, across all its lives, and its slots never go
- * back. What it sends it has signed. It signs for a height only when it has the one before and not that one, and nothing while it is
- * down or in the moment in which it starts, when it cannot have heard yet where the others are. An observer signs nothing, nor does a
- * validator where it has no seat yet, or no more.
+ * Single signing: a correct validator signs one statement a kind, height and round, across all its lives, and
+ * its slots never go back. What it sends it has signed. It signs for a height only when it has the one before
+ * and not that one, and nothing while it is down or in the moment in which it starts, when it cannot have
+ * heard yet where the others are. An observer signs nothing, nor does a validator where it has no seat yet,
+ * or no more.
  */
 import type { CreateChecker } from '../types.ts'
 import { Sets } from './sets.ts'
@@ -30,7 +31,9 @@ interface Signer {
   upSince: number | undefined
 }
 
-/** A block may come from others while the disk is at what precedes a signature: so long it may still be made. */
+/**
+ * A block may come from others while the disk is at what precedes a signature: so long it may still be made.
+ */
 const UNDER_WAY_MS = 100
 
 /** Whether a signer may sign at a height: the next one, or the one that has only just become final. */

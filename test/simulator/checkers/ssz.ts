@@ -1,7 +1,8 @@
 /**
- * Just enough SSZ to read what nodes write, and to compute the roots that headers hold. Written from Ethereum's
- * SimpleSerialize specification and on `node:crypto` alone: checkers share no code with what they judge. What cannot be read throws
- * `Unreadable`; whether bytes are canonical is asked where it matters to a checker.
+ * Just enough SSZ to read what nodes write, and to compute the roots that headers hold. Written from
+ * Ethereum's SimpleSerialize specification and on `node:crypto` alone: checkers share no code with what they
+ * judge. What cannot be read throws `Unreadable`; whether bytes are canonical is asked where it matters to a
+ * checker.
  */
 import { hash } from 'node:crypto'
 
@@ -18,7 +19,9 @@ export function hex(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('hex')
 }
 
-/** Reads a container field by field: fixed ones in place, variable ones by the offsets that stand for them. */
+/**
+ * Reads a container field by field: fixed ones in place, variable ones by the offsets that stand for them.
+ */
 export class Reader {
   readonly #bytes: Uint8Array
   readonly #view: DataView

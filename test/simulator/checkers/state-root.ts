@@ -1,4 +1,7 @@
-/** State root: what each node computes from its own state after a block is what the header promised, so the same everywhere. */
+/**
+ * State root: what each node computes from its own state after a block is what the header promised, so the
+ * same everywhere.
+ */
 import type { CreateChecker } from '../types.ts'
 import { readBlock } from './blocks.ts'
 

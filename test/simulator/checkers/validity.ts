@@ -1,9 +1,11 @@
 /**
- * Validity of every finalised block: it continues its parent in this network, its time and its protocol version are right, a quorum signed it, and its
- * transactions are ones that were valid: ballots that voters made, in time, each once, in the order that hides arrival; partial
- * decryptions after the closing, signed by their trustee, one each; evidence, one piece a validator.
+ * Validity of every finalised block: it continues its parent in this network, its time and its protocol
+ * version are right, a quorum signed it, and its transactions are ones that were valid: ballots that voters
+ * made, in time, each once, in the order that hides arrival; partial decryptions after the closing, signed by
+ * their trustee, one each; evidence, one piece a validator.
  *
- * A block is committed under different certificates by different nodes: each certificate is judged, the block once.
+ * A block is committed under different certificates by different nodes: each certificate is judged, the block
+ * once.
  */
 import type { CreateChecker, Facts, MadeBallot } from '../types.ts'
 import {

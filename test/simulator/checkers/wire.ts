@@ -1,7 +1,7 @@
 /**
- * What validators say, read by code of its own: consensus statements, envelopes, certificates, evidence and their signatures.
- * Sources: "Encodings" in consensus/README.md, docs/protocol.md. The tests hold it against the product's encoders. What cannot
- * be read throws `Unreadable`.
+ * What validators say, read by code of its own: consensus statements, envelopes, certificates, evidence and
+ * their signatures. Sources: "Encodings" in consensus/README.md, docs/protocol.md. The tests hold it against
+ * the product's encoders. What cannot be read throws `Unreadable`.
  */
 import { createPublicKey, type KeyObject, verify } from 'node:crypto'
 import type { Facts } from '../types.ts'
@@ -188,8 +188,8 @@ export function isSignatureOf(publicKey: Uint8Array, bytes: Uint8Array, signatur
 }
 
 /**
- * Answers whether a vote's signature is its author's, who is a validator by its number in `Facts`, or nobody; each signature is verified
- * once, however often it is met.
+ * Answers whether a vote's signature is its author's, who is a validator by its number in `Facts`, or nobody;
+ * each signature is verified once, however often it is met.
  */
 export type VoteVerifier = (said: Said, validator: number | undefined, signature: Uint8Array) => boolean
 

@@ -1,4 +1,7 @@
-/** What a seed means: the kind of election, its faulty parties, and their tricks. Each role has at most one faulty party. */
+/**
+ * What a seed means: the kind of election, its faulty parties, and their tricks. Each role has at most one
+ * faulty party.
+ */
 import { createDice } from '../dice.ts'
 import type { Dice } from '../types.ts'
 import { TRICKS } from './tricks/index.ts'

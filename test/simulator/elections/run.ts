@@ -1,4 +1,7 @@
-/** One run: the parties act, a block becomes final, the checkers judge it, and time passes, until the elections have ended. */
+/**
+ * One run: the parties act, a block becomes final, the checkers judge it, and time passes, until the
+ * elections have ended.
+ */
 import {
   awaitedTrustees,
   MAX_BLOCK_BYTES,
@@ -28,7 +31,10 @@ const PARTIES = [startAdministrator, startValidators, startRegistrars, startTrus
 
 /** How long a block takes while honest parties are at work. */
 const BUSY_MS = 1000
-/** After so many blocks in which no honest party has anything to do, time jumps to the next opening or closing. */
+/**
+ * After so many blocks in which no honest party has anything to do, time jumps to the next opening or
+ * closing.
+ */
 const IDLE_BLOCKS = 2
 /** How long after its closing an election must have ended. */
 const COUNT_MS = 90_000
@@ -85,7 +91,8 @@ async function hold(world: World, time: VirtualClock): Promise<void> {
     last = await finalise(world)
     for (const checker of checkers) await checker.block?.(last)
     world.wake()
-    // Steps may wait for files. All other work comes to rest first, so that the order never depends on the machine.
+    // Steps may wait for files. All other work comes to rest first, so that the order never depends on the
+    // machine.
     for (const step of [...steps, ...world.plays.flatMap((play) => play.step ?? [])]) {
       await settle()
       await step()

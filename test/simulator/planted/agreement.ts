@@ -1,4 +1,7 @@
-/** Bugs in what makes a quorum, a proposal or a prepared block: how two blocks of one height become final, or none. */
+/**
+ * Bugs in what makes a quorum, a proposal or a prepared block: how two blocks of one height become final, or
+ * none.
+ */
 import type { PlantedBug } from './types.ts'
 
 const FIRST = { from: 1, count: 30 }

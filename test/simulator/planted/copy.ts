@@ -1,6 +1,6 @@
 /**
- * A copy of the sources with a bug in it: the product's folders, the simulator and what it is built with, in a directory of its
- * own, with the checkout's packages. The checkout itself is never touched.
+ * A copy of the sources with a bug in it: the product's folders, the simulator and what it is built with, in
+ * a directory of its own, with the checkout's packages. The checkout itself is never touched.
  */
 import { cp, mkdir, readFile, realpath, symlink, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'

@@ -48,7 +48,8 @@ export const MEMORY: readonly PlantedBug[] = [
     seeds: FIRST,
   },
   {
-    // Alone it shows nowhere: the journal is the other guard. Where that one forgets a block, the record is what is left.
+    // Alone it shows nowhere: the journal is the other guard. Where that one forgets a block, the record is
+    // what is left.
     name: 'record-ignored',
     rule: 'The last-signed record refuses a second statement, whatever the journal says',
     edits: [

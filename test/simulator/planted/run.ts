@@ -1,9 +1,9 @@
 /**
- * Runs the simulator on copies of the sources with one bug each. A judge that never convicted proves nothing: every bug must be
- * convicted by a checker that is there for it.
+ * Runs the simulator on copies of the sources with one bug each. A judge that never convicted proves nothing:
+ * every bug must be convicted by a checker that is there for it.
  *
- * Each copy is a process of its own with a limit of time, since a bug may also hang. Directories are removed and processes ended
- * whatever happens, also at SIGINT and SIGTERM.
+ * Each copy is a process of its own with a limit of time, since a bug may also hang. Directories are removed
+ * and processes ended whatever happens, also at SIGINT and SIGTERM.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -37,7 +37,10 @@ const MAX_SECONDS = 180
 /** What a run may print: one JSON object with a few failures. */
 const MAX_OUTPUT_BYTES = 1024 * 1024
 
-/** Runs the planted bugs, several at a time, and says one line about each. Throws where no bug has the name asked for. */
+/**
+ * Runs the planted bugs, several at a time, and says one line about each. Throws where no bug has the name
+ * asked for.
+ */
 export async function runPlanted(
   {
     suite = OF_NETWORKS,

@@ -19,7 +19,10 @@ export interface PlantedBug {
   readonly convictedBy: readonly [string, ...string[]]
   /** Of the simulator's profiles; without one, the ordinary mixture. */
   readonly profile?: string
-  /** The seeds that are tried. The first is one that convicts today; the others are there for when plans change. */
+  /**
+   * The seeds that are tried. The first is one that convicts today; the others are there for when plans
+   * change.
+   */
   readonly seeds: { readonly from: number; readonly count: number }
 }
 
@@ -50,6 +53,9 @@ export interface PlantedReport {
   readonly planted: readonly PlantedResult[]
   /** Names of those that were not. */
   readonly missed: readonly string[]
-  /** Names of the checkers that convicted none of them: nothing shows that they can. Empty where only one bug was run. */
+  /**
+   * Names of the checkers that convicted none of them: nothing shows that they can. Empty where only one bug
+   * was run.
+   */
   readonly idle: readonly string[]
 }

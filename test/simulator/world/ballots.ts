@@ -1,7 +1,8 @@
 /**
- * Ballots of the prepared election, made when first asked for and kept, because making one costs tens of milliseconds; and what
- * verifying one gives, kept as well. Verification is a function of its arguments and a process has one election for each number of
- * validators, so that the answer of another node, or of another run, is the same answer.
+ * Ballots of the prepared election, made when first asked for and kept, because making one costs tens of
+ * milliseconds; and what verifying one gives, kept as well. Verification is a function of its arguments and a
+ * process has one election for each number of validators, so that the answer of another node, or of another
+ * run, is the same answer.
  */
 import { assert, toHex } from '../../../core/base/index.ts'
 import {

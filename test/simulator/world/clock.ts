@@ -1,10 +1,11 @@
 /**
- * Virtual time. Nothing happens by itself: the run advances the clock, which fires one timer after the other, in order of time and
- * then of setting, and lets everything come to rest in between.
+ * Virtual time. Nothing happens by itself: the run advances the clock, which fires one timer after the other,
+ * in order of time and then of setting, and lets everything come to rest in between.
  *
- * At rest means: the promises that can run have run, which one turn of the event loop ensures, because nothing in the world waits
- * for anything outside the process; and nobody pauses. That is exact: no number of turns is guessed. A pause is a turn that
- * somebody gives to the others; pauses end one after the other, in order.
+ * At rest means: the promises that can run have run, which one turn of the event loop ensures, because
+ * nothing in the world waits for anything outside the process; and nobody pauses. That is exact: no number of
+ * turns is guessed. A pause is a turn that somebody gives to the others; pauses end one after the other, in
+ * order.
  */
 import { assert } from '../../../core/base/index.ts'
 import type { Clock, Timer } from '../../../node/index.ts'
@@ -134,8 +135,8 @@ export function never(): Promise<never> {
 }
 
 /**
- * The clock of one process, which dies with it. `wrongMs`: by how much the machine's wall clock is ahead at the moment. As the system's, it
- * has no timer below a millisecond.
+ * The clock of one process, which dies with it. `wrongMs`: by how much the machine's wall clock is ahead at
+ * the moment. As the system's, it has no timer below a millisecond.
  */
 export function processClock(clock: VirtualClock, wrongMs: () => number, isDead: () => boolean): Clock {
   return {

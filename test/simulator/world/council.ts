@@ -1,7 +1,7 @@
 /**
- * The people behind the correct validators. They have agreed on who joins and who leaves, and say so on the chain, each through the own
- * node: one moves, the others approve what they see. What got lost they say again. Nothing else is in their power: who joins has to
- * accept, which its node does by itself.
+ * The people behind the correct validators. They have agreed on who joins and who leaves, and say so on the
+ * chain, each through the own node: one moves, the others approve what they see. What got lost they say
+ * again. Nothing else is in their power: who joins has to accept, which its node does by itself.
  */
 import {
   encodeTransaction,
@@ -98,7 +98,10 @@ export class Council {
   }
 }
 
-/** Whether a node runs that has no seat, and none waits for it. One that was moved for and does not accept gets none. */
+/**
+ * Whether a node runs that has no seat, and none waits for it. One that was moved for and does not accept
+ * gets none.
+ */
 export function isFree({ seat, node }: Machine): boolean {
   const state = node?.chain.state()
   if (state === undefined) return false

@@ -1,7 +1,7 @@
 /**
- * The disk of one machine: a database, the journal and the last-signed record. The latter two are the product's own code over
- * simulated files; the database is the memory adapter, whose batches are whole or absent. Everything can end before and after each
- * effect, fail, or find no room.
+ * The disk of one machine: a database, the journal and the last-signed record. The latter two are the
+ * product's own code over simulated files; the database is the memory adapter, whose batches are whole or
+ * absent. Everything can end before and after each effect, fail, or find no room.
  */
 import { assert } from '../../../core/base/index.ts'
 import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
@@ -45,7 +45,10 @@ export class Disk {
   readonly #files = new SimulatedFiles()
   readonly #database = memoryDatabase()
 
-  /** A disk with a database that holds these entries, of a validator that has signed at all heights up to one, or nothing (0). */
+  /**
+   * A disk with a database that holds these entries, of a validator that has signed at all heights up to one,
+   * or nothing (0).
+   */
   static async with(entries: readonly Operation[], signedUpTo: number): Promise<Disk> {
     const disk = new Disk()
     await disk.#database.write(entries)
@@ -98,7 +101,8 @@ export class Disk {
     const journal = await openJournal(JOURNAL, files)
     const lastSigned = await openLastSigned(LAST_SIGNED, files)
     let undurable = this.#files.isSynced(JOURNAL) ? 0 : journal.records().length
-    // What the disk says, not what the journal says: the records before are durable when nothing of the file is unsynced.
+    // What the disk says, not what the journal says: the records before are durable when nothing of the file
+    // is unsynced.
     const settle = (before: number): void => {
       if (this.#files.isSynced(JOURNAL)) undurable -= before
     }

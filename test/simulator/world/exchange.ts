@@ -1,6 +1,7 @@
 /**
- * The exchange from which the roll of a prepared election comes: each voter has a ticket, and handed in the credential that the simulator's voters have
- * anyway. So their ballots are the same with an exchange and without.
+ * The exchange from which the roll of a prepared election comes: each voter has a ticket, and handed in the
+ * credential that the simulator's voters have anyway. So their ballots are the same with an exchange and
+ * without.
  */
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
@@ -73,7 +74,11 @@ export async function holdExchange(
   const draft = aDraft({
     uuid: exchangeUuid(election, 0),
     questions: [exchangeQuestion({ election, weight: 1n, group: 0, groups: 1, isReserve: false })],
-    ...{ mandatoryTrustees: [], trustees, trusteeThreshold, opensAt, closesAt: opensAt + OPEN_FOR_MS },
+    mandatoryTrustees: [],
+    trustees,
+    trusteeThreshold,
+    opensAt,
+    closesAt: opensAt + OPEN_FOR_MS,
   })
   const { uuid } = draft
   const roll = VOTERS_OF_ROLL.map((voter) => ({ credential: ticketOf(voter), weight: 1n }))

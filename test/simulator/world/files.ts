@@ -1,7 +1,8 @@
 /**
- * Files as a disk has them: what was written is in the operating system's memory, what was synced is on the disk. A process may die
- * and the files have what it wrote; a power cut takes what was not synced, or leaves any part of it: some writes and not others, a
- * beginning of one, zeros where the length grew and the bytes did not come (POSIX promises no more).
+ * Files as a disk has them: what was written is in the operating system's memory, what was synced is on the
+ * disk. A process may die and the files have what it wrote; a power cut takes what was not synced, or leaves
+ * any part of it: some writes and not others, a beginning of one, zeros where the length grew and the bytes
+ * did not come (POSIX promises no more).
  */
 import { assert } from '../../../core/base/index.ts'
 import type { Files, OpenFile } from '../../../storage/index.ts'
@@ -11,7 +12,10 @@ import type { Dice } from '../types.ts'
 export interface Moments {
   /** Never resolves once the process is dead. */
   moment(): Promise<void>
-  /** Waits while a disk forces bytes down. What is under way then is in memory only, and everything else goes on. */
+  /**
+   * Waits while a disk forces bytes down. What is under way then is in memory only, and everything else goes
+   * on.
+   */
   seek(): Promise<void>
 }
 

@@ -1,4 +1,7 @@
-/** The ground on which prepared chains grow: blocks without agreement, and what trustees do for the keys of their elections. */
+/**
+ * The ground on which prepared chains grow: blocks without agreement, and what trustees do for the keys of
+ * their elections.
+ */
 import { strict as assert } from 'node:assert'
 import {
   decodeTransaction,

@@ -1,6 +1,6 @@
 /**
- * While a run lasts, the real clock, real timers and real chance are out of reach: whoever asks for them is told so, and the run fails.
- * A run that depended on how fast the machine is would not replay.
+ * While a run lasts, the real clock, real timers and real chance are out of reach: whoever asks for them is
+ * told so, and the run fails. A run that depended on how fast the machine is would not replay.
  */
 
 interface Outside {

@@ -1,6 +1,6 @@
 /**
- * Validators' keys, by name. Signatures are made by node:crypto: Ed25519 is deterministic (RFC 8032, section 5.1.6), so they are the
- * bytes that the product's own code makes, ten times faster.
+ * Validators' keys, by name. Signatures are made by node:crypto: Ed25519 is deterministic (RFC 8032, section
+ * 5.1.6), so they are the bytes that the product's own code makes, ten times faster.
  */
 import { createPrivateKey, createPublicKey, sign } from 'node:crypto'
 import { concat, fromHex } from '../../../core/base/index.ts'

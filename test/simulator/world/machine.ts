@@ -1,6 +1,6 @@
 /**
- * One machine: a disk, a clock that is a little wrong, and the processes that run on it one after the other. Each process is a whole
- * node, started by the product's own `startNode`.
+ * One machine: a disk, a clock that is a little wrong, and the processes that run on it one after the other.
+ * Each process is a whole node, started by the product's own `startNode`.
  */
 import { assert, fromHex, toHex } from '../../../core/base/index.ts'
 import { type Release, stateRoot } from '../../../core/ledger/index.ts'

@@ -1,7 +1,8 @@
 /**
- * The network of a run: what happens to each message between two seats. Messages are late by the dice, so they overtake each other;
- * they are lost, doubled and held up; the network splits; some do not hear statements of a kind; requests fail before their answer
- * or in the middle of it. After `heal` everything arrives, within HEALED_DELAY_MS.
+ * The network of a run: what happens to each message between two seats. Messages are late by the dice, so
+ * they overtake each other; they are lost, doubled and held up; the network splits; some do not hear
+ * statements of a kind; requests fail before their answer or in the middle of it. After `heal` everything
+ * arrives, within HEALED_DELAY_MS.
  */
 
 import { decodeMessage, type StatementKind } from '../../../consensus/index.ts'
@@ -15,7 +16,10 @@ import type { Trace } from './trace.ts'
 
 /** How long a message takes at most when the network is well. */
 export const HEALED_DELAY_MS = 50
-/** How long a message is held up: longer than rounds, and at times longer than gossip remembers what it has seen. */
+/**
+ * How long a message is held up: longer than rounds, and at times longer than gossip remembers what it has
+ * seen.
+ */
 const HELD_UP_MS = [400, 20_000] as const
 /** How much later a repetition comes. */
 const REPEATED_AFTER_MS = [1, 16_000] as const

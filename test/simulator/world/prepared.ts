@@ -1,8 +1,10 @@
 /**
- * The chain that every run begins on, made once a process for each number of validators: an election whose key a few of the
- * validators' trustees have made, with a published roll, open; finalised with genuine certificates. A run copies its entries.
+ * The chain that every run begins on, made once a process for each number of validators: an election whose
+ * key a few of the validators' trustees have made, with a published roll, open; finalised with genuine
+ * certificates. A run copies its entries.
  *
- * One correct trustee more than there may be adversaries is needed to decrypt: two of `f + 2`, so that two of them are correct.
+ * One correct trustee more than there may be adversaries is needed to decrypt: two of `f + 2`, so that two of
+ * them are correct.
  */
 import { strict as assert } from 'node:assert'
 import { maxFaulty, quorum } from '../../../consensus/index.ts'
@@ -73,10 +75,16 @@ const PAPER_VERSION = 3
 /** Blocks of a run before the first one of protocol version 2: they come within some seconds. */
 const BLOCKS_BEFORE_UPGRADE = 10
 
-/** What lies ahead: nothing; another version of the protocol, already decided; other validators; or voters on paper, whose roll comes from an exchange. */
+/**
+ * What lies ahead: nothing; another version of the protocol, already decided; other validators; or voters on
+ * paper, whose roll comes from an exchange.
+ */
 export type Prospect = 'nothing' | 'upgrade' | 'changes' | 'paper'
 
-/** Validators decide at short notice, and where they change, blocks come often, so that a run sees several sets. */
+/**
+ * Validators decide at short notice, and where they change, blocks come often, so that a run sees several
+ * sets.
+ */
 const PARAMETERS: Readonly<Record<Prospect, Parameters>> = {
   nothing: TIMING,
   upgrade: { ...TIMING, noticeBlocks: 2 },

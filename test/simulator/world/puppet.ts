@@ -1,7 +1,7 @@
 /**
- * The strings of a puppet: between a whole node and the network stands an adversary, who decides what leaves and what is heard. The
- * puppet passes on nothing of others, and never hears a statement of its own index from others, so that it says whatever a correct
- * node in its place would say.
+ * The strings of a puppet: between a whole node and the network stands an adversary, who decides what leaves
+ * and what is heard. The puppet passes on nothing of others, and never hears a statement of its own index
+ * from others, so that it says whatever a correct node in its place would say.
  */
 
 import { decodeMessage } from '../../../consensus/index.ts'
@@ -178,7 +178,10 @@ function decodeAll(encoded: readonly Uint8Array[]): readonly Transaction[] | und
   return transactions.length === encoded.length ? transactions : undefined
 }
 
-/** A block on the head whose proofs nobody looks at; undefined where the ledger's cheap rules refuse any of it. */
+/**
+ * A block on the head whose proofs nobody looks at; undefined where the ledger's cheap rules refuse any of
+ * it.
+ */
 function forge(
   chain: RunningNode['chain'],
   ballots: BallotBox,

@@ -1,6 +1,6 @@
 /**
- * The trace of a run: a hash over everything that happened and every message that arrived, with its time. Two runs with one hash
- * went the same way. On request it is written down as lines to read.
+ * The trace of a run: a hash over everything that happened and every message that arrived, with its time. Two
+ * runs with one hash went the same way. On request it is written down as lines to read.
  */
 import { createHash } from 'node:crypto'
 import { toHex } from '../../../core/base/index.ts'

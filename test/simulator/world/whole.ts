@@ -1,6 +1,6 @@
 /**
- * Blocks travel by reference; an adversary that wants to change one, or to hide one, has to look into it. So a puppet hears and says
- * whole blocks, as far as its own node knows their transactions.
+ * Blocks travel by reference; an adversary that wants to change one, or to hide one, has to look into it. So
+ * a puppet hears and says whole blocks, as far as its own node knows their transactions.
  */
 import { decodeReferring, missingFrom, resolve } from '../../../core/ledger/index.ts'
 import {

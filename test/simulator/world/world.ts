@@ -1,6 +1,6 @@
 /**
- * The world of one run: machines, their network, adversaries and voters, on one virtual clock. It carries out the events of the plan
- * and tells what happens; it judges nothing.
+ * The world of one run: machines, their network, adversaries and voters, on one virtual clock. It carries out
+ * the events of the plan and tells what happens; it judges nothing.
  */
 
 import { encodeTransaction, RELEASE } from '../../../core/ledger/index.ts'
@@ -92,7 +92,10 @@ export class World {
     if (plan.isChanging === true) this.#govern()
   }
 
-  /** Faults end: everybody correct is up, everything arrives. Of those that nobody may need, some are switched off instead. */
+  /**
+   * Faults end: everybody correct is up, everything arrives. Of those that nobody may need, some are switched
+   * off instead.
+   */
   heal(): void {
     this.#isHealed = true
     this.#network.heal()

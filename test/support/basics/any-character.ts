@@ -1,4 +1,7 @@
-/** Any character, for `fc.string({ unit: ANY_CHARACTER })`: the same as fast-check's `binary`, which takes a process two seconds to prepare. */
+/**
+ * Any character, for `fc.string({ unit: ANY_CHARACTER })`: the same as fast-check's `binary`, which takes a
+ * process two seconds to prepare.
+ */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 

@@ -9,15 +9,18 @@ export interface ManualClock extends Clock {
   /** Moves the wall clock by `byMs`, forward or back. No time passes, so no timer fires. */
   jump(byMs: number): void
   /**
-   * Moves time forward by `byMs` and fires the timers that become due, in order of due time, then of creation. Calls `settle` before the first timer and
-   * after each.
+   * Moves time forward by `byMs` and fires the timers that become due, in order of due time, then of
+   * creation. Calls `settle` before the first timer and after each.
    */
   advance(byMs: number): Promise<void>
   /** Resolves when all work that can run without time passing is done. */
   settle(): Promise<void>
 }
 
-/** Work counts as done after this many turns of the event loop without a call of `pause`. Promise chains across memory adapters are shorter. */
+/**
+ * Work counts as done after this many turns of the event loop without a call of `pause`. Promise chains
+ * across memory adapters are shorter.
+ */
 const QUIET_TURNS = 12
 
 /** Creates a manual clock that starts at `startMs`. */

@@ -39,7 +39,10 @@ export function signAs(name: string, message: Uint8Array): Uint8Array {
   return signer.sign(message)
 }
 
-/** Signs a transaction with the key of a named party. Like `signTransaction`, but imports each key only once, which takes longer than a signature. */
+/**
+ * Signs a transaction with the key of a named party. Like `signTransaction`, but imports each key only once,
+ * which takes longer than a signature.
+ */
 export function signed(networkId: Uint8Array, body: Unsigned<Transaction>, name: string): Transaction {
   assert.deepEqual(authorOf(body), keyOf(name), "a transaction is signed with its author's key")
   return { ...body, signature: signAs(name, signingBytes(networkId, body)) }

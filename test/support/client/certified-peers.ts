@@ -1,6 +1,6 @@
 /**
- * Peers for tests that answer a client's questions from a {@link TestChain}. The test's validators sign the certificates. Peers can also lie: each
- * lie changes an honest answer.
+ * Peers for tests that answer a client's questions from a {@link TestChain}. The test's validators sign the
+ * certificates. Peers can also lie: each lie changes an honest answer.
  */
 
 import { encodeCertificate, quorum, statementBytes } from '../../../consensus/index.ts'
@@ -78,8 +78,8 @@ import { signAs, type TestChain } from '../ledger/ledger-builders.ts'
 import { createMemoryHub, type MemoryHub } from '../network/memory-hub.ts'
 
 /**
- * Certifies a header with the commits of a quorum of the validators of its height, or of those named by index. Each validator's key is derived from
- * its name.
+ * Certifies a header with the commits of a quorum of the validators of its height, or of those named by
+ * index. Each validator's key is derived from its name.
  */
 export function certify(chain: TestChain, header: BlockHeader, signers?: readonly number[]): CertifiedHead {
   const { validators } = genesisAt(chain.state, header.height)
@@ -106,7 +106,10 @@ export function aCopy(chain: TestChain): TestChain {
   }
 }
 
-/** What a peer knows: a state, the head that certifies it, the blocks before it, and the ballots on its boards. */
+/**
+ * What a peer knows: a state, the head that certifies it, the blocks before it, and the ballots on its
+ * boards.
+ */
 export interface View {
   readonly state: State
   readonly head: CertifiedHead
@@ -294,7 +297,8 @@ function heightsOf({ blocks }: View, uuid: string): readonly number[] {
 }
 
 /**
- * Returns an honest peer's answer to a light client: the blocks at which the validator set changed, and the target. Refuses heights above its head.
+ * Returns an honest peer's answer to a light client: the blocks at which the validator set changed, and the
+ * target. Refuses heights above its head.
  */
 function lightAnswer({ certified, state }: View, { from, to }: LightRequest): readonly SentLightBlock[] {
   const target = to === 0 ? certified.length : to

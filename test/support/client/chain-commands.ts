@@ -24,7 +24,10 @@ export interface ChainCommands {
   readonly key: (name: `${'administrator' | 'registrar'} ${number}`) => Promise<string>
 }
 
-/** The peers refuse the transactions for which `refuses` says so, as if they were too busy. With `accepted` they take and lose one. */
+/**
+ * The peers refuse the transactions for which `refuses` says so, as if they were too busy. With `accepted`
+ * they take and lose one.
+ */
 export function withChainCommands(
   chain: TestChain,
   use: (commands: ChainCommands) => Promise<void>,

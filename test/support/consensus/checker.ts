@@ -1,6 +1,6 @@
 /**
- * Checks a run of the network. It never calls the code that it checks: it counts quorums by their definition, and learns from the network, not from
- * the core, what was signed.
+ * Checks a run of the network. It never calls the code that it checks: it counts quorums by their definition,
+ * and learns from the network, not from the core, what was signed.
  */
 import type { Certificate, Evidence, Message, Signed, Statement } from '../../../consensus/index.ts'
 
@@ -11,9 +11,15 @@ export class Violation extends Error {
 export interface Checker {
   /** A validator signs. An honest one must not contradict itself. */
   readonly signed: (signed: Signed, isHonest: boolean) => void
-  /** A message is sent. Everything in it must be signed by its author, because no adversary can forge signatures. */
+  /**
+   * A message is sent. Everything in it must be signed by its author, because no adversary can forge
+   * signatures.
+   */
   readonly sent: (message: Message) => void
-  /** An honest validator finalises. Two thirds must have signed, and no validator may have finalised another block. */
+  /**
+   * An honest validator finalises. Two thirds must have signed, and no validator may have finalised another
+   * block.
+   */
   readonly finalised: (validator: number, certificate: Certificate) => void
   /** Evidence must contain a contradiction and must never convict an honest validator. */
   readonly evidence: (evidence: Evidence, isHonest: (validator: number) => boolean) => void

@@ -1,10 +1,10 @@
 /**
- * A deterministic network of validators that run the agreement core, with virtual time, seeded faults and adversaries. The same seed repeats the same
- * run.
+ * A deterministic network of validators that run the agreement core, with virtual time, seeded faults and
+ * adversaries. The same seed repeats the same run.
  *
- * A run has two phases. Until `healAtMs`, messages are dropped, delayed, reordered and duplicated, validators crash, and the network splits. After
- * that, messages arrive within `HEALED_DELAY_MS` and every honest validator stays up. Agreement is checked all the time, progress only in the second
- * phase.
+ * A run has two phases. Until `healAtMs`, messages are dropped, delayed, reordered and duplicated, validators
+ * crash, and the network splits. After that, messages arrive within `HEALED_DELAY_MS` and every honest
+ * validator stays up. Agreement is checked all the time, progress only in the second phase.
  */
 import type {
   Certificate,
@@ -58,7 +58,10 @@ export interface Network {
   readonly validators: ReadonlyMap<number, Validator>
   readonly evidence: readonly Evidence[]
   now(): number
-  /** Runs until the condition holds or `limitMs` of virtual time have passed. Returns whether the condition holds. */
+  /**
+   * Runs until the condition holds or `limitMs` of virtual time have passed. Returns whether the condition
+   * holds.
+   */
   runUntil(condition: () => boolean, limitMs: number): boolean
   /** Stops a validator, or starts it again. */
   crash(index: number): void

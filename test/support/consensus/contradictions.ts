@@ -1,4 +1,7 @@
-/** Checks that each validator signed only one statement for each kind, height and round. It does not use the product's rules for decisions. */
+/**
+ * Checks that each validator signed only one statement for each kind, height and round. It does not use the
+ * product's rules for decisions.
+ */
 
 import { decodeMessage, encodeStatement } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'

@@ -3,7 +3,9 @@ import { createSigner } from '../../../core/crypto/index.ts'
 import { type Genesis, genesisState } from '../../../core/ledger/index.ts'
 import { ValidatorSets } from '../../../node/agreement/validator-sets.ts'
 
-/** Returns the validator sets as seen by the node with the private key `key`, or by an observer without a key. */
+/**
+ * Returns the validator sets as seen by the node with the private key `key`, or by an observer without a key.
+ */
 export function fixedValidatorSets(genesis: Genesis, key?: Uint8Array): ValidatorSets {
   // With this height, the state is certain about the validator set of every height that tests use.
   const { head, ...state } = genesisState(genesis, new Uint8Array(32))

@@ -1,7 +1,8 @@
 /**
- * Remembers verified signatures, because n validators in one process verify each statement n times. This replaces OpenSSL's `verify` in this process.
- * Its answer depends only on its arguments, so a test has the same result without this, only later. The product's own code still decides which key and
- * bytes are verified, after which checks.
+ * Remembers verified signatures, because n validators in one process verify each statement n times. This
+ * replaces OpenSSL's `verify` in this process. Its answer depends only on its arguments, so a test has the
+ * same result without this, only later. The product's own code still decides which key and bytes are
+ * verified, after which checks.
  */
 import type { KeyObject } from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'

@@ -1,6 +1,7 @@
 /**
- * An honest validator that runs the core in the same way as the daemon: with a journal that loses its unsynced end in a crash, a last-signed record,
- * a store of certificates, and recovery by replaying the journal.
+ * An honest validator that runs the core in the same way as the daemon: with a journal that loses its
+ * unsynced end in a crash, a last-signed record, a store of certificates, and recovery by replaying the
+ * journal.
  */
 import assert from 'node:assert/strict'
 import {
@@ -87,8 +88,8 @@ export class Validator {
   }
 
   /**
-   * Replays the journal and repeats the effects that the crash may have interrupted. The last-signed record prevents signatures that must not be
-   * repeated.
+   * Replays the journal and repeats the effects that the crash may have interrupted. The last-signed record
+   * prevents signatures that must not be repeated.
    */
   restart(): void {
     this.isDown = false

@@ -1,4 +1,7 @@
-/** Random ballots with all that voters write: whole and broken rankings, equal places, gaps, blanks and nonsense. Few ballots and few answers make many ties. */
+/**
+ * Random ballots with all that voters write: whole and broken rankings, equal places, gaps, blanks and
+ * nonsense. Few ballots and few answers make many ties.
+ */
 import type { Ballot } from '../../../core/election/counting/index.ts'
 import { seeded } from '../election/builders.ts'
 

@@ -1,4 +1,7 @@
-/** Says whether a count by `belenios-tool method stv` is right apart from the rounding errors of its floating-point numbers. */
+/**
+ * Says whether a count by `belenios-tool method stv` is right apart from the rounding errors of its
+ * floating-point numbers.
+ */
 import { type Ballot, strictRanking } from '../../../core/election/counting/index.ts'
 
 /** An event as the tool writes it: `["Win",[1]]` or `["Lose",2]`. */
@@ -7,7 +10,10 @@ export type ToolEvent = readonly [string, unknown]
 /** Far above any rounding error here, and far below the difference of two totals that are not equal. */
 const TOLERANCE = 1e-9
 
-/** Repeats the tool's events, and checks each against the rules: another answer or act was only as good if its votes differ by a rounding error. */
+/**
+ * Repeats the tool's events, and checks each against the rules: another answer or act was only as good if its
+ * votes differ by a rounding error.
+ */
 export function isRightButRounded(
   ballots: readonly Ballot[],
   answers: number,

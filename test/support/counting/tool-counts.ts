@@ -11,7 +11,10 @@ import { beleniosTool } from '../programs/belenios-tool.ts'
 import { drawing, randomGrades, randomRankings } from './random-ballots.ts'
 import { isRightButRounded, type ToolEvent } from './rounded-stv.ts'
 
-/** `rounded`: the tool counted in another order, or even elected another answer, because its floating-point numbers hid a tie or a quota that was just reached. */
+/**
+ * `rounded`: the tool counted in another order, or even elected another answer, because its floating-point
+ * numbers hid a tie or a quota that was just reached.
+ */
 export type Agreement = 'same' | 'rounded' | { readonly tool: string; readonly ours: string }
 
 /** Counts one random election by a method of the tool. */

@@ -21,7 +21,10 @@ export const dayIn = (days: number): string =>
 export const WRITTEN: Readonly<Record<string, string>> & { readonly name: string } = {
   name: 'The "old" <bridge>',
   'question-1': 'Shall it be rebuilt?',
-  ...{ 'opens-date': dayIn(20), 'opens-time': '08:00', 'closes-date': dayIn(30), 'closes-time': '18:00' },
+  'opens-date': dayIn(20),
+  'opens-time': '08:00',
+  'closes-date': dayIn(30),
+  'closes-time': '18:00',
   zone: 'Europe/Athens',
 }
 

@@ -1,4 +1,7 @@
-/** A clerk's desk for tests, in a directory of its own, beside a network in memory that answers over HTTP; and a browser without scripts. */
+/**
+ * A clerk's desk for tests, in a directory of its own, beside a network in memory that answers over HTTP; and
+ * a browser without scripts.
+ */
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { type IncomingHttpHeaders, type OutgoingHttpHeaders, request } from 'node:http'
@@ -194,7 +197,10 @@ export function atADesk(
     try {
       await use({
         browser: await aBrowser(desk.url),
-        ...{ chain, folder, peer: node.address, silence: () => node.stop() },
+        chain,
+        folder,
+        peer: node.address,
+        silence: () => node.stop(),
         restart: async () => {
           await desk.stop()
           desk = await start({ folder })

@@ -39,7 +39,10 @@ export async function htmlFaults(page: string): Promise<readonly string[]> {
   return faults
 }
 
-/** Leaves only what can make a page invalid: of texts, links and values whether they are empty, and their quotes and character references. */
+/**
+ * Leaves only what can make a page invalid: of texts, links and values whether they are empty, and their
+ * quotes and character references.
+ */
 function withoutWords(page: string): string {
   return page.replace(/(?<=>)[^<]+|(?<= (?:value|href|action)=")[^"#]+/g, (text) =>
     [text.trim() === '' ? '' : 'a', ...(text.match(/&[#\w]*;?|['">]/g) ?? [])].join(''),

@@ -1,4 +1,7 @@
-/** Keeps each page of the desk that any test passes, if `PSEPHOS_KEEP_PAGES` names a directory, for the checks that need a real browser (`test/browser/desk/pages.test.ts`). */
+/**
+ * Keeps each page of the desk that any test passes, if `PSEPHOS_KEEP_PAGES` names a directory, for the checks
+ * that need a real browser (`test/browser/desk/pages.test.ts`).
+ */
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
@@ -8,7 +11,10 @@ import { tagsOf } from './html.ts'
 
 const DIRECTORY = process.env.PSEPHOS_KEEP_PAGES
 
-/** Keeps a page unless there is one like it. `translated` loads it again in another language; pages that answer a form cannot be loaded again. */
+/**
+ * Keeps a page unless there is one like it. `translated` loads it again in another language; pages that
+ * answer a form cannot be loaded again.
+ */
 export async function keepPage(
   page: string,
   html: string,
@@ -31,7 +37,10 @@ function stateOf(html: string): string {
   return createHash('sha256').update(kindsIn(html).join('\n')).digest('hex').slice(0, 8)
 }
 
-/** Returns which kinds of tags a page has, each with the one around it. Texts, ids and the number of rows do not matter. */
+/**
+ * Returns which kinds of tags a page has, each with the one around it. Texts, ids and the number of rows do
+ * not matter.
+ */
 export function kindsIn(html: string): readonly string[] {
   const kinds = new Set<string>()
   const around: string[] = []

@@ -22,9 +22,12 @@ import { atADesk, type Browser, type DeskScene, PASSPHRASE } from './desk.ts'
 const DRAFT = aDraft({
   name: 'The bridge',
   registrars: [keyOf('registrar 1'), keyOf('registrar 2')],
-  ...{ mandatoryTrustees: [], trustees: [aTrustee('trustee 1')], trusteeThreshold: 1 },
+  mandatoryTrustees: [],
+  trustees: [aTrustee('trustee 1')],
+  trusteeThreshold: 1,
   // Clients believe a block that is a little ahead of their clock.
-  ...{ opensAt: Date.now() + 60_000, closesAt: Date.now() + 300_000 },
+  opensAt: Date.now() + 60_000,
+  closesAt: Date.now() + 300_000,
 })
 
 /** The uuid of the election. */
@@ -86,8 +89,14 @@ async function makeCodes({ browser, chain }: DeskScene, list: string): Promise<v
 /** The form with the settings of the server, as a clerk fills it in. */
 export function settingsOf({ settings }: TestMailServer): Record<string, string> {
   return {
-    ...{ election: ELECTION, host: settings.host, port: `${settings.port}`, encryption: 'starttls' },
-    ...{ from: 'vote@athens.example', name: 'Town hall', replyTo: '', pace: '6000' },
+    election: ELECTION,
+    host: settings.host,
+    port: `${settings.port}`,
+    encryption: 'starttls',
+    from: 'vote@athens.example',
+    name: 'Town hall',
+    replyTo: '',
+    pace: '6000',
     to: 'clerk@athens.example',
   }
 }

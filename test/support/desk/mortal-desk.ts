@@ -15,7 +15,10 @@ export interface MortalDesk {
   pid(): number
   /** Kills the running desk now. */
   kill(): void
-  /** Kills the running desk before it changes a file for the next time after so many changes; undefined: never. */
+  /**
+   * Kills the running desk before it changes a file for the next time after so many changes; undefined:
+   * never.
+   */
   dieAfter(changes: number | undefined): Promise<void>
   /** Whether the desk was killed. Waits until its process has ended if a request to it has failed. */
   isDead(hasFailed: boolean): Promise<boolean>

@@ -1,4 +1,7 @@
-/** Runs a whole election with questions of any type, from the keys to the result, with the product's code. Everything is derived from a seed. */
+/**
+ * Runs a whole election with questions of any type, from the keys to the result, with the product's code.
+ * Everything is derived from a seed.
+ */
 import { unwrap } from '../../../core/base/index.ts'
 import { randomScalar } from '../../../core/crypto/index.ts'
 import { anyBallotJson } from '../../../core/election/any/ballot-json.ts'

@@ -1,9 +1,10 @@
 /**
- * Damages archives like a clever forger: after a change, it recomputes every hash that depends on it. Only a check that understands the content can
- * then detect the change.
+ * Damages archives like a clever forger: after a change, it recomputes every hash that depends on it. Only a
+ * check that understands the content can then detect the change.
  *
- * These hashes are the names of files, the references in later files (hexadecimal), the election's hash in ballots (base64) and the hash inside a
- * ballot's signature. The forger has no secret, so proofs and signatures remain unchanged.
+ * These hashes are the names of files, the references in later files (hexadecimal), the election's hash in
+ * ballots (base64) and the hash inside a ballot's signature. The forger has no secret, so proofs and
+ * signatures remain unchanged.
  *
  * This code follows the specification and uses none of the product's code, not even for JSON.
  */
@@ -63,8 +64,8 @@ export function packFile(name: string, text: string | Uint8Array, time: number):
 }
 
 /**
- * Replaces the text of one file, and recomputes all hashes that depend on it in the later files. `keep` names fields that are the change itself, so
- * they are not recomputed.
+ * Replaces the text of one file, and recomputes all hashes that depend on it in the later files. `keep` names
+ * fields that are the change itself, so they are not recomputed.
  */
 export function rehashed(
   files: readonly LooseFile[],
@@ -87,13 +88,18 @@ export function rehashed(
   })
 }
 
-/** Recomputes the hash in a ballot's signature from the rest of the ballot. Returns any other text unchanged. */
+/**
+ * Recomputes the hash in a ballot's signature from the rest of the ballot. Returns any other text unchanged.
+ */
 function withSignedHash(text: string): string {
   const at = text.lastIndexOf(',"signature":{"hash":"')
   return at < 0 ? text : text.replace(/("signature":\{"hash":")[^"]*/, `$1${base64(`${text.slice(0, at)}}`)}`)
 }
 
-/** Recomputes the heights and parents of all events but keeps their payloads, so that the events form a valid chain. */
+/**
+ * Recomputes the heights and parents of all events but keeps their payloads, so that the events form a valid
+ * chain.
+ */
 export function rechained(files: readonly LooseFile[]): readonly LooseFile[] {
   let parent: string | undefined
   let height = 0
@@ -113,7 +119,10 @@ export interface Leaf {
   readonly value: string | number | boolean
 }
 
-/** Returns every leaf of a JSON document, including those of documents inside strings (messages of certificates). */
+/**
+ * Returns every leaf of a JSON document, including those of documents inside strings (messages of
+ * certificates).
+ */
 export function leaves(json: unknown, path: readonly (string | number)[] = []): readonly Leaf[] {
   const inner = typeof json === 'string' ? embedded(json) : json
   if (typeof inner === 'object' && inner !== null)

@@ -1,6 +1,6 @@
 /**
- * Simulates Pedersen ceremonies (specification 4.6). One party plays all members, knows all their secrets, and uses the members' functions. {@link
- * aCeremony} returns the outcome of one, with optional deviations.
+ * Simulates Pedersen ceremonies (specification 4.6). One party plays all members, knows all their secrets,
+ * and uses the members' functions. {@link aCeremony} returns the outcome of one, with optional deviations.
  */
 import { unwrap } from '../../../core/base/index.ts'
 import { modOrder, type Random, randomScalar } from '../../../core/crypto/index.ts'
@@ -115,7 +115,10 @@ export function aCeremony(
   return { parameters: unsigned, shares }
 }
 
-/** Returns the parameters with another context in every certificate, and recomputes all signatures over certificates. */
+/**
+ * Returns the parameters with another context in every certificate, and recomputes all signatures over
+ * certificates.
+ */
 function recertified(
   { keys, polynomials }: Members,
   parameters: ThresholdParameters,

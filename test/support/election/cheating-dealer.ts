@@ -1,6 +1,6 @@
 /**
- * A dealer that encrypts any content to a member of a ceremony. The code follows the specification (4.6.1, 4.6.3) and uses the AES of Node.js instead
- * of the product's own `send`.
+ * A dealer that encrypts any content to a member of a ceremony. The code follows the specification (4.6.1,
+ * 4.6.3) and uses the AES of Node.js instead of the product's own `send`.
  */
 import { createCipheriv, createHash } from 'node:crypto'
 import { concat, utf8 } from '../../../core/base/index.ts'

@@ -1,7 +1,7 @@
 /**
- * An adversary: a voter with a valid credential who encrypts any numbers (2, -1, too many, too few) and makes the best possible proofs. If one branch
- * of a proof's statement is true, the proof is honest. Otherwise every branch is simulated, which is the best that anybody can do without breaking
- * the hash.
+ * An adversary: a voter with a valid credential who encrypts any numbers (2, -1, too many, too few) and makes
+ * the best possible proofs. If one branch of a proof's statement is true, the proof is honest. Otherwise
+ * every branch is simulated, which is the best that anybody can do without breaking the hash.
  */
 import { toHex } from '../../../core/base/index.ts'
 import {

@@ -1,6 +1,7 @@
 /**
- * An adversary that uses accelerators to get an invalid ballot counted, or to waste the time of others. It chooses the commitments first and fits the
- * challenges to their hash, so that only the equations fail. It can fit a signature in the same way, without a credential.
+ * An adversary that uses accelerators to get an invalid ballot counted, or to waste the time of others. It
+ * chooses the commitments first and fits the challenges to their hash, so that only the equations fail. It
+ * can fit a signature in the same way, without a credential.
  */
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import {

@@ -1,4 +1,7 @@
-/** A trustee that sends false factors with proofs that Belenios accepts, and a ranked election that it decrypts. */
+/**
+ * A trustee that sends false factors with proofs that Belenios accepts, and a ranked election that it
+ * decrypts.
+ */
 import { unwrap } from '../../../core/base/index.ts'
 import {
   encodePoint,
@@ -36,7 +39,10 @@ import { invert } from '../../../core/election/result.ts'
 import { aTalliedBoardOfAnyType } from './any-election.ts'
 import { seeded } from './builders.ts'
 
-/** Chooses each factor after its challenge, so that the proof of Belenios verifies although the factor is false. */
+/**
+ * Chooses each factor after its challenge, so that the proof of Belenios verifies although the factor is
+ * false.
+ */
 export function aFalseDecryption(
   { fingerprint }: Pick<AnyElection, 'fingerprint'>,
   tally: EncryptedTally,
@@ -71,7 +77,10 @@ export interface DecryptedRanking {
   readonly earlier: Uint8Array
 }
 
-/** Three voters rank three answers, and two trustees decrypt. The trustee with the number `cheat` sends false factors. */
+/**
+ * Three voters rank three answers, and two trustees decrypt. The trustee with the number `cheat` sends false
+ * factors.
+ */
 export function aDecryptedRanking(cheat?: number): DecryptedRanking {
   const questions = [
     { type: 'NonHomomorphic', question: 'Which?', answers: ['Red', 'Green', 'Blue'] },

@@ -15,7 +15,9 @@ import { compileWideKernel } from '../../../scripts/build/wide-kernel.ts'
 export const HAS_WIDE_INSTRUCTIONS: boolean =
   process.platform === 'linux' && /\bavx512ifma\b/.test(readFileSync('/proc/cpuinfo', 'utf8'))
 
-/** Warnings are errors, and the portable build traps on undefined behaviour, such as an index beyond an array. */
+/**
+ * Warnings are errors, and the portable build traps on undefined behaviour, such as an index beyond an array.
+ */
 const STRICT = ['-Werror']
 const CHECKED = [...STRICT, '-fsanitize=undefined', '-fsanitize-undefined-trap-on-error']
 
@@ -37,7 +39,9 @@ export async function aWideKernel(isPortable: boolean): Promise<WideKernel> {
   return wide
 }
 
-/** The wide builds by their names: the portable one, and the real one if the processor has its instructions. */
+/**
+ * The wide builds by their names: the portable one, and the real one if the processor has its instructions.
+ */
 export async function wideKernels(): Promise<ReadonlyMap<string, WideKernel>> {
   const real = HAS_WIDE_INSTRUCTIONS ? [['wide', await aWideKernel(false)] as const] : []
   return new Map([...real, ['portable wide', await aWideKernel(true)]])

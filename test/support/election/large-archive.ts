@@ -1,4 +1,7 @@
-/** Makes the archives of large elections quickly, for measurements. The ballots share their randomness (`quick-ballots.ts`). */
+/**
+ * Makes the archives of large elections quickly, for measurements. The ballots share their randomness
+ * (`quick-ballots.ts`).
+ */
 import { unwrap } from '../../../core/base/index.ts'
 import { randomScalar } from '../../../core/crypto/index.ts'
 import {
@@ -30,7 +33,10 @@ import { aBoard, appendDecryption } from './whole-election.ts'
 /** Six ciphertexts. */
 const QUESTIONS = [aQuestion({ answers: ['a', 'b', 'c', 'd', 'e', 'f'] })]
 
-/** Returns the archive of a tallied election, in which every second voter chose the first answer. Each ballot takes about 0.5 ms to make. */
+/**
+ * Returns the archive of a tallied election, in which every second voter chose the first answer. Each ballot
+ * takes about 0.5 ms to make.
+ */
 export function aLargeArchive(voters: number): { readonly election: Election; readonly archive: Uint8Array } {
   const random = seeded('large archive')
   const key = randomScalar(random)

@@ -1,6 +1,7 @@
 /**
- * A Pedersen ceremony in which all members use the official tool, except one, which uses psephos. Each side checks the other's messages. The steps
- * are those of the tool (`setup generate-trustee-key-threshold`), which needs a threshold below the number of members.
+ * A Pedersen ceremony in which all members use the official tool, except one, which uses psephos. Each side
+ * checks the other's messages. The steps are those of the tool (`setup generate-trustee-key-threshold`),
+ * which needs a threshold below the number of members.
  */
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
@@ -64,7 +65,10 @@ interface Run {
   readonly keys: CeremonyKeys
 }
 
-/** Runs the ceremony and checks all messages. Returns the ids of all members, and leaves the same files as `runCeremony`. */
+/**
+ * Runs the ceremony and checks all messages. Returns the ids of all members, and leaves the same files as
+ * `runCeremony`.
+ */
 export function runMixedCeremony(
   directory: ToolDirectory,
   context: CeremonySize,

@@ -1,6 +1,7 @@
 /**
- * Verifies a disjunctive proof literally as the specification describes it (4.12), with noble's points and without any optimisation. It checks
- * neither subgroups nor shapes, so that a test can show what the equations alone accept.
+ * Verifies a disjunctive proof literally as the specification describes it (4.12), with noble's points and
+ * without any optimisation. It checks neither subgroups nor shapes, so that a test can show what the
+ * equations alone accept.
  */
 import {
   GENERATOR,

@@ -1,13 +1,17 @@
 /**
  * Checks an archive and its ballots with the official tool.
  *
- * `election verify` of the releases 3.0 to 3.3.0 starts the verification of the ballots but ignores its outcome. So each ballot is also checked with
- * `verify-ballot`, against a copy of the archive that ends at its Setup event.
+ * `election verify` of the releases 3.0 to 3.3.0 starts the verification of the ballots but ignores its
+ * outcome. So each ballot is also checked with `verify-ballot`, against a copy of the archive that ends at
+ * its Setup event.
  */
 import { inToolDirectory } from '../programs/belenios-tool.ts'
 import { type LooseFile, pack, unpack } from './archive-files.ts'
 
-/** What the tool said of a ballot, by the files that it got. Tests check archives step by step, which have the same ballots. */
+/**
+ * What the tool said of a ballot, by the files that it got. Tests check archives step by step, which have the
+ * same ballots.
+ */
 const knownBallots = new Map<string, readonly string[]>()
 
 /** Returns what the tool refused, one line each; empty if it accepts everything. */

@@ -1,4 +1,6 @@
-/** Proves disjunctions one by one, for voters who cheat. The product computes all proofs of a ballot at once. */
+/**
+ * Proves disjunctions one by one, for voters who cheat. The product computes all proofs of a ballot at once.
+ */
 import {
   multiplySecrets,
   octupled,

@@ -1,6 +1,7 @@
 /**
- * Makes ballots by the hundred thousand. Each is valid, and takes a few hashes instead of dozens of point multiplications. All of them share their
- * randomness, so anyone who reads two of them learns how everybody voted. Use them only for measurements.
+ * Makes ballots by the hundred thousand. Each is valid, and takes a few hashes instead of dozens of point
+ * multiplications. All of them share their randomness, so anyone who reads two of them learns how everybody
+ * voted. Use them only for measurements.
  */
 import { toHex } from '../../../core/base/index.ts'
 import {
@@ -23,7 +24,10 @@ import type { Ballot, Election, Proof } from '../../../core/election/index.ts'
 interface SharedProof {
   /** The hashed text of the commitments. */
   readonly commitments: string
-  /** For each branch: the exponent of its commitment, its challenge (0 for the true branch), and the ciphertext's randomness. */
+  /**
+   * For each branch: the exponent of its commitment, its challenge (0 for the true branch), and the
+   * ciphertext's randomness.
+   */
   readonly branches: readonly {
     readonly exponent: bigint
     readonly challenge: bigint
@@ -33,8 +37,9 @@ interface SharedProof {
 }
 
 /**
- * Returns a function that makes the ballots of an election with one question. The question must not allow a blank vote, and must allow choosing the
- * first answer or none. `secret` is the voter's secret, `credential` the matching public credential.
+ * Returns a function that makes the ballots of an election with one question. The question must not allow a
+ * blank vote, and must allow choosing the first answer or none. `secret` is the voter's secret, `credential`
+ * the matching public credential.
  */
 export function quickBallots(
   election: Election,

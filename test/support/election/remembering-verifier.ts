@@ -1,6 +1,6 @@
 /**
- * Verifies each ballot of an election only once and remembers the verdict, because tests audit the same ballots often. The verdict depends only on
- * the election and the ballot.
+ * Verifies each ballot of an election only once and remembers the verdict, because tests audit the same
+ * ballots often. The verdict depends only on the election and the ballot.
  */
 import { toHex } from '../../../core/base/index.ts'
 import { ballotId, verifyBallot, type verifyBallots } from '../../../core/election/index.ts'

@@ -1,6 +1,7 @@
 /**
- * Makes bytes that are not a point, and that lead to Z = 0 if a verifier computes with them anyway. Points that share an inversion with such a result
- * all become (0, 0), so an attacker would know the commitments of their proofs in advance.
+ * Makes bytes that are not a point, and that lead to Z = 0 if a verifier computes with them anyway. Points
+ * that share an inversion with such a result all become (0, 0), so an attacker would know the commitments of
+ * their proofs in advance.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { toBigEndian } from '../../../core/base/index.ts'
@@ -10,14 +11,20 @@ const F = ed25519.Point.Fp
 const D = ed25519.Point.CURVE().d
 const I = F.pow(2n, (F.ORDER - 1n) / 4n)
 
-/** An encoding that is not on the curve, and the proof whose commitment [response]g + [challenge]point has Z = 0. */
+/**
+ * An encoding that is not on the curve, and the proof whose commitment [response]g + [challenge]point has Z =
+ * 0.
+ */
 export interface Spoiler {
   readonly point: Uint8Array
   readonly challenge: bigint
   readonly response: bigint
 }
 
-/** Returns a spoiler for proofs about g. Its `other` does the same for `key`, with the same challenge and response. */
+/**
+ * Returns a spoiler for proofs about g. Its `other` does the same for `key`, with the same challenge and
+ * response.
+ */
 export function aSpoiler(key: Point = GENERATOR): Spoiler & { readonly other: Uint8Array } {
   for (let response = 1n; ; response++) {
     const [point, other] = [GENERATOR, key].map((base) => spoilerOf(base.multiply(response)))
@@ -25,7 +32,10 @@ export function aSpoiler(key: Point = GENERATOR): Spoiler & { readonly other: Ui
   }
 }
 
-/** A sum has Z = 0 if (d x1 y1 x2 y2)^2 = 1. A failed decoding has x^2 = e (y^2 - 1) / (d y^2 + 1) with e = i or -i. So y^2 solves a quadratic equation. */
+/**
+ * A sum has Z = 0 if (d x1 y1 x2 y2)^2 = 1. A failed decoding has x^2 = e (y^2 - 1) / (d y^2 + 1) with e = i
+ * or -i. So y^2 solves a quadratic equation.
+ */
 function spoilerOf(summand: Point): Uint8Array | undefined {
   const { x, y } = summand.toAffine()
   const k = F.inv(F.sqr(F.mul(D, F.mul(x, y))))

@@ -1,4 +1,7 @@
-/** Runs whole elections with the official tool, like its own demonstration scripts, and keeps the archive after each step. */
+/**
+ * Runs whole elections with the official tool, like its own demonstration scripts, and keeps the archive
+ * after each step.
+ */
 import { createHash } from 'node:crypto'
 import type { ToolDirectory } from '../programs/belenios-tool.ts'
 import { pack, unpack } from './archive-files.ts'
@@ -19,9 +22,15 @@ export interface ToolElectionOptions {
   readonly singles: number
   /** Additional trustees with a threshold. `ceremony` replaces {@link runCeremony} and returns the same. */
   readonly threshold?: CeremonySize & { readonly ceremony?: typeof runCeremony }
-  /** The numbers of the trustees that shuffle the ballots, in order. Only for questions of type NonHomomorphic. */
+  /**
+   * The numbers of the trustees that shuffle the ballots, in order. Only for questions of type
+   * NonHomomorphic.
+   */
   readonly shufflers?: readonly number[]
-  /** Adds what the official server writes and the tool does not: names of trustees, the language, the certificate of the roll. */
+  /**
+   * Adds what the official server writes and the tool does not: names of trustees, the language, the
+   * certificate of the roll.
+   */
   readonly asServer?: boolean
   /** Before enough correct decryptions arrive, one more member sends a wrong one. */
   readonly wrongDecryption?: boolean
@@ -126,7 +135,10 @@ function withWrongProof(printed: string): string {
 
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex')
 
-/** Adds the certificate of a credential server to the Setup event of a new archive, as Belenios releases from 3.2.0 on write it. */
+/**
+ * Adds the certificate of a credential server to the Setup event of a new archive, as Belenios releases from
+ * 3.2.0 on write it.
+ */
 function withCertificate(archive: Uint8Array, uuid: string): Uint8Array {
   const [header, election, trustees, roll, setup, event] = unpack(archive)
   const key = (JSON.parse(election!.text) as { readonly public_key: string }).public_key
@@ -155,8 +167,8 @@ export function ceremonyStep(directory: ToolDirectory, args: readonly string[], 
 }
 
 /**
- * Runs the Pedersen ceremony step by step. Returns the members' ids in order. Leaves `threshold.json`, and for each member `ID.key` (its seed) and
- * `ID.dkey` (its encrypted share).
+ * Runs the Pedersen ceremony step by step. Returns the members' ids in order. Leaves `threshold.json`, and
+ * for each member `ID.key` (its seed) and `ID.dkey` (its encrypted share).
  */
 export function runCeremony(directory: ToolDirectory, { size, threshold }: CeremonySize): readonly string[] {
   const step = (args: readonly string[], input?: string): string => ceremonyStep(directory, args, input)

@@ -1,4 +1,7 @@
-/** Converts the messages of a ceremony between the official tool's files (specification 4.6.3 to 4.6.6) and psephos. */
+/**
+ * Converts the messages of a ceremony between the official tool's files (specification 4.6.3 to 4.6.6) and
+ * psephos.
+ */
 import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
 import { type Point, pointFromHex, pointToHex, type Random } from '../../../core/crypto/index.ts'
 import { certificateText, coefficientsText } from '../../../core/election/ceremony/messages.ts'

@@ -1,4 +1,7 @@
-/** Runs a whole election with the product's code, from the keys to the result or to an earlier stage. Everything is derived from seeds. */
+/**
+ * Runs a whole election with the product's code, from the keys to the result or to an earlier stage.
+ * Everything is derived from seeds.
+ */
 import { unwrap } from '../../../core/base/index.ts'
 import { randomScalar } from '../../../core/crypto/index.ts'
 import {

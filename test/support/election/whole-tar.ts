@@ -1,8 +1,13 @@
-/** Reads a tar to its end, for tests that need either all files or a refusal. The product reads file by file. */
+/**
+ * Reads a tar to its end, for tests that need either all files or a refusal. The product reads file by file.
+ */
 import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
 import { sourceOf, type TarFile, type TarLimits, tarFiles } from '../../../core/election/tar.ts'
 
-/** Returns the files in order and their common time, or the reason why `encodeTar` could not have written these bytes. */
+/**
+ * Returns the files in order and their common time, or the reason why `encodeTar` could not have written
+ * these bytes.
+ */
 export function decodeTar(
   bytes: Uint8Array,
   limits?: TarLimits,

@@ -1,4 +1,7 @@
-/** The evidence of an enrolment desk for tests that need no desk: people who have logged in at a provider of the test. */
+/**
+ * The evidence of an enrolment desk for tests that need no desk: people who have logged in at a provider of
+ * the test.
+ */
 import { generateKeyPairSync } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -18,8 +21,8 @@ import { anExchangedEntry, anOpenEntry } from './log-in-entries.ts'
 const ISSUER = 'https://login.example/'
 
 /**
- * Writes what the desk of a registrar has after these people have logged in. They have e-mail addresses such as `ada@x.example`. `exchanges` has Belenios' JSON of the
- * exchanges of the election.
+ * Writes what the desk of a registrar has after these people have logged in. They have e-mail addresses such
+ * as `ada@x.example`. `exchanges` has Belenios' JSON of the exchanges of the election.
  */
 export async function someEvidence(
   { network, election }: DeskPlace,
@@ -45,8 +48,15 @@ export async function someEvidence(
     await book.enter({ entry: open.with(token), at, nonce: open.nonce, place, isTold: false })
   }
   const terms = {
-    ...{ network, election, opensAt: closesAt - 3_600_000, closesAt, issuer: ISSUER },
-    ...{ audiences: ['desk'], acr: [], person: { email: 'email' }, exchanges },
+    network,
+    election,
+    opensAt: closesAt - 3_600_000,
+    closesAt,
+    issuer: ISSUER,
+    audiences: ['desk'],
+    acr: [],
+    person: { email: 'email' },
+    exchanges,
   }
   const key = aDeskKey(network, election, privateKeyOf(registrar), closesAt + 3_600_000)
   return inTemporaryDirectory(async (directory) => {

@@ -1,4 +1,7 @@
-/** An enrolment desk in the process of a test, for an election without an exchange unless the test gives one. It needs only an identity provider. */
+/**
+ * An enrolment desk in the process of a test, for an election without an exchange unless the test gives one.
+ * It needs only an identity provider.
+ */
 import { createHash } from 'node:crypto'
 import { freePorts } from '../../../apps/cli/ports.ts'
 import type { DeskSigner } from '../../../apps/enrolment/desk.ts'
@@ -19,7 +22,10 @@ import { CLIENT_SECRET, type IdentityProvider } from './identity-provider.ts'
 
 export interface TestDeskOptions extends Partial<Omit<EnrolmentOptions, 'settings' | 'voters' | 'key'>> {
   readonly provider: Pick<IdentityProvider, 'issuer'>
-  /** The list of voters as CSV. Log-ins are compared with the column `email`, unless the settings say otherwise. */
+  /**
+   * The list of voters as CSV. Log-ins are compared with the column `email`, unless the settings say
+   * otherwise.
+   */
   readonly voters: string
   /** Addresses of pages to which a log-in may return. Programs on this machine need none. */
   readonly pages?: readonly string[]
@@ -59,10 +65,18 @@ export async function anEnrolmentDesk(options: TestDeskOptions): Promise<TestDes
   const settings: EnrolmentSettings = {
     ...parseSettings(
       JSON.stringify({
-        ...{ election: DESK_ELECTION, genesis: 'genesis.json', key: 'desk.json', data: 'data' },
-        ...{ opens: new Date(now - 60_000).toISOString(), closes: new Date(now + 3_600_000).toISOString() },
-        ...{ listen: `127.0.0.1:${port}`, address, contact: 'City clerk, +30 21 0000 0000' },
-        ...{ pages: options.pages ?? [], voters: { file: 'voters.csv' }, person: { email: 'email' } },
+        election: DESK_ELECTION,
+        genesis: 'genesis.json',
+        key: 'desk.json',
+        data: 'data',
+        opens: new Date(now - 60_000).toISOString(),
+        closes: new Date(now + 3_600_000).toISOString(),
+        listen: `127.0.0.1:${port}`,
+        address,
+        contact: 'City clerk, +30 21 0000 0000',
+        pages: options.pages ?? [],
+        voters: { file: 'voters.csv' },
+        person: { email: 'email' },
         provider: { issuer: provider.issuer, name: 'The town account', clientId },
         desks: others.map((other, i) => ({ address: `http://127.0.0.1:${other}/`, clientId: clients[i] })),
         confirmation: 'post',
@@ -74,14 +88,13 @@ export async function anEnrolmentDesk(options: TestDeskOptions): Promise<TestDes
   const log: string[] = []
   const desk = await startEnrolmentServer(
     {
-      ...{
-        registrar: 'Athens',
-        electionName: 'The bridge',
-        clientSecret: CLIENT_SECRET,
-        ...options,
-        network,
-      },
-      ...{ settings, voters: unwrap(readVoterList(utf8(options.voters))) },
+      registrar: 'Athens',
+      electionName: 'The bridge',
+      clientSecret: CLIENT_SECRET,
+      ...options,
+      network,
+      settings,
+      voters: unwrap(readVoterList(utf8(options.voters))),
       key: aDeskKey(network, settings.election, registrarKey, settings.closesAt + 86_400_000),
     },
     {

@@ -17,7 +17,8 @@ export function forbiddenIn(lines: readonly string[], voters: readonly LoggedVot
     ...(nonce === undefined ? [] : [nonce]),
     ...(entry === undefined ? [] : [entry.salt, ...entry.token.split('.')]),
     ...(entry?.tickets ?? []).flatMap(({ credential, proof = '', ballot = '' }) => [
-      ...[credential, proof],
+      credential,
+      proof,
       // Each long word of a ballot: its points, proofs and signature.
       ...(ballot.match(/\w{40,}/g) ?? []),
     ]),

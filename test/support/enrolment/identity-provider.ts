@@ -1,5 +1,6 @@
 /**
- * A real identity provider (OpenID Connect) on this machine, with a form for people to log in. Everybody on it logs in with a name and without a password.
+ * A real identity provider (OpenID Connect) on this machine, with a form for people to log in. Everybody on
+ * it logs in with a name and without a password.
  *
  * Like most providers, it puts `email` and `name` into a token only if the client asks for them.
  */
@@ -17,15 +18,24 @@ import {
   Provider,
 } from 'oidc-provider'
 
-/** What the provider says about people, by what they type to log in. `sub` is the same text unless it is given. */
+/**
+ * What the provider says about people, by what they type to log in. `sub` is the same text unless it is
+ * given.
+ */
 export type People = Readonly<Record<string, Readonly<Record<string, unknown>>>>
 
 export interface IdentityProvider {
   /** Its address, which is also the issuer of its tokens. */
   readonly issuer: string
-  /** Names of programs that may use it. All have {@link CLIENT_SECRET}, and a desk on any port of 127.0.0.1 that gets the answer at `/logged-in`. */
+  /**
+   * Names of programs that may use it. All have {@link CLIENT_SECRET}, and a desk on any port of 127.0.0.1
+   * that gets the answer at `/logged-in`.
+   */
   readonly clients: readonly string[]
-  /** A token for these claims, signed with the provider's key, without a log-in. Issuer and times are set unless they are given. */
+  /**
+   * A token for these claims, signed with the provider's key, without a log-in. Issuer and times are set
+   * unless they are given.
+   */
   token(claims: Readonly<Record<string, unknown>>): Promise<string>
   /** Ends it, with all its connections. Its address is free then. */
   stop(): Promise<void>
@@ -184,8 +194,9 @@ async function answerForm(
 }
 
 /**
- * Logs a person in as a browser would: opens the address, fills in the form, and follows all redirects until one has `#log-in` in its address. Returns that
- * address, or the last one if no redirect follows. Without a name, the person cancels.
+ * Logs a person in as a browser would: opens the address, fills in the form, and follows all redirects until
+ * one has `#log-in` in its address. Returns that address, or the last one if no redirect follows. Without a
+ * name, the person cancels.
  */
 export async function logInByForm(address: string, login?: string): Promise<URL> {
   const cookies = new Map<string, string>()

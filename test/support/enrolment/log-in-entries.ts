@@ -1,4 +1,7 @@
-/** What a voter's device hands in at enrolment desks, without a network: a ticket for the election or for each of its exchanges, and a log-in. */
+/**
+ * What a voter's device hands in at enrolment desks, without a network: a ticket for the election or for each
+ * of its exchanges, and a log-in.
+ */
 
 import type { Entry, HandedTicket } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'

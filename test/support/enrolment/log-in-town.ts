@@ -1,4 +1,7 @@
-/** A town whose voters log in: files of three enrolment desks, a real identity provider, and a network of one peer. */
+/**
+ * A town whose voters log in: files of three enrolment desks, a real identity provider, and a network of one
+ * peer.
+ */
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,6 @@
-/** Three enrolment desks of an election with exchanges, as files of evidence, and the voters' entries in them. */
+/**
+ * Three enrolment desks of an election with exchanges, as files of evidence, and the voters' entries in them.
+ */
 import { generateKeyPairSync } from 'node:crypto'
 import { join } from 'node:path'
 import { type JWK, SignJWT } from 'jose'
@@ -57,8 +59,14 @@ export function anEnrolment(): TestEnrolment {
   const chain = aChainWithExchanges(drafts)
   const network = toHex(chain.networkId)
   const terms: Terms = {
-    ...{ network, election: ENROLLED.uuid, opensAt: 1_000_000, closesAt: 9_000_000 },
-    ...{ issuer: 'https://login.example/', audiences: ['a', 'b', 'c'], acr: [], person: { email: 'email' } },
+    network,
+    election: ENROLLED.uuid,
+    opensAt: 1_000_000,
+    closesAt: 9_000_000,
+    issuer: 'https://login.example/',
+    audiences: ['a', 'b', 'c'],
+    acr: [],
+    person: { email: 'email' },
     exchanges: uuids.map(
       (uuid) => preparedElection(recordOf(chain, uuid), electionCeremony(chain.state, uuid)!)!.json,
     ),

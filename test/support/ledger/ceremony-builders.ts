@@ -1,6 +1,7 @@
 /**
- * Builds key ceremonies for tests. The members' secrets are derived from their names. A test can replace any transaction of a ceremony by a bad one.
- * The code uses the functions of `core/election/`, not the daemon's trustee.
+ * Builds key ceremonies for tests. The members' secrets are derived from their names. A test can replace any
+ * transaction of a ceremony by a bad one. The code uses the functions of `core/election/`, not the daemon's
+ * trustee.
  */
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../core/base/index.ts'
@@ -44,7 +45,9 @@ export interface Attempt {
   readonly attempt: number
 }
 
-/** Creates an attempt of a draft. The first attempt has all trustees; a later one lacks those in `without`. */
+/**
+ * Creates an attempt of a draft. The first attempt has all trustees; a later one lacks those in `without`.
+ */
 export function anAttempt(
   networkId: Uint8Array,
   draft: ElectionDraft,

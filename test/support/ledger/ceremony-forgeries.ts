@@ -1,6 +1,6 @@
 /**
- * Creates the messages of a dishonest member of a key ceremony. They can have any content, but are correctly signed as transactions. Without changes,
- * these functions return what an honest member would publish.
+ * Creates the messages of a dishonest member of a key ceremony. They can have any content, but are correctly
+ * signed as transactions. Without changes, these functions return what an honest member would publish.
  */
 import { strict as assert } from 'node:assert'
 import { concat } from '../../../core/base/index.ts'

@@ -1,6 +1,7 @@
 /**
- * A chain with a drafted election whose key ceremony a test plays step by step. Every trustee does what is due, except those that the test leaves out
- * or replaces. The messages of honest members are derived from their names and created only once, because this is the most expensive part.
+ * A chain with a drafted election whose key ceremony a test plays step by step. Every trustee does what is
+ * due, except those that the test leaves out or replaces. The messages of honest members are derived from
+ * their names and created only once, because this is the most expensive part.
  */
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
@@ -202,7 +203,10 @@ export function partsOfStep(stage: CeremonyStage, without: readonly string[] = [
 /** Ids of honest transactions that some stage has already verified. */
 const verified = new Set<string>()
 
-/** Adds one block in which every trustee does what is due, except those in `without`. Like a node, remembers what was already verified. */
+/**
+ * Adds one block in which every trustee does what is due, except those in `without`. Like a node, remembers
+ * what was already verified.
+ */
 export function playStep(stage: CeremonyStage, without: readonly string[] = [], time?: number): void {
   const parts = partsOfStep(stage, without)
   extend(stage.chain, parts, time, (id) => verified.has(id))
@@ -217,7 +221,9 @@ export function playTo(stage: CeremonyStage, step: CeremonyStep): void {
   }
 }
 
-/** Adds empty blocks up to a time. The time between two of them is never more than what counts for deadlines. */
+/**
+ * Adds empty blocks up to a time. The time between two of them is never more than what counts for deadlines.
+ */
 export function passTime({ chain }: CeremonyStage, until: number): void {
   const most = countedMs(chain.genesis.parameters)
   while (chain.state.head.time + most < until) extend(chain, [], chain.state.head.time + most)
@@ -253,7 +259,10 @@ export function decrypt({ chain, draft }: CeremonyStage, names: readonly string[
   )
 }
 
-/** Creates an election with a result. Two of three trustees and a mandatory one decrypted; `trustee 2` was excluded. */
+/**
+ * Creates an election with a result. Two of three trustees and a mandatory one decrypted; `trustee 2` was
+ * excluded.
+ */
 export function aTalliedStage(): CeremonyStage {
   const stage = aStage(4, 2, { mandatory: ['court'], hasRoll: true })
   playTo(stage, 'keys')

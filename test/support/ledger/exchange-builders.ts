@@ -48,7 +48,10 @@ export function anExchangeDraft(
   }
 }
 
-/** A chain with {@link ENROLLED} and these exchanges, all in the phase `draft`. The trustees have made the keys, unless `withKeys` is false. */
+/**
+ * A chain with {@link ENROLLED} and these exchanges, all in the phase `draft`. The trustees have made the
+ * keys, unless `withKeys` is false.
+ */
 export function aChainWithExchanges(exchanges: readonly ElectionDraft[], withKeys = true): TestChain {
   const chain = aCopy(emptyChain())
   for (const one of [ENROLLED, ...exchanges]) {

@@ -1,6 +1,7 @@
 /**
- * Somebody who wants to know whose credential is whose. The spy has what all registrars, the public ledger and some trustees know: the ballot of each voter by
- * name, every shuffle, the credentials in the order of the last shuffle, and of each corrupt trustee its share of the key and all randomness of its shuffle.
+ * Somebody who wants to know whose credential is whose. The spy has what all registrars, the public ledger
+ * and some trustees know: the ballot of each voter by name, every shuffle, the credentials in the order of
+ * the last shuffle, and of each corrupt trustee its share of the key and all randomness of its shuffle.
  */
 import { equalBytes } from '../../../core/base/index.ts'
 import {

@@ -1,4 +1,7 @@
-/** Elections whose voters exchange tickets for credentials, on a chain of their own: from the drafts to the roll that comes out. */
+/**
+ * Elections whose voters exchange tickets for credentials, on a chain of their own: from the drafts to the
+ * roll that comes out.
+ */
 
 import { exchangeDrafts } from '../../../apps/office/drafts/exchange-drafts.ts'
 import type { ExchangeSize } from '../../../apps/office/drafts/exchange-plan.ts'

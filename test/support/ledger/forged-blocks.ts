@@ -1,4 +1,6 @@
-/** Creates blocks, proposals and certificates of faulty validators, which sign anything with their own keys. */
+/**
+ * Creates blocks, proposals and certificates of faulty validators, which sign anything with their own keys.
+ */
 import { strict as assert } from 'node:assert'
 import {
   type Certificate,
@@ -19,7 +21,10 @@ import { encodeCertifiedBlock, encodeEnvelope } from '../../../network/index.ts'
 import { nameOf } from '../node/node-network.ts'
 import { signAs } from './ledger-builders.ts'
 
-/** Creates the next block on a state with these transactions, without verifying their proofs. Fails if the ledger's cheap rules refuse one. */
+/**
+ * Creates the next block on a state with these transactions, without verifying their proofs. Fails if the
+ * ledger's cheap rules refuse one.
+ */
 export function aForgedBlock(state: State, transactions: readonly Transaction[], time: number): Block {
   const { block } = buildBlock(state, transactions, time, { isVerified: () => true, ballots: new Map() })
   assert.equal(block.transactions.length, transactions.length)

@@ -16,7 +16,10 @@ import { aChain, aGenesis, extend, keyOf, signed, type TestChain } from './ledge
 
 type Place = Pick<TestChain, 'networkId' | 'state'>
 
-/** Creates a motion to use version 2 from a height on (default 5,000). `decisions` defaults to the number of decisions so far. */
+/**
+ * Creates a motion to use version 2 from a height on (default 5,000). `decisions` defaults to the number of
+ * decisions so far.
+ */
 export function aMotion(
   place: Place,
   name: string,
@@ -38,7 +41,10 @@ export function aMotionFor(
   return signed(networkId, atStep(motion, step), name) as TransactionOf<'motion'>
 }
 
-/** Creates a change of an office: somebody joins, leaves, or takes over another's seat. The parties are given by name. */
+/**
+ * Creates a change of an office: somebody joins, leaves, or takes over another's seat. The parties are given
+ * by name.
+ */
 export function aChange(
   office: Office,
   { leaving, joining }: { readonly leaving?: string; readonly joining?: string },
@@ -81,7 +87,9 @@ const [VERSION_1, VERSION_2] = RELEASE.versions as [VersionRules, VersionRules]
 /** A release that knows only the first protocol version, like that of commit 105071f. */
 export const OLD_RELEASE: Release = { ...RELEASE, versions: [VERSION_1] }
 
-/** A release whose version 2 is visible in blocks, too: it refuses evidence, which version 1 always accepts. */
+/**
+ * A release whose version 2 is visible in blocks, too: it refuses evidence, which version 1 always accepts.
+ */
 export const NEXT_RELEASE: Release = {
   ...RELEASE,
   versions: [VERSION_1, { ...VERSION_2, takes: (kind) => kind !== 'evidence' }],

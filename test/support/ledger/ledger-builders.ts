@@ -1,6 +1,6 @@
 /**
- * Builds networks, elections and chains for tests. They are deterministic and made with the ledger's own functions, so they are the same as on a
- * node. Every private key is the hash of a name.
+ * Builds networks, elections and chains for tests. They are deterministic and made with the ledger's own
+ * functions, so they are the same as on a node. Every private key is the hash of a name.
  */
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
@@ -111,7 +111,10 @@ export function aTrustee(name: string): Party {
   return { name, publicKey: keyOf(name) }
 }
 
-/** Returns the part of a draft that names the trustees `trustee 1` ..., their threshold, and these mandatory trustees. */
+/**
+ * Returns the part of a draft that names the trustees `trustee 1` ..., their threshold, and these mandatory
+ * trustees.
+ */
 export function thresholdTrustees(
   count: number,
   threshold: number,
@@ -124,7 +127,10 @@ export function thresholdTrustees(
   }
 }
 
-/** Creates a draft in the network of {@link aGenesis}, with two mandatory trustees. The election opens 10 s and closes 20 s after the genesis. */
+/**
+ * Creates a draft in the network of {@link aGenesis}, with two mandatory trustees. The election opens 10 s
+ * and closes 20 s after the genesis.
+ */
 export function aDraft(changes: Partial<ElectionDraft> = {}): ElectionDraft {
   return {
     uuid: createUuid(seededRandom('uuid')),
@@ -174,7 +180,10 @@ export function aBallot(
   return unwrap(createBallot(election, secretOf(voter), answers, seededRandom(`${seed} of voter ${voter}`)))
 }
 
-/** A chain that grows by blocks that the ledger builds and executes, with the data that a node would store next to it. */
+/**
+ * A chain that grows by blocks that the ledger builds and executes, with the data that a node would store
+ * next to it.
+ */
 export interface TestChain {
   readonly networkId: Uint8Array
   readonly genesis: Genesis
@@ -216,8 +225,8 @@ export function keepChanges(image: TestChain['image'], changes: readonly Change[
 }
 
 /**
- * Adds one block with all these transactions. Verifies and builds it, then executes it again from its parent like a node that remembers what was
- * verified. Fails if a transaction is refused.
+ * Adds one block with all these transactions. Verifies and builds it, then executes it again from its parent
+ * like a node that remembers what was verified. Fails if a transaction is refused.
  */
 export function extend(
   chain: TestChain,
@@ -275,8 +284,8 @@ export function anyBeleniosOf(chain: TestChain, uuid: string): AnyElection {
 }
 
 /**
- * The transactions that bring a draft to `frozen`: the keys of all trustees or their whole ceremony, the chunks of the roll, and the signatures of
- * the first registrars.
+ * The transactions that bring a draft to `frozen`: the keys of all trustees or their whole ceremony, the
+ * chunks of the roll, and the signatures of the first registrars.
  */
 export interface Preparation {
   readonly draft: Transaction
@@ -440,7 +449,9 @@ export function aStrike(
   return signed(networkId, list, name)
 }
 
-/** Creates a registrar's statement about the paper ballots. `number` counts the registrar's statements from 1. */
+/**
+ * Creates a registrar's statement about the paper ballots. `number` counts the registrar's statements from 1.
+ */
 export function aPaperCount(
   { networkId }: TestChain,
   uuid: string,

@@ -1,6 +1,6 @@
 /**
- * A certified chain without a network: the ledger builds each block, and a quorum of the validators' keys signs it. Also peers that serve it,
- * honestly or not.
+ * A certified chain without a network: the ledger builds each block, and a quorum of the validators' keys
+ * signs it. Also peers that serve it, honestly or not.
  */
 
 import { quorum } from '../../../consensus/index.ts'
@@ -73,7 +73,10 @@ export function aChainWithElection(
   return { ...made, uuid }
 }
 
-/** Starts a peer on a hub. It claims to have a certain height, and uses `blocks` to answer requests for blocks. */
+/**
+ * Starts a peer on a hub. It claims to have a certain height, and uses `blocks` to answer requests for
+ * blocks.
+ */
 export async function aPeer(
   hub: MemoryHub,
   name: string,

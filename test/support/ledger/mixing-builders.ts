@@ -1,4 +1,7 @@
-/** Builds elections with rankings, lists and grades for tests, and what trustees publish while the ballots are mixed. */
+/**
+ * Builds elections with rankings, lists and grades for tests, and what trustees publish while the ballots are
+ * mixed.
+ */
 import { strict as assert } from 'node:assert'
 import { concat } from '../../../core/base/index.ts'
 import {

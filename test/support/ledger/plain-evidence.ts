@@ -1,4 +1,6 @@
-/** Elections of protocol version 4 as the bytes that a peer sends, and what a lying quorum can make of them. */
+/**
+ * Elections of protocol version 4 as the bytes that a peer sends, and what a lying quorum can make of them.
+ */
 import { concat, concatAll, unwrap, utf8 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
@@ -83,8 +85,8 @@ function replaceValidator(chain: TestChain): void {
 }
 
 /**
- * Holds a weighted election with one mandatory trustee and two of three others. A validator is replaced while it is
- * open. Only its first question allows blank votes. The agreed paper totals change once.
+ * Holds a weighted election with one mandatory trustee and two of three others. A validator is replaced while
+ * it is open. Only its first question allows blank votes. The agreed paper totals change once.
  */
 export function aWeightedElection(
   weights: readonly bigint[],
@@ -117,8 +119,8 @@ export function aWeightedElection(
 }
 
 /**
- * Holds an election with lists and a ranking, in which these of four voters give their `answersOf`. A registrar
- * replaces the roll, and the first shuffle is false, so later transactions have their longer forms.
+ * Holds an election with lists and a ranking, in which these of four voters give their `answersOf`. A
+ * registrar replaces the roll, and the first shuffle is false, so later transactions have their longer forms.
  */
 export function aRankedElection(voters: readonly number[], onPaper: readonly number[]): Promise<Held> {
   const chain = aNewestChain()
@@ -127,7 +129,8 @@ export function aRankedElection(voters: readonly number[], onPaper: readonly num
   const { uuid } = draft
   const first = aPreparation(chain.networkId, draft, aRoll(513))
   extend(chain, [first.draft])
-  // The signature does not count for this incomplete copy, so its replacement does not raise the signer's step.
+  // The signature does not count for this incomplete copy, so its replacement does not raise the signer's
+  // step.
   extend(chain, [...first.keys, rollChunksBy(chain, uuid, 'registrar 3', 513)[0]!])
   extend(chain, [...first.chunks, first.signatures[1]!])
   extend(chain, rollChunksBy(chain, uuid, 'registrar 3', 1))

@@ -36,7 +36,10 @@ export interface TestPollOptions {
   readonly draft?: Partial<ElectionDraft>
 }
 
-/** Creates a tallied poll. Its electorates have 3, 4, 5 ... voters, of whom 1, 2, 3 ... voted for the first answer and one for the second. */
+/**
+ * Creates a tallied poll. Its electorates have 3, 4, 5 ... voters, of whom 1, 2, 3 ... voted for the first
+ * answer and one for the second.
+ */
 export function aTalliedPoll(
   chain: TestChain,
   { unprepared = [], onPaper = [], draft: more = {} }: TestPollOptions = {},

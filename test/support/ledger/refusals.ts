@@ -18,10 +18,15 @@ import {
 } from '../../../core/ledger/index.ts'
 import { inputsOf, type TestChain } from './ledger-builders.ts'
 
-/** Where a refusal is first detected: in the cheap checks, in the proofs, or only in the execution of a block. */
+/**
+ * Where a refusal is first detected: in the cheap checks, in the proofs, or only in the execution of a block.
+ */
 export type Refuser = 'check' | 'verify' | 'execution'
 
-/** Creates the block of a dishonest proposer: these transactions with a matching header, built by a ledger that treats all proofs as valid. */
+/**
+ * Creates the block of a dishonest proposer: these transactions with a matching header, built by a ledger
+ * that treats all proofs as valid.
+ */
 export function forgedBlock(
   chain: TestChain,
   transactions: readonly Transaction[],
@@ -35,8 +40,9 @@ export function forgedBlock(
 }
 
 /**
- * Asserts that all transactions except the last are accepted in one block at `time`, and that the last one is refused there with a code. A proposer
- * must continue without it, and a validator must refuse the whole block. The state must be unchanged afterwards.
+ * Asserts that all transactions except the last are accepted in one block at `time`, and that the last one is
+ * refused there with a code. A proposer must continue without it, and a validator must refuse the whole
+ * block. The state must be unchanged afterwards.
  */
 export function assertLastRefused(
   chain: TestChain,
@@ -76,8 +82,8 @@ export function assertRefused(
 }
 
 /**
- * Returns how a validator that treats all proofs as valid answers a block of these transactions, including those that an honest proposer would leave
- * out.
+ * Returns how a validator that treats all proofs as valid answers a block of these transactions, including
+ * those that an honest proposer would leave out.
  */
 export function executeForged(
   chain: TestChain,

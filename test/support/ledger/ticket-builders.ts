@@ -1,4 +1,7 @@
-/** Builds elections whose rolls come from exchanges, and what registrars and trustees publish to strike off voters by their tickets. */
+/**
+ * Builds elections whose rolls come from exchanges, and what registrars and trustees publish to strike off
+ * voters by their tickets.
+ */
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import type { Point } from '../../../core/crypto/index.ts'
@@ -53,7 +56,10 @@ import { aLongDecryption, aShuffle } from './mixing-builders.ts'
 export const ELECTION: string = aDraft().uuid
 export const TWO_OF_THREE: Partial<ElectionDraft> = thresholdTrustees(3, 2)
 
-/** A voter has the ticket of the test voter with this number, and the credential of the test voter 1,000 higher. */
+/**
+ * A voter has the ticket of the test voter with this number, and the credential of the test voter 1,000
+ * higher.
+ */
 export function ticketOf(voter: number): Uint8Array {
   return publicCredential(secretOf(voter))
 }
@@ -75,14 +81,20 @@ interface ExchangeOptions {
 
 function exchangeDraft(chain: TestChain, number: number, stated: Partial<Exchange> = {}): ElectionDraft {
   const question = exchangeQuestion({
-    ...{ election: ELECTION, weight: 1n, group: 0, groups: 1, isReserve: false },
+    election: ELECTION,
+    weight: 1n,
+    group: 0,
+    groups: 1,
+    isReserve: false,
     ...stated,
   })
   const { time } = chain.state.head
   return aDraft({
     ...TWO_OF_THREE,
-    ...{ uuid: exchangeUuid(ELECTION, number), questions: [question] },
-    ...{ opensAt: time + 5000, closesAt: time + 10_000 },
+    uuid: exchangeUuid(ELECTION, number),
+    questions: [question],
+    opensAt: time + 5000,
+    closesAt: time + 10_000,
   })
 }
 
@@ -201,7 +213,10 @@ export function aTicketShuffle(
     chain.networkId,
     {
       kind: 'ticketShuffle',
-      ...{ uuid: ELECTION, trustee: keyOf(name), batch: batch.number, step },
+      uuid: ELECTION,
+      trustee: keyOf(name),
+      batch: batch.number,
+      step,
       tickets: step === 0 ? batch.tickets : [],
       shuffle: change(shuffle),
     },
@@ -244,7 +259,10 @@ export function aTicketDecryption(
     chain.networkId,
     {
       kind: 'ticketDecryption',
-      ...{ uuid: ELECTION, trustee: keyOf(name), batch: batch.number, step: batch.decryptions.length },
+      uuid: ELECTION,
+      trustee: keyOf(name),
+      batch: batch.number,
+      step: batch.decryptions.length,
       ...change({ decryption, credentials }),
     },
     name,

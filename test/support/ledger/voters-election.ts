@@ -55,7 +55,10 @@ export function aVotersElection(): TestChain {
   return aCopy(made)
 }
 
-/** Returns a copy of a chain like that of {@link aVotersElection}, but its election has a question of each type. */
+/**
+ * Returns a copy of a chain like that of {@link aVotersElection}, but its election has a question of each
+ * type.
+ */
 export function aVotersElectionOfAllTypes(): TestChain {
   madeOfAllTypes ??= makeVotersElection(aDraft({ questions: ALL_TYPES }), WITH_ALL_QUESTIONS)
   return aCopy(madeOfAllTypes)

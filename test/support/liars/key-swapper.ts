@@ -1,4 +1,7 @@
-/** Shows the election with a key of its own: it is the only trustee of the ceremony, and it decrypted the result. */
+/**
+ * Shows the election with a key of its own: it is the only trustee of the ceremony, and it decrypted the
+ * result.
+ */
 import { aHistory, type Liar, type Scene, underHead } from './scene.ts'
 
 export function keySwapper(scene: Scene): Liar {

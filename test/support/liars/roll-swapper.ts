@@ -1,4 +1,7 @@
-/** Shows a roll of other voters, who have voted. A client that asks about a real voter learns that this voter is not on the roll. */
+/**
+ * Shows a roll of other voters, who have voted. A client that asks about a real voter learns that this voter
+ * is not on the roll.
+ */
 import { aHistory, type Liar, type Scene, underHead } from './scene.ts'
 
 export function rollSwapper(scene: Scene): Liar {

@@ -1,6 +1,6 @@
 /**
- * One tallied election and a client's questions about it, for peers that lie. Each file next to this one is a liar. It shows another state under the
- * network's head, changes honest answers, or does not answer at all.
+ * One tallied election and a client's questions about it, for peers that lie. Each file next to this one is a
+ * liar. It shows another state under the network's head, changes honest answers, or does not answer at all.
  */
 import { strict as assert } from 'node:assert'
 import type { BoardMark, Client, ClientError } from '../../../client/index.ts'
@@ -79,7 +79,10 @@ export interface Scene {
   readonly earlier: BoardMark
 }
 
-/** A kind of lying peer: the state that it shows, how it changes answers, and what else it does with its transport. */
+/**
+ * A kind of lying peer: the state that it shows, how it changes answers, and what else it does with its
+ * transport.
+ */
 export interface Liar {
   readonly view: View
   readonly lies?: Lies

@@ -1,6 +1,7 @@
 /**
- * Chains of signed headers without blocks, for light clients, which need no more. The validators can change at any height. Certificates are created
- * when a test asks for them. Validators are named, and their keys are derived from the names.
+ * Chains of signed headers without blocks, for light clients, which need no more. The validators can change
+ * at any height. Certificates are created when a test asks for them. Validators are named, and their keys are
+ * derived from the names.
  */
 
 import type { LightBlock } from '../../../client/light/block.ts'

@@ -1,6 +1,6 @@
 /**
- * Peers of a light client, and a transport that reaches them. The transport has no limits, so only the client can stop an endless answer. A peer is a
- * function from a request to chunks, and its address is its name.
+ * Peers of a light client, and a transport that reaches them. The transport has no limits, so only the client
+ * can stop an endless answer. A peer is a function from a request to chunks, and its address is its name.
  */
 
 import type { LightBlock } from '../../../client/light/block.ts'

@@ -1,10 +1,14 @@
 /**
- * Counts the trips between hosts that talk over TCP, however fast the machine is. A proxy holds back what both sides send. As soon as both are silent, because
- * each waits for the other, it delivers everything at once: that is one trip.
+ * Counts the trips between hosts that talk over TCP, however fast the machine is. A proxy holds back what
+ * both sides send. As soon as both are silent, because each waits for the other, it delivers everything at
+ * once: that is one trip.
  */
 import { connect, createServer, type Server, type Socket } from 'node:net'
 
-/** What counts as silence: longer than the steps of a handshake that run on other threads. On a busy machine these take longer, which adds trips. */
+/**
+ * What counts as silence: longer than the steps of a handshake that run on other threads. On a busy machine
+ * these take longer, which adds trips.
+ */
 const SILENCES_MS = [60, 200, 600, 2000] as const
 
 /** In a multiaddr or a web address. */
@@ -19,8 +23,8 @@ export interface Distance {
 }
 
 /**
- * Returns the fewest trips that `count` finds. A busy machine can add trips and never saves one, so this repeats the count with more patience, until it is not
- * above `expected`.
+ * Returns the fewest trips that `count` finds. A busy machine can add trips and never saves one, so this
+ * repeats the count with more patience, until it is not above `expected`.
  */
 export async function fewestTrips(
   expected: number,

@@ -1,13 +1,16 @@
 /**
- * The centre of a network in memory. It knows which transports are started and which links are cut, and carries gossip. Any two started
- * transports of a hub are connected, unless their link is cut or one refuses the other.
+ * The centre of a network in memory. It knows which transports are started and which links are cut, and
+ * carries gossip. Any two started transports of a hub are connected, unless their link is cut or one refuses
+ * the other.
  */
 
 import type { Tuning } from '../../../network/tuning.ts'
 import { NetworkError, type PeerName, type Topic, type Transport } from '../../../network/types.ts'
 import { type Carry, MemoryTransport, type Wires } from './memory-transport.ts'
 
-/** A network in memory. The transports of one hub reach each other, with the same contract as those of libp2p. */
+/**
+ * A network in memory. The transports of one hub reach each other, with the same contract as those of libp2p.
+ */
 export interface MemoryHub {
   transport(name: string, tuning?: Tuning): Transport
   /** Cuts the link between two transports. No message passes, and running requests fail. */

@@ -1,7 +1,7 @@
 /**
- * The Transport port in memory. It has the same limits, scores, queues and answers as the real network, but no sockets. Messages arrive in
- * order, after one microtask for each hop, unless the hub carries gossip differently. So a test that controls the microtasks gets the same
- * run each time.
+ * The Transport port in memory. It has the same limits, scores, queues and answers as the real network, but
+ * no sockets. Messages arrive in order, after one microtask for each hop, unless the hub carries gossip
+ * differently. So a test that controls the microtasks gets the same run each time.
  */
 import { concat, sha256Hex, utf8 } from '../../../core/base/index.ts'
 import { type CreateDeadline, type Deadline, deadlinesBy, systemTimer } from '../../../network/deadline.ts'
@@ -36,8 +36,8 @@ export interface Passing {
 }
 
 /**
- * Carries a gossip message. `arrive` delivers it if the link is open at that moment, and returns whether it was new to the receiver. It may be
- * called later, more than once, or never.
+ * Carries a gossip message. `arrive` delivers it if the link is open at that moment, and returns whether it
+ * was new to the receiver. It may be called later, more than once, or never.
  */
 export type Carry = (passing: Passing, arrive: () => boolean) => void
 
@@ -247,7 +247,8 @@ export class MemoryTransport implements Transport {
   }
 
   #send(other: MemoryTransport, topic: Topic, payload: Uint8Array, id: string): void {
-    // Checked on arrival, because the link may have been cut, or the receiver stopped, while the message was on its way.
+    // Checked on arrival, because the link may have been cut, or the receiver stopped, while the message was
+    // on its way.
     this.#wires.carry(
       { from: this.self, to: other.self, topic, payload, id },
       () => this.#wires.reach(this, other.self) === other && other.#receive(this.self, topic, payload, id),

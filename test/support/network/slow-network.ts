@@ -28,13 +28,18 @@ export interface SlowNetworkOptions {
 }
 
 export interface SlowNetwork {
-  /** Lets a voter act until it is done. Returns how long that took, and all questions in the order of their answers. */
+  /**
+   * Lets a voter act until it is done. Returns how long that took, and all questions in the order of their
+   * answers.
+   */
   run(
     act: (voter: Voter) => Promise<void>,
   ): Promise<{ readonly ms: number; readonly asked: readonly Asked[] }>
 }
 
-/** Creates two peers of the chain. On a network with other voters, the second one is always a block behind. */
+/**
+ * Creates two peers of the chain. On a network with other voters, the second one is always a block behind.
+ */
 export async function aSlowNetwork(
   chain: TestChain,
   { finalAfterMs, blockEveryMs, roundTripMs = ROUND_TRIP_MS }: SlowNetworkOptions,

@@ -1,4 +1,7 @@
-/** Two hosts that gossip with each other through a proxy, so that a test can watch or hold back the bytes between them. */
+/**
+ * Two hosts that gossip with each other through a proxy, so that a test can watch or hold back the bytes
+ * between them.
+ */
 import { connect, createServer, type Socket } from 'node:net'
 import { createLibp2pTransport, type Topic, type Transport } from '../../../network/index.ts'
 import { eventually } from '../../contract/transport-suite.ts'

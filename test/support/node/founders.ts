@@ -13,7 +13,10 @@ import { keyOf, privateKeyOf } from '../basics/parties.ts'
 /** The creation time of the cards. */
 export const MADE = '2027-01-04T09:00:00.000Z'
 
-/** Creates the card of an institution. The keys are those of `NAME` and `trustee of NAME`, unless the fields contain others. */
+/**
+ * Creates the card of an institution. The keys are those of `NAME` and `trustee of NAME`, unless the fields
+ * contain others.
+ */
 export function anInstitution(
   name: string,
   { owner = name, ...fields }: Partial<Omit<ValidatorFields, 'office'>> & { readonly owner?: string } = {},

@@ -1,6 +1,6 @@
 /**
- * Nodes that can be killed in the same way as a process by SIGKILL: nothing is flushed or sent any more, no timer fires, and pending operations never
- * finish. Durable data still exists at the next start.
+ * Nodes that can be killed in the same way as a process by SIGKILL: nothing is flushed or sent any more, no
+ * timer fires, and pending operations never finish. Durable data still exists at the next start.
  */
 import { strict as assert } from 'node:assert'
 import type { Clock, NodePorts } from '../../../node/index.ts'

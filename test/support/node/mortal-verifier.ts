@@ -1,6 +1,7 @@
 /**
- * A thread that verifies ballots like `node/verifier/verifier-worker.ts`, but dies when the election's name says so: from `company` (more than one
- * ballot at a time), from `poison` (a ballot whose signature has a certain challenge, even alone), or always.
+ * A thread that verifies ballots like `node/verifier/verifier-worker.ts`, but dies when the election's name
+ * says so: from `company` (more than one ballot at a time), from `poison` (a ballot whose signature has a
+ * certain challenge, even alone), or always.
  */
 import { parentPort } from 'node:worker_threads'
 import { assert } from '../../../core/base/index.ts'

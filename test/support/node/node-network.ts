@@ -1,6 +1,6 @@
 /**
- * Whole nodes in one process: the daemon's code with a manual clock, a network in memory, and disks in memory that keep their content when a node
- * stops. Time passes only in `run` and `runUntil`.
+ * Whole nodes in one process: the daemon's code with a manual clock, a network in memory, and disks in memory
+ * that keep their content when a node stops. Time passes only in `run` and `runUntil`.
  */
 
 import { strict as assert } from 'node:assert'
@@ -96,8 +96,9 @@ export function aDisk(): Disk {
 }
 
 /**
- * Returns a last-signed record that claims to be above every slot, so that its node does not notice that its key is used elsewhere. It still prevents
- * double signing. For puppets, whose adversary signs without the record, and to show what would happen.
+ * Returns a last-signed record that claims to be above every slot, so that its node does not notice that its
+ * key is used elsewhere. It still prevents double signing. For puppets, whose adversary signs without the
+ * record, and to show what would happen.
  */
 export function heedless(record: LastSigned): LastSigned {
   return {
@@ -273,8 +274,9 @@ export interface NodeElection {
 }
 
 /**
- * Drafts an election through a node and brings it to `open` for `openMs`. The first `trusteeCount` validators are trustees (default: all); a quorum
- * of them can decrypt. `voters` is the number of voters, or a function that returns the roll.
+ * Drafts an election through a node and brings it to `open` for `openMs`. The first `trusteeCount` validators
+ * are trustees (default: all); a quorum of them can decrypt. `voters` is the number of voters, or a function
+ * that returns the roll.
  */
 export async function anOpenElection(
   network: NodeNetwork,

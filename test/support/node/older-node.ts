@@ -2,7 +2,10 @@
 import { identified, type Transaction } from '../../../core/ledger/index.ts'
 import type { NodeNetwork } from './node-network.ts'
 
-/** Lets a node put a transaction into its next proposal, past its pool, and waits until all nodes have that block. */
+/**
+ * Lets a node put a transaction into its next proposal, past its pool, and waits until all nodes have that
+ * block.
+ */
 export async function throughOlderNode(
   network: NodeNetwork,
   index: number,

@@ -1,6 +1,7 @@
 /**
- * Runs the simulator's adversaries in a network of whole nodes. A puppet is a validator whose messages an adversary controls. Its transport forwards
- * no messages of others, and the adversary's messages go only to selected seats.
+ * Runs the simulator's adversaries in a network of whole nodes. A puppet is a validator whose messages an
+ * adversary controls. Its transport forwards no messages of others, and the adversary's messages go only to
+ * selected seats.
  */
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'

@@ -1,4 +1,7 @@
-/** Bundles the program of a thread into one file. A thread that loads a program from source takes more than a second of a processor to start. */
+/**
+ * Bundles the program of a thread into one file. A thread that loads a program from source takes more than a
+ * second of a processor to start.
+ */
 import { rmSync } from 'node:fs'
 import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

@@ -1,6 +1,6 @@
 /**
- * A validator that contradicts itself. Its node is honest, but its transport adds a contradicting statement to each message, signed with the same
- * key.
+ * A validator that contradicts itself. Its node is honest, but its transport adds a contradicting statement
+ * to each message, signed with the same key.
  */
 
 import {
@@ -18,7 +18,10 @@ import { signAs } from '../basics/parties.ts'
 import { withFaults } from '../network/faulty-transport.ts'
 import { type NodeNetwork, nameOf } from './node-network.ts'
 
-/** Creates the transport of validator `index`. Before each of its proposals, prepares or commits, it sends another one for the same slot. */
+/**
+ * Creates the transport of validator `index`. Before each of its proposals, prepares or commits, it sends
+ * another one for the same slot.
+ */
 export function twoTongued(
   network: NodeNetwork,
   index: number,

@@ -36,7 +36,10 @@ export function someVitals({ count = 4, silent = [], ...changes }: Ailments = {}
   ) as unknown as Vitals
 }
 
-/** Returns the presence of validator `index`, which is named `node-1`, `node-2`, ...; the first one is this node. */
+/**
+ * Returns the presence of validator `index`, which is named `node-1`, `node-2`, ...; the first one is this
+ * node.
+ */
 export function aPresence(index: number, isSilent = false): Presence {
   const isSelf = index === 0
   const silentMs = isSelf ? 0 : isSilent ? 40_000 : 300

@@ -12,7 +12,10 @@ export interface Received {
   readonly source: string
 }
 
-/** What the server does with an e-mail before it answers. To refuse it, throw what {@link refusal} makes; `drop` ends all connections. */
+/**
+ * What the server does with an e-mail before it answers. To refuse it, throw what {@link refusal} makes;
+ * `drop` ends all connections.
+ */
 export type Reaction = (mail: Received, drop: () => void) => void | Promise<void>
 
 export interface TestMailServer {
@@ -46,13 +49,11 @@ export async function aMailServer({
   }
   let connections = 0
   const server = new SMTPServer({
-    ...{
-      authOptional: true,
-      disabledCommands: ['STARTTLS'],
-      logger: false,
-      disableReverseLookup: true,
-      closeTimeout: 50,
-    },
+    authOptional: true,
+    disabledCommands: ['STARTTLS'],
+    logger: false,
+    disableReverseLookup: true,
+    closeTimeout: 50,
     onRcptTo: ({ address }, _session, done) => done(refuses(address)),
     onData: async (stream, session, done) => {
       const source = Buffer.concat(await stream.toArray()).toString()
@@ -82,8 +83,14 @@ export async function aMailServer({
   const { port } = server.server.address() as AddressInfo
   return {
     settings: {
-      ...{ host: '127.0.0.1', port, encryption: 'starttls', user: '' },
-      ...{ from: 'vote@athens.example', name: 'Town hall', replyTo: 'clerk@athens.example', pace: 6_000_000 },
+      host: '127.0.0.1',
+      port,
+      encryption: 'starttls',
+      user: '',
+      from: 'vote@athens.example',
+      name: 'Town hall',
+      replyTo: 'clerk@athens.example',
+      pace: 6_000_000,
     },
     mails,
     connections: () => connections,

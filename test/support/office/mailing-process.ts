@@ -1,4 +1,7 @@
-/** A process that sends a mailing, so that a test can kill it: `tsx mailing-process.ts BOOK SERVER RECIPIENTS`, the last two as JSON. */
+/**
+ * A process that sends a mailing, so that a test can kill it:
+ * `tsx mailing-process.ts BOOK SERVER RECIPIENTS`, the last two as JSON.
+ */
 import { MailBook } from '../../../apps/office/mail/book.ts'
 import type { Recipient } from '../../../apps/office/mail/recipients.ts'
 import { sendMailing } from '../../../apps/office/mail/send.ts'
@@ -8,7 +11,9 @@ const [book = '', server = '', recipients = ''] = process.argv.slice(2)
 const never = new AbortController().signal
 await sendMailing(
   {
-    ...{ mailing: 'notice', book: new MailBook(book), password: '' },
+    mailing: 'notice',
+    book: new MailBook(book),
+    password: '',
     server: JSON.parse(server) as MailServer,
     recipients: JSON.parse(recipients) as readonly Recipient[],
     mailTo: async ({ name }) => ({ subject: 'Vote', text: `Good day ${name}` }),

@@ -1,9 +1,9 @@
 /**
  * Runs the official `belenios-tool` in a temporary directory.
  *
- * The tool is searched in BELENIOS_TOOL, then on PATH, then in /opt/belenios/bin. A suite that needs it calls {@link requireBeleniosTool} in a
- * `before` hook. If the tool is missing, the suite is skipped and stderr says so. If PSEPHOS_REQUIRE_INTEROP=1 is set, as in CI, the suite fails
- * instead.
+ * The tool is searched in BELENIOS_TOOL, then on PATH, then in /opt/belenios/bin. A suite that needs it calls
+ * {@link requireBeleniosTool} in a `before` hook. If the tool is missing, the suite is skipped and stderr
+ * says so. If PSEPHOS_REQUIRE_INTEROP=1 is set, as in CI, the suite fails instead.
  */
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -13,7 +13,10 @@ import { delimiter, join } from 'node:path'
 /** The path of the executable; undefined if it is missing. */
 export const beleniosTool: string | undefined = findTool()
 
-/** For `before(function () { requireBeleniosTool(this) })`: skips the suite and warns on stderr if the tool is missing. */
+/**
+ * For `before(function () { requireBeleniosTool(this) })`: skips the suite and warns on stderr if the tool is
+ * missing.
+ */
 export function requireBeleniosTool(context: Mocha.Context): void {
   if (beleniosTool !== undefined) return
   if (process.env.PSEPHOS_REQUIRE_INTEROP === '1') {

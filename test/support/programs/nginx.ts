@@ -1,6 +1,7 @@
 /**
- * nginx, from Debian's package of this name, with the configurations that the manual shows. If it is missing, suites that need it are skipped and stderr says so. If
- * PSEPHOS_REQUIRE_INTEROP=1 is set, as in CI, the suites fail instead.
+ * nginx, from Debian's package of this name, with the configurations that the manual shows. If it is missing,
+ * suites that need it are skipped and stderr says so. If PSEPHOS_REQUIRE_INTEROP=1 is set, as in CI, the
+ * suites fail instead.
  */
 import { strict as assert } from 'node:assert'
 import { spawn, spawnSync } from 'node:child_process'
@@ -38,7 +39,10 @@ export interface Nginx {
   stop(): Promise<void>
 }
 
-/** Runs nginx with a server block before a port of this machine, without TLS. Outside the block, it logs all it can. */
+/**
+ * Runs nginx with a server block before a port of this machine, without TLS. Outside the block, it logs all
+ * it can.
+ */
 export async function startNginx(directory: string, block: string, upstream: number): Promise<Nginx> {
   const [port] = await freePorts(1)
   const changes: readonly (readonly [RegExp, string])[] = [

@@ -1,6 +1,6 @@
 /**
- * Prometheus and promtool, from Debian's package `prometheus`. If they are missing, suites that need them are skipped and stderr says so. If
- * PSEPHOS_REQUIRE_INTEROP=1 is set, as in CI, the suites fail instead.
+ * Prometheus and promtool, from Debian's package `prometheus`. If they are missing, suites that need them are
+ * skipped and stderr says so. If PSEPHOS_REQUIRE_INTEROP=1 is set, as in CI, the suites fail instead.
  */
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'

@@ -5,7 +5,9 @@ import { join } from 'node:path'
 import { ROOT } from '../source/source-files.ts'
 import type { ReleaseName } from './released.ts'
 
-/** Unpacks the database of a schema version into a directory. Returns its path and its network's genesis file. */
+/**
+ * Unpacks the database of a schema version into a directory. Returns its path and its network's genesis file.
+ */
 export async function anOldDatabase(
   version: number,
   directory: string,
@@ -19,8 +21,8 @@ export async function anOldDatabase(
 }
 
 /**
- * Unpacks what a release wrote in each of its formats, and returns the directory. `test/fixtures/make-105071f.ts` and
- * `make-30508cf.ts` describe the contents.
+ * Unpacks what a release wrote in each of its formats, and returns the directory.
+ * `test/fixtures/make-105071f.ts` and `make-30508cf.ts` describe the contents.
  */
 export function releasedFiles(directory: string, release: ReleaseName = '105071f'): string {
   execFileSync('tar', ['-C', directory, '-xzf', join(ROOT, 'test', 'fixtures', `released-${release}.tar.gz`)])

@@ -1,6 +1,6 @@
 /**
- * Builds the releases with which this one must be compatible, from the repository's history and with the dependencies
- * in their own lock files. A build is kept in `.cache`, which git ignores, and reused.
+ * Builds the releases with which this one must be compatible, from the repository's history and with the
+ * dependencies in their own lock files. A build is kept in `.cache`, which git ignores, and reused.
  */
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
@@ -22,19 +22,20 @@ const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
   '105071f': {
     commit: '105071fdeabc4081a32d813dd3af2fccbc6f0be6',
     parts: [
-      ...[
-        'base',
-        'crypto',
-        'election',
-        'ledger',
-        'consensus',
-        'storage',
-        'network',
-        'client',
-        'library',
-        'node',
-      ],
-      ...['scripts', 'package.json', 'package-lock.json', 'tsconfig.json'],
+      'base',
+      'crypto',
+      'election',
+      'ledger',
+      'consensus',
+      'storage',
+      'network',
+      'client',
+      'library',
+      'node',
+      'scripts',
+      'package.json',
+      'package-lock.json',
+      'tsconfig.json',
     ],
     install: ['--omit=dev'],
     script: 'scripts/build-program.ts',
@@ -55,7 +56,9 @@ export function releasedDirectory(name: ReleaseName): string {
   return join(ROOT, '.cache', `released-${name}`)
 }
 
-/** Returns the path of a released `psephos`, and builds it if necessary. Undefined if the history is missing. */
+/**
+ * Returns the path of a released `psephos`, and builds it if necessary. Undefined if the history is missing.
+ */
 export function releasedProgram(name: ReleaseName): string | undefined {
   const program = join(releasedDirectory(name), 'dist', 'program', 'main.js')
   if (existsSync(program)) return program
@@ -64,7 +67,10 @@ export function releasedProgram(name: ReleaseName): string | undefined {
   return program
 }
 
-/** For `before` hooks: returns the path of a released `psephos`. If there is none, skips the suite and says why. */
+/**
+ * For `before` hooks: returns the path of a released `psephos`. If there is none, skips the suite and says
+ * why.
+ */
 export function requireReleased(context: Mocha.Context, name: ReleaseName): string {
   context.timeout(2 * LIMIT_MS)
   const program = releasedProgram(name)
@@ -85,7 +91,9 @@ function hasCommit(commit: string): boolean {
   }
 }
 
-/** Builds in a temporary place and moves the result at the end, so that an interrupted build is never used. */
+/**
+ * Builds in a temporary place and moves the result at the end, so that an interrupted build is never used.
+ */
 function build({ commit, parts, install, script }: Recipe, directory: string): void {
   const unfinished = `${directory}-${process.pid}`
   mkdirSync(unfinished, { recursive: true })

@@ -1,6 +1,7 @@
 /**
- * The rules of ARCHITECTURE.md that the source can show: which folder may import which, and what pure folders may not use. Each rule takes files and
- * returns complaints, one line each, so that its own tests can pass invented files.
+ * The rules of ARCHITECTURE.md that the source can show: which folder may import which, and what pure folders
+ * may not use. Each rule takes files and returns complaints, one line each, so that its own tests can pass
+ * invented files.
  */
 import { builtinModules } from 'node:module'
 import { posix } from 'node:path'
@@ -39,7 +40,10 @@ export const PURE_FOLDERS: readonly SourceFolder[] = [...CORE, 'consensus']
 /** Folders that also run in a browser. */
 const PORTABLE_FOLDERS: readonly SourceFolder[] = [...PURE_FOLDERS, 'client', 'apps/pages']
 
-/** The file with a folder's exports for web pages only. Only the client's entry for web pages and the pages themselves import it. */
+/**
+ * The file with a folder's exports for web pages only. Only the client's entry for web pages and the pages
+ * themselves import it.
+ */
 const BROWSER_ENTRY = 'browser.ts'
 const FOR_PAGES = 'client/pages.ts'
 /** An entry with code of its own: pages read their settings with it before they load the client. */
@@ -72,8 +76,8 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
 }
 
 /**
- * Additional entries of folders, next to their `index.ts`. Each loads only a part of the folder, for processes that start often or threads that start
- * late, or has what pages should not load.
+ * Additional entries of folders, next to their `index.ts`. Each loads only a part of the folder, for
+ * processes that start often or threads that start late, or has what pages should not load.
  */
 export const SECOND_DOORS: readonly string[] = [
   'client/counting/index.ts',
@@ -114,7 +118,9 @@ export function importsOf(file: SourceFile): readonly Import[] {
 
 const IMPORT = /\b(?:import|export)\b(?:[\w\s{},*$]*\bfrom)?\s*\(?\s*['"]/g
 
-/** Finds imports between folders that the table does not allow, or that bypass the other folder's `index.ts`. */
+/**
+ * Finds imports between folders that the table does not allow, or that bypass the other folder's `index.ts`.
+ */
 export function checkFolders(files: readonly SourceFile[]): readonly string[] {
   return files.flatMap((file) => {
     const own = folderOf(file.path)
@@ -153,7 +159,10 @@ export function checkPurity(files: readonly SourceFile[]): readonly string[] {
   })
 }
 
-/** Finds types that @chainsafe/ssz can create only in Node.js. Web pages need those of `core/base/ssz/lists.ts`. */
+/**
+ * Finds types that @chainsafe/ssz can create only in Node.js. Web pages need those of
+ * `core/base/ssz/lists.ts`.
+ */
 export function checkListTypes(files: readonly SourceFile[]): readonly string[] {
   return files
     .filter(
@@ -176,7 +185,8 @@ export function checkListTypes(files: readonly SourceFile[]): readonly string[] 
 }
 
 function usesOf(file: SourceFile, names: readonly string[]): string[] {
-  // Excludes properties (`.process`), keys and parameter names before their type (`process:`), and parts of longer names.
+  // Excludes properties (`.process`), keys and parameter names before their type (`process:`), and parts of
+  // longer names.
   const pattern = new RegExp(`(?<![.\\w$#])(?:${names.join('|')})(?![\\w$]|\\??:)`, 'g')
   return [...file.code.matchAll(pattern)].map(
     (match) => `${file.path}:${lineAt(file.text, match.index)}: ${match[0]} is out of reach here`,
@@ -189,7 +199,10 @@ function usesOfChance(file: SourceFile): string[] {
   )
 }
 
-/** Finds folders without an `index.ts`, and statements other than re-exports in this file or in a folder's browser entry. */
+/**
+ * Finds folders without an `index.ts`, and statements other than re-exports in this file or in a folder's
+ * browser entry.
+ */
 export function checkIndexes(
   files: readonly SourceFile[],
   folders: readonly SourceFolder[],

@@ -34,8 +34,8 @@ export type BundleEntry = { readonly path: string } | { readonly text: string }
 const made = new Map<string, Promise<Bundle>>()
 
 /**
- * Bundles the entry into one file for browsers, once in a process. Rejects if the code needs something that browsers lack, such as a Node.js
- * module.
+ * Bundles the entry into one file for browsers, once in a process. Rejects if the code needs something that
+ * browsers lack, such as a Node.js module.
  */
 export function bundleForBrowsers(
   entry: BundleEntry,
@@ -69,8 +69,8 @@ async function makeBundle(entry: BundleEntry, aliases: Readonly<Record<string, s
 }
 
 /**
- * Bundles the entry like {@link bundleForBrowsers}, but into several files, as pages are published. Returns only what a page loads at first, without the
- * parts that it loads on demand.
+ * Bundles the entry like {@link bundleForBrowsers}, but into several files, as pages are published. Returns
+ * only what a page loads at first, without the parts that it loads on demand.
  */
 export async function loadedFirst(path: string): Promise<Pick<Bundle, 'gzipBytes' | 'byOrigin' | 'files'>> {
   const { outputFiles, metafile } = await build({

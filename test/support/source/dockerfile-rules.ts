@@ -1,4 +1,7 @@
-/** Checks a Dockerfile without a container engine: its instructions, its base images and the files that it copies. */
+/**
+ * Checks a Dockerfile without a container engine: its instructions, its base images and the files that it
+ * copies.
+ */
 
 /** One instruction, with its continuation lines joined. */
 export interface Instruction {

@@ -1,4 +1,7 @@
-/** Checks what the documents claim about the files of the checkout. Each rule returns complaints, one line each. */
+/**
+ * Checks what the documents claim about the files of the checkout. Each rule returns complaints, one line
+ * each.
+ */
 import { posix } from 'node:path'
 
 /** A Markdown file. Its path is relative to the checkout. */
@@ -26,7 +29,10 @@ export function checkLinks(
   )
 }
 
-/** Finds links of the form `[name]: FILE.test.ts "title"` whose file has no test with these words in its title. */
+/**
+ * Finds links of the form `[name]: FILE.test.ts "title"` whose file has no test with these words in its
+ * title.
+ */
 export function checkTestTitles(
   documents: readonly MarkdownFile[],
   textOf: (path: string) => string,
@@ -52,7 +58,10 @@ export function checkScripts(
   )
 }
 
-/** Finds source files that are named in backticks, such as `core/ledger/transactions/check.ts`, but do not exist. */
+/**
+ * Finds source files that are named in backticks, such as `core/ledger/transactions/check.ts`, but do not
+ * exist.
+ */
 export function checkFileNames(
   documents: readonly MarkdownFile[],
   folders: readonly string[],

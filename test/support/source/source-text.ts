@@ -1,8 +1,9 @@
 /**
  * Separates TypeScript source into code, comments and text, for tests that check the project's own code.
  *
- * This is a scanner, not a parser. It recognises comments, quoted strings, template literals (also nested ones) and regular expressions. It decides
- * from the characters before a slash whether it begins a regular expression. Each part keeps its position: other parts are replaced by blanks.
+ * This is a scanner, not a parser. It recognises comments, quoted strings, template literals (also nested
+ * ones) and regular expressions. It decides from the characters before a slash whether it begins a regular
+ * expression. Each part keeps its position: other parts are replaced by blanks.
  */
 
 /** One file, in parts that are as long as `text`. Every part contains the line breaks. */
@@ -31,7 +32,9 @@ export function lineAt(text: string, position: number): number {
   return text.slice(0, position).split('\n').length
 }
 
-/** Characters that neither begin a string, a template, a comment or a regular expression nor count as braces. */
+/**
+ * Characters that neither begin a string, a template, a comment or a regular expression nor count as braces.
+ */
 const PLAIN = /[^"'`/{}]+/y
 
 class Scanner {

@@ -1,11 +1,16 @@
-/** Style rules that the text of a file can show. Each rule takes files and returns complaints, one line each. */
+/**
+ * Style rules that the text of a file can show. Each rule takes files and returns complaints, one line each.
+ */
 import type { SourceFile } from './source-files.ts'
 import { lineAt } from './source-text.ts'
 
 /** A longer file of the product usually contains two ideas. */
 export const MAX_LINES = 400
 
-/** Words that this project replaces by another one. The list only has words that have no other meaning in this code. */
+/**
+ * Words that this project replaces by another one. The list only has words that have no other meaning in this
+ * code.
+ */
 export const GLOSSARY: Readonly<Record<string, string>> = {
   leader: 'proposer',
   miner: 'validator',
@@ -78,7 +83,10 @@ export function checkGlossary(files: readonly SourceFile[]): readonly string[] {
   )
 }
 
-/** Splits a name into words: `proposerOf` is `proposer` and `of`. Adjacent words also count together: `preVote` is `prevote`. */
+/**
+ * Splits a name into words: `proposerOf` is `proposer` and `of`. Adjacent words also count together:
+ * `preVote` is `prevote`.
+ */
 function wordsOf(name: string): readonly string[] {
   const words = name
     .replace(/([a-z])([A-Z])/g, '$1 $2')

@@ -1,6 +1,7 @@
 /**
- * A disk that loses power at a chosen moment. Between any two operations everything can stop, and unsynced records of the journal are lost. It also
- * checks "persist, then speak": nothing may be signed while records are unsynced.
+ * A disk that loses power at a chosen moment. Between any two operations everything can stop, and unsynced
+ * records of the journal are lost. It also checks "persist, then speak": nothing may be signed while records
+ * are unsynced.
  */
 import type { Journal } from '../../../storage/index.ts'
 import type { Disk } from '../node/node-network.ts'
@@ -12,7 +13,10 @@ export interface CrashingDisk {
   isDead(): boolean
   /** Cuts the power now, unless it was already cut. */
   cut(): void
-  /** Marks an operation outside the disk, such as sending, as a moment at which the power can be cut. After a cut, the promise never resolves. */
+  /**
+   * Marks an operation outside the disk, such as sending, as a moment at which the power can be cut. After a
+   * cut, the promise never resolves.
+   */
   moment(): Promise<void>
   /** Signatures that were requested while records were not durable yet. */
   readonly spokeTooEarly: readonly string[]

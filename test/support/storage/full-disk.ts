@@ -1,4 +1,7 @@
-/** A disk that a test can fill: a small file system in memory or, where this user may not mount one, a limit on the size of files that a process writes. */
+/**
+ * A disk that a test can fill: a small file system in memory or, where this user may not mount one, a limit
+ * on the size of files that a process writes.
+ */
 import { execFile } from 'node:child_process'
 import { appendFile, cp, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -17,7 +20,10 @@ export interface FullDisk {
   close(): Promise<void>
 }
 
-/** Puts a folder on a small disk. `pid` is the process that writes there, which opens its files by their paths. */
+/**
+ * Puts a folder on a small disk. `pid` is the process that writes there, which opens its files by their
+ * paths.
+ */
 export async function aFullDisk(folder: string, pid: () => number): Promise<FullDisk> {
   const copy = await mkdtemp(join(tmpdir(), 'psephos-test-disk-'))
   await cp(folder, copy, { recursive: true })

@@ -1,6 +1,7 @@
 /**
- * The Database port in memory, for tests, the simulator and nodes without storage. It keeps a sorted array of keys and a map of values.
- * Inserting a key moves the keys after it, which is fast enough for some hundred thousand entries.
+ * The Database port in memory, for tests, the simulator and nodes without storage. It keeps a sorted array of
+ * keys and a map of values. Inserting a key moves the keys after it, which is fast enough for some hundred
+ * thousand entries.
  */
 import { compareBytes, toHex } from '../../../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from '../../../storage/checks.ts'

@@ -1,4 +1,7 @@
-/** Stores the chain of a whole election in a database on disk. Executes and commits it block by block, as a node does. */
+/**
+ * Stores the chain of a whole election in a database on disk. Executes and commits it block by block, as a
+ * node does.
+ */
 
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import {

@@ -13,7 +13,10 @@ const SETTINGS: NodeSettings = {
   logLevel: 'info',
 }
 
-/** Creates the home of the first of `validators` validators. Its database contains an election from its draft to its result. */
+/**
+ * Creates the home of the first of `validators` validators. Its database contains an election from its draft
+ * to its result.
+ */
 export async function aStoredHome(
   directory: string,
   validators = 4,

@@ -1,4 +1,6 @@
-/** Trustees that run alone (`psephos trustee run`), and peers that show them a chain that the test has made. */
+/**
+ * Trustees that run alone (`psephos trustee run`), and peers that show them a chain that the test has made.
+ */
 
 import { strict as assert } from 'node:assert'
 import { createClientBoard } from '../../../apps/office/trustee/client-board.ts'
@@ -157,7 +159,9 @@ export async function startAloneOn(shown: Shown, name: string, options: AloneOpt
   return trustee
 }
 
-/** Returns what the submitted partial decryptions reveal about an election; undefined if there are too few. */
+/**
+ * Returns what the submitted partial decryptions reveal about an election; undefined if there are too few.
+ */
 export function revealed(
   shown: Shown,
   on: NodeChain,

@@ -1,4 +1,7 @@
-/** The parts of a ceremony as 105071f and 30508cf made them, with secrets that cover only network, uuid and attempt. */
+/**
+ * The parts of a ceremony as 105071f and 30508cf made them, with secrets that cover only network, uuid and
+ * attempt.
+ */
 import {
   ceremonyKeys,
   coefficientBytes,

@@ -1,6 +1,6 @@
 /**
- * Named trustees for tests, and the key material that their ceremony must produce. It is computed only from their seeds, and compared with what is on
- * the chain (T23).
+ * Named trustees for tests, and the key material that their ceremony must produce. It is computed only from
+ * their seeds, and compared with what is on the chain (T23).
  */
 import { concat, toHex, unwrap } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, multiplySecret, sha256 } from '../../../core/crypto/index.ts'

@@ -1,4 +1,7 @@
-/** Runs the daemon's trustees with a chain in memory. The chain grows when the test says so, by the transactions in its pool. */
+/**
+ * Runs the daemon's trustees with a chain in memory. The chain grows when the test says so, by the
+ * transactions in its pool.
+ */
 
 import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
@@ -36,7 +39,10 @@ export interface TrusteeChanges {
   readonly onFailure?: (error: unknown) => void
 }
 
-/** Starts a trustee with the chain. Its secrets are derived from its name, its randomness from the name of this start. */
+/**
+ * Starts a trustee with the chain. Its secrets are derived from its name, its randomness from the name of
+ * this start.
+ */
 export function startTrusteeOn(on: NodeChain, name: string, changes: TrusteeChanges = {}): Trustee {
   const { clock, networkId, chain } = on
   const board = createChainBoard(on)
@@ -57,7 +63,10 @@ export function startTrusteeOn(on: NodeChain, name: string, changes: TrusteeChan
   return trustee
 }
 
-/** Drafts an election. Returns the draft and the registrars' transactions, which belong in the next block of {@link finaliseWaiting}. */
+/**
+ * Drafts an election. Returns the draft and the registrars' transactions, which belong in the next block of
+ * {@link finaliseWaiting}.
+ */
 export async function aDraftOn(
   on: NodeChain,
   changes: Partial<ElectionDraft>,

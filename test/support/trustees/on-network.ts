@@ -1,4 +1,7 @@
-/** Elections in a network of nodes. The trustees are the nodes' daemons, and others that use a node from outside. */
+/**
+ * Elections in a network of nodes. The trustees are the nodes' daemons, and others that use a node from
+ * outside.
+ */
 
 import { strict as assert } from 'node:assert'
 import {
@@ -115,7 +118,9 @@ export async function untilPhase(
   await network.runUntil(() => network.record(anyNode(network), uuid)?.phase === phase, limitMs, phase)
 }
 
-/** Starts a trustee that is not a validator, with a node's chain and pool. With an adversary, it is dishonest. */
+/**
+ * Starts a trustee that is not a validator, with a node's chain and pool. With an adversary, it is dishonest.
+ */
 export function attachTrustee(
   network: NodeNetwork,
   index: number,

@@ -1,6 +1,6 @@
 /**
- * Dishonest trustees. An adversary is an honest trustee with a manipulated board. The board has the trustee's seed, sees what the trustee submits,
- * and changes it, withholds it, or submits something else.
+ * Dishonest trustees. An adversary is an honest trustee with a manipulated board. The board has the trustee's
+ * seed, sees what the trustee submits, and changes it, withholds it, or submits something else.
  */
 
 import type { ElectionWithCeremony } from '../../../client/index.ts'
@@ -32,7 +32,9 @@ export type Adversary = (corrupted: Corrupted) => TrusteeBoard
 /** The answer to a withheld transaction. The trustee believes that it was submitted. */
 export const WITHHELD: SubmitOutcome = { code: 'accepted', detail: 'withheld' }
 
-/** Returns a board that replaces each submitted transaction, or withholds it if `change` returns undefined. */
+/**
+ * Returns a board that replaces each submitted transaction, or withholds it if `change` returns undefined.
+ */
 export function tampering(
   { board }: Corrupted,
   change: (transaction: Transaction) => Promise<Transaction | undefined>,
@@ -51,7 +53,9 @@ export function tampering(
   }
 }
 
-/** Hides what mandatory trustees have published, so that the trustee continues with a key that is not its own. */
+/**
+ * Hides what mandatory trustees have published, so that the trustee continues with a key that is not its own.
+ */
 export function hidingMandatory(board: TrusteeBoard): TrusteeBoard {
   return {
     ...board,

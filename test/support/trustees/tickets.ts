@@ -1,4 +1,7 @@
-/** Brings an exchange and its election onto a node's chain, with keys that trustees make themselves, and lets them open tickets. */
+/**
+ * Brings an exchange and its election onto a node's chain, with keys that trustees make themselves, and lets
+ * them open tickets.
+ */
 import { strict as assert } from 'node:assert'
 import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
 import { compareCredentials } from '../../../core/election/index.ts'
@@ -15,7 +18,11 @@ export const EXCHANGE: string = exchangeUuid(ELECTION, 0)
 /** Holds an exchange and opens its election. The trustees A, B and C of the chain must be running. */
 export async function openExchangedOn(on: NodeChain, voters: number): Promise<void> {
   const question = exchangeQuestion({
-    ...{ election: ELECTION, weight: 1n, group: 0, groups: 1, isReserve: false },
+    election: ELECTION,
+    weight: 1n,
+    group: 0,
+    groups: 1,
+    isReserve: false,
   })
   await freezeOn(on, { uuid: EXCHANGE, questions: [question] }, aRoll(voters))
   await passTo(on, recordOn(on, EXCHANGE).draft.opensAt)

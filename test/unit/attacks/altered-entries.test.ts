@@ -1,4 +1,7 @@
-/** The desk of Sparta alters Ada's entry and hands it in at the real desks of Athens and Corinth. Eve helps it. */
+/**
+ * The desk of Sparta alters Ada's entry and hands it in at the real desks of Athens and Corinth. Eve helps
+ * it.
+ */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,6 @@
-/** No party can make an honest archive larger than a client accepts. Only growth is compared, not spare room. */
+/**
+ * No party can make an honest archive larger than a client accepts. Only growth is compared, not spare room.
+ */
 import { strict as assert } from 'node:assert'
 import { archiveBounds } from '../../../client/archive/pace.ts'
 import { ARCHIVE_PART_BYTES } from '../../../client/limits.ts'

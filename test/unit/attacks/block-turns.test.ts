@@ -1,4 +1,6 @@
-/** One party tries to keep the turns in blocks for itself, or to fill a block with work that is not counted. */
+/**
+ * One party tries to keep the turns in blocks for itself, or to fill a block with work that is not counted.
+ */
 import { strict as assert } from 'node:assert'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { createUuid } from '../../../core/election/index.ts'

@@ -1,4 +1,6 @@
-/** A registrar's files give one voter the number of another, so that a paper ballot strikes off the wrong one. */
+/**
+ * A registrar's files give one voter the number of another, so that a paper ballot strikes off the wrong one.
+ */
 import { strict as assert } from 'node:assert'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -10,7 +12,9 @@ import { toHex } from '../../../core/base/index.ts'
 const [ONE, TWO] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)]
 const REGISTER = `name,credential,number\nAda,${toHex(ONE)},1\nAda,${toHex(TWO)},2\n`
 
-/** Returns the credentials that a station's list means, with this list of missing voters beside the register. */
+/**
+ * Returns the credentials that a station's list means, with this list of missing voters beside the register.
+ */
 async function struckBy(paper: string, missing: string, register = REGISTER): Promise<readonly Uint8Array[]> {
   const folder = await mkdtemp(join(tmpdir(), 'psephos-'))
   const path = (name: string): string => join(folder, `${name}.csv`)

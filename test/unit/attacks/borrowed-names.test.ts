@@ -1,4 +1,6 @@
-/** An administrator gives keys of its own the names of the network's institutions. Every reader must see that. */
+/**
+ * An administrator gives keys of its own the names of the network's institutions. Every reader must see that.
+ */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'

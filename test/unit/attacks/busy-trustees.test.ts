@@ -69,7 +69,10 @@ describe('a trustee that one administrator keeps busy', () => {
     const drafts = [await drafted(on, HOSTILE), await drafted(on, HOSTILE, 'two'), await drafted(on, HONEST)]
     const begun: string[] = []
     const checks = new TallyChecks(on.networkId, {
-      ...{ clock: on.clock, logger: SILENT, onChange: () => {}, tell: () => {} },
+      clock: on.clock,
+      logger: SILENT,
+      onChange: () => {},
+      tell: () => {},
       board: {
         checkTally: ({ record }) => {
           begun.push(record.draft.uuid)

@@ -1,4 +1,7 @@
-/** A stranger asks for many transactions that the node lacks, and cancels. That frees its place for the next request. */
+/**
+ * A stranger asks for many transactions that the node lacks, and cancels. That frees its place for the next
+ * request.
+ */
 import { strict as assert } from 'node:assert'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { encodeIds, type Protocol, type RequestHandler } from '../../../network/index.ts'

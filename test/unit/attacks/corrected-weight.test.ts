@@ -34,7 +34,9 @@ describe('the entries of a person whose number of votes is corrected', () => {
     max = await entry('max', 2000)
   })
 
-  /** Makes the rolls from Ada's entries at each desk. `other` has those of a second file of the third desk. */
+  /**
+   * Makes the rolls from Ada's entries at each desk. `other` has those of a second file of the third desk.
+   */
   const rollsOf = (held: readonly Entry[][], options: Partial<MakeRollOptions> = {}, other: Entry[] = []) =>
     inTemporaryDirectory(async (directory) => {
       const file = (own: Entry[], i: number) =>

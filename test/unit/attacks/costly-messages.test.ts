@@ -1,4 +1,7 @@
-/** Messages that hold a node's only thread. Time is counted here, not measured, so the machine's speed is no matter. */
+/**
+ * Messages that hold a node's only thread. Time is counted here, not measured, so the machine's speed is no
+ * matter.
+ */
 import assert from 'node:assert/strict'
 import { encodeMessage, statementBytes } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'

@@ -1,4 +1,6 @@
-/** Other administrators and their parties fill the limits on the way into a block. See the head of `space.ts`. */
+/**
+ * Other administrators and their parties fill the limits on the way into a block. See the head of `space.ts`.
+ */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { createUuid, publicCredential } from '../../../core/election/index.ts'
@@ -50,7 +52,10 @@ function ballotsOf(on: NodeChain, uuid: string, voters: number, rounds: number):
   }).flat()
 }
 
-/** Returns a chain with open and later elections of two administrators, and transactions of the parties of both. */
+/**
+ * Returns a chain with open and later elections of two administrators, and transactions of the parties of
+ * both.
+ */
 async function aWorld() {
   const on = await aNodeChain({ genesis: build.aGenesis({ protocolVersion: 4, administrators: 2 }) })
   const { closesAt } = LATER
@@ -96,7 +101,9 @@ async function aWorld() {
 
 const offered = (all: readonly Transaction[]) => all.map((one) => ({ bytes: encodeTransaction(one) }))
 
-/** Returns a new pool and its line. Its verifier takes all proofs for right, and can hold back its verdicts. */
+/**
+ * Returns a new pool and its line. Its verifier takes all proofs for right, and can hold back its verdicts.
+ */
 function aNode({ chain, clock }: NodeChain, options: PoolOptions = {}, maxJobs = 2048) {
   const inline = createInlineVerifier({ clock, maxJobs, verify: () => ({ ok: true, value: undefined }) })
   let released = Promise.resolve()

@@ -1,4 +1,7 @@
-/** What one voter, one enrolment desk or one registrar tries in order to add voters, remove them, or take their votes. */
+/**
+ * What one voter, one enrolment desk or one registrar tries in order to add voters, remove them, or take
+ * their votes.
+ */
 import { strict as assert } from 'node:assert'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -174,7 +177,10 @@ describe('a registrar who makes the letters', () => {
   let adasTicket: TestTicket | undefined
   let warnings = ''
 
-  /** Makes the rolls with letters: for the number of an exchange, the names of a register or a number of bare tickets. */
+  /**
+   * Makes the rolls with letters: for the number of an exchange, the names of a register or a number of bare
+   * tickets.
+   */
   async function withLetters(
     letters: Readonly<Record<number, readonly string[] | number>>,
     takesAdasTicket = false,

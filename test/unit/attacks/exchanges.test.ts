@@ -34,7 +34,10 @@ import * as tickets from '../../support/ledger/ticket-builders.ts'
 
 const FRIEND: Partial<ElectionDraft> = { registrars: [keyOf('registrar 3')], registrarThreshold: 1 }
 
-/** Holds an exchange of three voters, and then a further one of an invented voter. Returns the election's uuid. */
+/**
+ * Holds an exchange of three voters, and then a further one of an invented voter. Returns the election's
+ * uuid.
+ */
 function withFurther(chain: TestChain, weight: bigint, changes: Partial<ElectionDraft>): string {
   const { election, exchanges } = draftExchanges(chain)
   const honest = exchangingVoters(exchanges[0]!, 3)
@@ -177,7 +180,9 @@ describe('a further exchange', () => {
 })
 
 describe('an exchange that keeps the voters of one weight out', () => {
-  /** Whether a reserve counts that opens so long after the closing of its first exchange, which takes 10 s. */
+  /**
+   * Whether a reserve counts that opens so long after the closing of its first exchange, which takes 10 s.
+   */
   function isCounting(chain: TestChain, afterMs: number, openMs: number): boolean {
     const first = anExchangeDraft(0)
     const opensAt = first.closesAt + afterMs
@@ -228,7 +233,10 @@ describe('an exchange that keeps the voters of one weight out', () => {
 })
 
 describe('a ticket of an exchange with other registrars', () => {
-  /** A frozen election. The false exchange 0 has the tickets of voters 0 to 2 and no ballot of voter 0; exchange 1 has voters 0 and 1. */
+  /**
+   * A frozen election. The false exchange 0 has the tickets of voters 0 to 2 and no ballot of voter 0;
+   * exchange 1 has voters 0 and 1.
+   */
   function aChainWithFalseExchange(protocolVersion: number): TestChain {
     const chain = aChain(aGenesis({ validators: 4, protocolVersion, noticeBlocks: 2 }))
     tickets.holdExchange(chain, { voters: 3, without: [0], draft: FRIEND })

@@ -47,7 +47,9 @@ import { assertRefused } from '../../support/ledger/refusals.ts'
 const CHEAT = 'trustee 3'
 const VOTERS = [0, 1, 2]
 
-/** Creates the false decryption, and the best proof of its factors that the trustee can make with its share. */
+/**
+ * Creates the false decryption, and the best proof of its factors that the trustee can make with its share.
+ */
 function forge(chain: TestChain, uuid: string, tally: EncryptedTally) {
   const election = anyBeleniosOf(chain, uuid)
   const share = shareOf(recordOf(chain, uuid).draft, electionCeremony(chain.state, uuid)!, CHEAT)

@@ -1,4 +1,6 @@
-/** Drafts of protocol versions 1 to 3 may have times that no calendar has, and a chain keeps them for good. */
+/**
+ * Drafts of protocol versions 1 to 3 may have times that no calendar has, and a chain keeps them for good.
+ */
 import { strict as assert } from 'node:assert'
 import { TEXTS } from '../../../apps/desk/texts/en.ts'
 import { dateText, zonedText } from '../../../apps/desk/times.ts'

@@ -25,7 +25,10 @@ const { uuid } = b.aDraft()
 
 type Roll = (...args: string[]) => Promise<CommandRun>
 
-/** Lets the second registrar sign a roll that leaves out the second Ada. Arguments with a line break become files. */
+/**
+ * Lets the second registrar sign a roll that leaves out the second Ada. Arguments with a line break become
+ * files.
+ */
 function signed(use: (roll: Roll, folder: string, signing: CommandRun) => Promise<void>): Promise<void> {
   return atADesk(
     async ({ chain, folder, peer }) => {

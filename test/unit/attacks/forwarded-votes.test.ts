@@ -1,4 +1,7 @@
-/** A faulty validator, or a stranger with copies, makes an honest node forward and journal messages without end. */
+/**
+ * A faulty validator, or a stranger with copies, makes an honest node forward and journal messages without
+ * end.
+ */
 import { strict as assert } from 'node:assert'
 import { encodeMessage, type Message, type Statement, statementBytes } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'

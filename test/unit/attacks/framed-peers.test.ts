@@ -1,4 +1,7 @@
-/** A stranger has an honest node forward a batch with a part that this node never verified, and that others refuse. */
+/**
+ * A stranger has an honest node forward a batch with a part that this node never verified, and that others
+ * refuse.
+ */
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../core/base/index.ts'
 import { acceleratorBytes, createUuid } from '../../../core/election/index.ts'
@@ -58,7 +61,8 @@ describe('a batch with a good ballot and a forged draft', () => {
     const batch = encodeTransactionBatch([{ bytes: ballotOn(first, uuid, 0).bytes }, { bytes }])
     assert.equal(await judgeOf(first)('stranger', batch), 'accept')
     assert.equal(await judgeOf(second)('first', batch), 'ignore')
-    // The stranger can also bring the ballot to the second node first, so a known one must count as a good one.
+    // The stranger can also bring the ballot to the second node first, so a known one must count as a good
+    // one.
     assert.equal((await second.pool.add(ballotOn(first, uuid, 0).bytes, 'stranger', false)).code, 'known')
     assert.equal(await judgeOf(second)('first', batch), 'ignore')
     assert.equal(await judgeOf(second)('stranger', encodeTransactionBatch([{ bytes }])), 'reject')

@@ -1,4 +1,6 @@
-/** A validator writes addresses into its card or a motion to harm the other nodes. All hosts are on loopback. */
+/**
+ * A validator writes addresses into its card or a motion to harm the other nodes. All hosts are on loopback.
+ */
 import { strict as assert } from 'node:assert'
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'

@@ -1,4 +1,6 @@
-/** A desk that knows a nonce before the voter has a token for it can get an older token from a helping voter. */
+/**
+ * A desk that knows a nonce before the voter has a token for it can get an older token from a helping voter.
+ */
 import { strict as assert } from 'node:assert'
 import { findUnconfirmed } from '../../../apps/pages/vote/enrolment/enrolment.ts'
 import { type Key, openKeys } from '../../../apps/pages/vote/enrolment/keys.ts'

@@ -28,11 +28,16 @@ describe('a stranger that identifies with addresses that are slow to decode', ()
     await Promise.all([host.libp2p.start(), stranger.libp2p.start()])
     try {
       const identity = sized([
-        ...[TAGS.publicKey, ...sized([...publicKeyToProtobuf(stranger.libp2p.peerId.publicKey!)])],
-        ...[TAGS.listenAddress, ...sized(LONG)],
-        ...[TAGS.listenAddress, ...sized([...multiaddr(SHORT).bytes])],
-        ...[TAGS.observedAddress, ...sized(LONG)],
-        ...[TAGS.signedRecord, ...sized(LONG)],
+        TAGS.publicKey,
+        ...sized([...publicKeyToProtobuf(stranger.libp2p.peerId.publicKey!)]),
+        TAGS.listenAddress,
+        ...sized(LONG),
+        TAGS.listenAddress,
+        ...sized([...multiaddr(SHORT).bytes]),
+        TAGS.observedAddress,
+        ...sized(LONG),
+        TAGS.signedRecord,
+        ...sized(LONG),
       ])
       const protocol = stranger.libp2p.getProtocols().find((one) => one.endsWith('/id/1.0.0'))!
       await stranger.libp2p.unhandle(protocol)

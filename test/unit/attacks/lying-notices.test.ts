@@ -111,7 +111,10 @@ describe("the voters' page, if both desks of one registrar in a poll claim its e
 
   const SITE = ['a', 'c1', 'b', 'c2']
 
-  /** Returns the desks of a voter's log-ins. `refusals` has the codes of the desks that do not store the entry. */
+  /**
+   * Returns the desks of a voter's log-ins. `refusals` has the codes of the desks that do not store the
+   * entry.
+   */
   async function wayOf(refusals: (way: readonly string[]) => Record<string, string>): Promise<string[]> {
     const way: string[] = []
     const handed = (codes: Record<string, string>): HandedIn => {

@@ -14,7 +14,10 @@ import {
 } from '../../support/ledger/ledger-builders.ts'
 import { aVotersElection, CREDENTIALS, VOTERS_UUID as uuid } from '../../support/ledger/voters-election.ts'
 
-/** Peers that give these answers in turn, and then repeat the last. All but the first peer put what they take in a block. */
+/**
+ * Peers that give these answers in turn, and then repeat the last. All but the first peer put what they take
+ * in a block.
+ */
 async function aScene(...answers: readonly (readonly string[])[]) {
   const chain = aVotersElection()
   const { hub, transport } = await aHub()

@@ -74,7 +74,9 @@ function withSeatTaken({ record, ceremony }: ElectionWithCeremony): ElectionWith
   return { record: { ...record, draft: { ...record.draft, trustees } }, ceremony }
 }
 
-/** The last step, in which C has dealt A the share that B dealt to A. A complaint about it opens B's share. */
+/**
+ * The last step, in which C has dealt A the share that B dealt to A. A complaint about it opens B's share.
+ */
 async function withCopiedShare({ on, views }: Stage, signer: 'C' | 'quorum') {
   const view = views[3]!
   const [ofB, ofC] = await Promise.all(

@@ -110,7 +110,10 @@ interface Clerk extends ReturnType<typeof desksOf> {
   sign(answers?: Readonly<Record<string, string>>): Promise<unknown>
   /** The other registrars sign the roll of this weight that follows from these files. */
   accept(weight: number, files: readonly Buffer[]): Promise<void>
-  /** Registrar 3 signs the clerk's roll of this weight, if there is one. Returns the number of accepted voters. */
+  /**
+   * Registrar 3 signs the clerk's roll of this weight, if there is one. Returns the number of accepted
+   * voters.
+   */
   coSign(weight: number): number | undefined
   /** Uses up the clerk's replacements of the roll of this weight, so that the ledger refuses the next one. */
   exhaust(weight: number): void

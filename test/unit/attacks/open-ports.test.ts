@@ -59,7 +59,9 @@ const SERVERS: Readonly<Record<string, () => Promise<Running>>> = {
   },
 }
 
-/** Sends `first`, and `then` at the first answer. Counts parsed requests and answers until the socket closes. */
+/**
+ * Sends `first`, and `then` at the first answer. Counts parsed requests and answers until the socket closes.
+ */
 async function send(port: number, first: string, then = ''): Promise<{ parsed: number; answers: number }> {
   let [parsed, text] = [0, '']
   const count = (): void => void parsed++

@@ -9,7 +9,9 @@ import { createNode } from '../../../network/hosts/libp2p-node.ts'
 
 const listen = ['/ip4/127.0.0.1/tcp/0']
 
-/** Connects a host and a plain libp2p peer with a key of this type. Returns whether the host takes the peer. */
+/**
+ * Connects a host and a plain libp2p peer with a key of this type. Returns whether the host takes the peer.
+ */
 async function isTaken(type: 'Ed25519' | 'secp256k1', dialler: 'host' | 'peer'): Promise<boolean> {
   const { libp2p: host } = await createNode({
     networkId: new Uint8Array(32),

@@ -1,4 +1,6 @@
-/** One enrolment desk of three writes what it likes into its file, and an honest registrar merges the files. */
+/**
+ * One enrolment desk of three writes what it likes into its file, and an honest registrar merges the files.
+ */
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
 import { readdir, readFile, rename, writeFile } from 'node:fs/promises'

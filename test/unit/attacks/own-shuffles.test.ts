@@ -1,4 +1,7 @@
-/** A quorum of validators takes the seats of trustees with its own keys, and makes all shuffles of a ranking (T24). */
+/**
+ * A quorum of validators takes the seats of trustees with its own keys, and makes all shuffles of a ranking
+ * (T24).
+ */
 import { strict as assert } from 'node:assert'
 import { ok } from '../../../core/base/index.ts'
 import { createShuffle, encodeShuffle } from '../../../core/election/any/index.ts'

@@ -13,7 +13,10 @@ const YES: PaperTotals = { ballots: 1, counts: [[1n, 0n]] }
 const NO: PaperTotals = { ballots: 1, counts: [[0n, 1n]] }
 const { uuid: election } = b.aDraft()
 
-/** Closes an election with one voter on paper. The first registrar states "Yes", then the second one has "No" agreed. */
+/**
+ * Closes an election with one voter on paper. The first registrar states "Yes", then the second one has "No"
+ * agreed.
+ */
 function overrule({ chain }: DeskScene): void {
   const registrars = [b.keyOf('registrar 1'), b.keyOf('registrar 2')]
   const questions = [{ question: 'Build it?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }]

@@ -1,4 +1,6 @@
-/** What the pool does by itself about final transactions that come again, and about voters who cast too often. */
+/**
+ * What the pool does by itself about final transactions that come again, and about voters who cast too often.
+ */
 import { strict as assert } from 'node:assert'
 import { electionRecord, encodeTransaction, type Transaction } from '../../../core/ledger/index.ts'
 import { aDraft, aGenesis, aPreparation, aRoll, GENESIS_TIME } from '../../support/ledger/ledger-builders.ts'
@@ -13,7 +15,9 @@ async function offer(on: NodeChain, transaction: Transaction): Promise<string> {
   return (await on.pool.add(encodeTransaction(transaction), 'stranger', false)).code
 }
 
-/** Returns a network of version 3 in which a registrar has replaced a roll, and a chunk of the replaced one. */
+/**
+ * Returns a network of version 3 in which a registrar has replaced a roll, and a chunk of the replaced one.
+ */
 async function aReplacedRoll(
   validators: number,
 ): Promise<{ readonly network: NodeNetwork; readonly chunk: Transaction }> {
@@ -57,7 +61,10 @@ describe('the pool of a network before protocol version 4', () => {
   })
 })
 
-/** Returns a chain on which voter 0 has used up a minute. The election closes `leftMs` after this minute began. */
+/**
+ * Returns a chain on which voter 0 has used up a minute. The election closes `leftMs` after this minute
+ * began.
+ */
 async function aUsedMinute(
   protocolVersion: number,
   leftMs: number,

@@ -1,4 +1,7 @@
-/** A registrar who makes the codes tries to have another one sign for other people, or strike off other people. */
+/**
+ * A registrar who makes the codes tries to have another one sign for other people, or strike off other
+ * people.
+ */
 import { strict as assert } from 'node:assert'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -192,7 +195,10 @@ describe('the desk of a second registrar', () => {
     }, NEWEST))
 })
 
-/** Returns a function that runs `psephos roll` as the second registrar. Arguments with a line break become files. */
+/**
+ * Returns a function that runs `psephos roll` as the second registrar. Arguments with a line break become
+ * files.
+ */
 async function commandsOf({ folder, peer }: DeskScene): Promise<(...args: string[]) => Promise<CommandRun>> {
   const key = join(folder, 'plain.key')
   await saveKey(key, b.privateKeyOf('registrar 2'), 'registrar')

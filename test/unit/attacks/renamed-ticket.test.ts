@@ -22,7 +22,10 @@ describe('a desk that gives each clerk another file', () => {
     bob = await town.entry('bob', [town.ticket(0), town.ticket(4)], at(2000))
   })
 
-  /** Makes the roll from these entries of the three desks. `hash` is that of the accepted roll, if there is one. */
+  /**
+   * Makes the roll from these entries of the three desks. `hash` is that of the accepted roll, if there is
+   * one.
+   */
   const count = (held: readonly (readonly Entry[])[], hash?: string) =>
     inTemporaryDirectory(async (directory) => {
       const voters = join(directory, 'voters.csv')

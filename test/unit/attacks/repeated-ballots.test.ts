@@ -1,4 +1,7 @@
-/** Voters who vote again and again must not keep other voters of the same election out of the pool and the blocks. */
+/**
+ * Voters who vote again and again must not keep other voters of the same election out of the pool and the
+ * blocks.
+ */
 import { strict as assert } from 'node:assert'
 import { publicCredential } from '../../../core/election/index.ts'
 import {
@@ -36,7 +39,9 @@ interface Voting {
   block(ballots: number): Promise<readonly string[]>
 }
 
-/** Returns an election that is open for some minutes, in which each voter of the crowd has `final` ballots. */
+/**
+ * Returns an election that is open for some minutes, in which each voter of the crowd has `final` ballots.
+ */
 async function aVoting(minutes: number, final: number, pool: PoolOptions = {}): Promise<Voting> {
   const on = await aNodeChain({ genesis: aGenesis({ protocolVersion: NEWEST_VERSION }), pool })
   const opensAt = (Math.floor(GENESIS_TIME / MINUTE_MS) + 2) * MINUTE_MS

@@ -1,4 +1,7 @@
-/** A voter votes again and again, and a trustee without a validator has to take each replaced ballot out of the sum. */
+/**
+ * A voter votes again and again, and a trustee without a validator has to take each replaced ballot out of
+ * the sum.
+ */
 import { strict as assert } from 'node:assert'
 import { createRecount, type TallyCheck } from '../../../client/index.ts'
 import { ok, refuse, toHex, unwrap } from '../../../core/base/index.ts'

@@ -1,4 +1,7 @@
-/** A validator lists addresses with many peer ids, so that a client would take it for all the peers that it asks. */
+/**
+ * A validator lists addresses with many peer ids, so that a client would take it for all the peers that it
+ * asks.
+ */
 import { strict as assert } from 'node:assert'
 import { validatorAddresses } from '../../../client/index.ts'
 

@@ -1,4 +1,7 @@
-/** One party chooses the size of a text or list. Without the limits, these tests throw, or run for many minutes. */
+/**
+ * One party chooses the size of a text or list. Without the limits, these tests throw, or run for many
+ * minutes.
+ */
 import assert from 'node:assert/strict'
 import { zipSync } from 'fflate'
 import * as z from 'zod'

@@ -1,4 +1,7 @@
-/** An honest trustee needs longer than a turn, and another one is silent. The honest one must not lose its work. */
+/**
+ * An honest trustee needs longer than a turn, and another one is silent. The honest one must not lose its
+ * work.
+ */
 import { strict as assert } from 'node:assert'
 import { TRUSTEE_RETRY_MS } from '../../../node/limits.ts'
 import { createChainBoard } from '../../../node/trustee/board.ts'
@@ -53,7 +56,10 @@ function aSlowTrustee() {
   return { recount, shuffle, changes }
 }
 
-/** Closes an election with rankings that needs two of A, B and C. It is the turn of A, and the others are silent. */
+/**
+ * Closes an election with rankings that needs two of A, B and C. It is the turn of A, and the others are
+ * silent.
+ */
 async function aClosedElection(changes: TrusteeChanges, protocolVersion = 4) {
   const on = await aNodeChain({ genesis: aGenesis({ protocolVersion }) })
   const a = startTrusteeOn(on, 'A', changes)

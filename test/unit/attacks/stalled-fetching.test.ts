@@ -1,4 +1,6 @@
-/** One faulty validator of four decides which node gets a final block, and leaves requests for blocks open. */
+/**
+ * One faulty validator of four decides which node gets a final block, and leaves requests for blocks open.
+ */
 import { strict as assert } from 'node:assert'
 import type { Message, Signed, Statement } from '../../../consensus/index.ts'
 import { decodeMessage, encodeCertificate, encodeMessage, statementBytes } from '../../../consensus/index.ts'

@@ -68,7 +68,10 @@ async function strike(browser: Browser): Promise<string> {
   return (await browser.send('strike', { election, seen, passphrase: PASSPHRASE })).text
 }
 
-/** Returns a function that runs `psephos roll` as the second registrar. Arguments with a line break become files. */
+/**
+ * Returns a function that runs `psephos roll` as the second registrar. Arguments with a line break become
+ * files.
+ */
 async function commandsOf({ folder, peer }: DeskScene): Promise<(...args: string[]) => Promise<CommandRun>> {
   await mkdir(join(folder, 'stick'))
   const key = join(folder, 'stick/plain.key')

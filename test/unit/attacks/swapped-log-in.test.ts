@@ -1,4 +1,6 @@
-/** The third desk cheats. It gives Ada's device the token of its helper Max, or lies about an honest log-in. */
+/**
+ * The third desk cheats. It gives Ada's device the token of its helper Max, or lies about an honest log-in.
+ */
 import { strict as assert } from 'node:assert'
 import { sayEnrolledAs } from '../../../apps/cli/credentials/hand-in.ts'
 import { Book } from '../../../apps/enrolment/book.ts'

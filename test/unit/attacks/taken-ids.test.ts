@@ -1,4 +1,7 @@
-/** Another administrator sees a draft on its way, and gets a draft of its own with the same uuid into a block first. */
+/**
+ * Another administrator sees a draft on its way, and gets a draft of its own with the same uuid into a block
+ * first.
+ */
 import { strict as assert } from 'node:assert'
 import { membersAmong } from '../../../apps/desk/elections/members.ts'
 import type { NetworkCache } from '../../../apps/desk/network/network-cache.ts'

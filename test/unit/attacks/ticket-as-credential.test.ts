@@ -1,4 +1,7 @@
-/** A voter hands in a ticket as her credential, so that a strike might miss, or the station might refuse others. */
+/**
+ * A voter hands in a ticket as her credential, so that a strike might miss, or the station might refuse
+ * others.
+ */
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -117,7 +120,10 @@ async function keepRegister(folder: string): Promise<void> {
   await writeFile(join(place, 'enrolment.json'), JSON.stringify(counted))
 }
 
-/** Two registrars strike off the voters of these files, after Ada has handed in Ben's ticket. Returns the record. */
+/**
+ * Two registrars strike off the voters of these files, after Ada has handed in Ben's ticket. Returns the
+ * record.
+ */
 async function struckByCommand(files: readonly string[]): Promise<ElectionRecord> {
   const chain = tickets.aTicketChain(NEWEST_VERSION)
   openWith(chain, [tickets.ticketOf(BEN), tickets.credentialOf(BEN), tickets.credentialOf(2)])

@@ -1,4 +1,7 @@
-/** The maker of the tickets names the same people in several groups, or sends a second register for a signed roll. */
+/**
+ * The maker of the tickets names the same people in several groups, or sends a second register for a signed
+ * roll.
+ */
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'

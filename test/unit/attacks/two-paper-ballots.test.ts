@@ -29,7 +29,10 @@ const REGISTRARS = { registrars: ['registrar 1', 'registrar 2'].map(keyOf) }
 const KEY = createCredential(seededRandom('a key'))
 const TAKEN = /Ticked off: /
 
-/** Opens an election whose roll comes from an exchange. The desk knows the tickets, but not the owner of `KEY`. */
+/**
+ * Opens an election whose roll comes from an exchange. The desk knows the tickets, but not the owner of
+ * `KEY`.
+ */
 function atAStation(test: (browser: Browser, scene: DeskScene) => Promise<void>): Promise<void> {
   return atADesk(
     async (scene) => {

@@ -1,4 +1,6 @@
-/** A faulty proposer shows one validator a quorum of prepares for a block that it keeps from that validator. */
+/**
+ * A faulty proposer shows one validator a quorum of prepares for a block that it keeps from that validator.
+ */
 import { strict as assert } from 'node:assert'
 import { encodeMessage, statementBytes } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'

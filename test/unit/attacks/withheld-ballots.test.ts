@@ -37,7 +37,9 @@ describe('a ballot for an exchange that one desk alone holds', () => {
     return makeRolls(files, { voters, out: join(directory, 'roll') }, QUIET)
   }
 
-  /** Starts a desk that holds Max's entry and this file, and returns the tickets whose ballots it hands in. */
+  /**
+   * Starts a desk that holds Max's entry and this file, and returns the tickets whose ballots it hands in.
+   */
   async function castWith(
     directory: string,
     ballots: string,

@@ -1,4 +1,6 @@
-/** The judges of chaos runs, on fabricated runs: each acquits a clean one and convicts what it is there for. */
+/**
+ * The judges of chaos runs, on fabricated runs: each acquits a clean one and convicts what it is there for.
+ */
 import { strict as assert } from 'node:assert'
 import type { BlockFact, CastFact, ChainFact, Sighting, StatementFact } from '../../chaos/facts.ts'
 import { judgeAgreement, judgeDurability } from '../../chaos/judges/agreement.ts'

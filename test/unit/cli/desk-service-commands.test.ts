@@ -1,4 +1,7 @@
-/** `psephos enrolment`, from the desk's key to the roll, with three desks, a real identity provider and a network of one peer. */
+/**
+ * `psephos enrolment`, from the desk's key to the roll, with three desks, a real identity provider and a
+ * network of one peer.
+ */
 import { strict as assert } from 'node:assert'
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { inLogInTown, LOG_IN_ELECTION } from '../../support/enrolment/log-in-town.ts'
@@ -59,7 +62,9 @@ describe('psephos enrolment', () => {
         const { stdout } = await enrolment('roll', ...files.map(path), ...options)
         assert.deepEqual(JSON.parse(stdout).faults, [
           {
-            ...{ code: 'entries-missing', desk: 'registrar 2', people: ['Bo Lund'] },
+            code: 'entries-missing',
+            desk: 'registrar 2',
+            people: ['Bo Lund'],
             detail: JSON.parse(stdout).faults[0].detail,
           },
         ])

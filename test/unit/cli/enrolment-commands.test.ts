@@ -1,4 +1,7 @@
-/** Voters who make their own credentials, the registrar who collects them, and those who hand in what is not theirs. */
+/**
+ * Voters who make their own credentials, the registrar who collects them, and those who hand in what is not
+ * theirs.
+ */
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

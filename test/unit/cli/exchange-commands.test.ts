@@ -155,7 +155,10 @@ describe('psephos election draft with an exchange', () => {
         const list = commands.write('voters.csv', 'name,votes\nAda,1\nBen,5\n')
         const letters = ['--voters', list, '--out', commands.path('letters'), '--yes']
         const made = await runCommand([
-          ...['credentials', 'tickets', commands.write('show.json', piraeus.stdout), ...letters],
+          'credentials',
+          'tickets',
+          commands.write('show.json', piraeus.stdout),
+          ...letters,
         ])
         assert.equal(made.exitCode, 0, made.stderr)
         assert.match(made.stdout, /2 letters for the exchanges of election/)

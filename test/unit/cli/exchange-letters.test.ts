@@ -1,4 +1,7 @@
-/** Letters whose codes voters exchange for credentials: how they are made, what they say, and how a voter uses one. */
+/**
+ * Letters whose codes voters exchange for credentials: how they are made, what they say, and how a voter uses
+ * one.
+ */
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -82,8 +85,14 @@ describe('letters for an exchange', () => {
       writeFileSync(path('voters.csv'), `name,votes\n${rows.join('\n')}\n`)
       const generate = (...more: readonly string[]): Promise<CommandRun> =>
         runCommand([
-          ...['credentials', 'tickets', path('show.json'), '--voters', path('voters.csv')],
-          ...['--yes', '--json', ...more],
+          'credentials',
+          'tickets',
+          path('show.json'),
+          '--voters',
+          path('voters.csv'),
+          '--yes',
+          '--json',
+          ...more,
         ])
       const run = await generate('--out', path('letters'))
       assert.equal(run.exitCode, 0, run.stderr)

@@ -16,7 +16,9 @@ interface Tallied {
   readonly run: (...args: readonly string[]) => Promise<CommandRun>
 }
 
-/** Commands in a network with one tallied election that has questions of all types. Trustees 3 and 1 decrypt. */
+/**
+ * Commands in a network with one tallied election that has questions of all types. Trustees 3 and 1 decrypt.
+ */
 function withTallied(protocolVersion: number, use: (tallied: Tallied) => Promise<void>): Promise<void> {
   const chain = b.aChain(b.aGenesis({ protocolVersion }))
   const questions = [ALL_TYPES[0]!, ALL_TYPES[2]!]

@@ -1,4 +1,7 @@
-/** A voter who enrols by `psephos credentials enrol --log-in`, with desks that the test answers for, and a browser that only follows redirects. */
+/**
+ * A voter who enrols by `psephos credentials enrol --log-in`, with desks that the test answers for, and a
+ * browser that only follows redirects.
+ */
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

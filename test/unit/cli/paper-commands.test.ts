@@ -1,4 +1,6 @@
-/** Paper beside electronic ballots by commands, against peers on real connections whose chain is the test's. */
+/**
+ * Paper beside electronic ballots by commands, against peers on real connections whose chain is the test's.
+ */
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -37,7 +39,10 @@ interface Town {
 
 const KNOWN = { code: 'known', detail: '' } as const
 
-/** An open election of Ada and Ben, two of whose three registrars must agree; peers put what they take into the next block. */
+/**
+ * An open election of Ada and Ben, two of whose three registrars must agree; peers put what they take into
+ * the next block.
+ */
 function inTown(use: (town: Town) => Promise<void>, chain: TestChain = aVotersElection()): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const { networkId } = chain

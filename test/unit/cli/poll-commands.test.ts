@@ -1,4 +1,6 @@
-/** Polls over several electorates: the commands against peers on real connections, whose chain is the test's. */
+/**
+ * Polls over several electorates: the commands against peers on real connections, whose chain is the test's.
+ */
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

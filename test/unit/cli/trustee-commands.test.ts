@@ -36,7 +36,14 @@ async function withStage(use: (stage: Stage) => Promise<void>): Promise<void> {
 }
 
 const init = ({ at, genesis }: Stage, ...more: readonly string[]): readonly string[] => [
-  ...['trustee', 'init', '--home', at('notary'), '--name', NAME, '--genesis', genesis],
+  'trustee',
+  'init',
+  '--home',
+  at('notary'),
+  '--name',
+  NAME,
+  '--genesis',
+  genesis,
   ...more,
 ]
 const done = async (args: readonly string[]): Promise<Record<string, unknown> & { card: TrusteeCard }> => {
@@ -107,7 +114,11 @@ describe('psephos trustee init', () => {
       await refused('home-exists', init(stage, ...stage.home))
       assert.deepEqual(JSON.parse(readFileSync(stage.at('notary/card.json'), 'utf8')), card)
       const other = (...args: readonly string[]): readonly string[] => [
-        ...['trustee', 'init', '--home', stage.at('other'), '--unencrypted'],
+        'trustee',
+        'init',
+        '--home',
+        stage.at('other'),
+        '--unencrypted',
         ...args,
       ]
       await refused('genesis-invalid', other('--name', 'x', '--genesis', stage.at('home.txt')))
@@ -232,8 +243,16 @@ describe('psephos trustee restore', () => {
       const { file } = await aBackup(stage)
       assert.equal((await runCommand(['testnet', stage.at('rival'), '--validators', '1'])).exitCode, 0)
       const restore = (from: string, genesis: string, safe = stage.safe): readonly string[] => [
-        ...['trustee', 'restore', from, '--home', stage.at('new'), '--genesis', genesis],
-        ...['--old-is-stopped', ...stage.home, ...safe],
+        'trustee',
+        'restore',
+        from,
+        '--home',
+        stage.at('new'),
+        '--genesis',
+        genesis,
+        '--old-is-stopped',
+        ...stage.home,
+        ...safe,
       ]
       await refused('wrong-network', restore(file, stage.at('rival/genesis.json')))
       const wrong = ['--backup-passphrase-file', stage.at('home.txt')]

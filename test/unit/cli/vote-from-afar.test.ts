@@ -52,7 +52,8 @@ function tripsOfBallot(distance: Distance): Promise<number> {
 
 describe('psephos vote, far from all peers,', () => {
   it('hands the ballot to all of them after three round trips, besides that of TCP', async () => {
-    // There and back for the encryption, for the keys, and for the election with the credential. Then the ballot arrives.
+    // There and back for the encryption, for the keys, and for the election with the credential. Then the
+    // ballot arrives.
     assert.equal(await fewestTrips(7, tripsOfBallot), 7)
   })
 })

@@ -98,7 +98,7 @@ describe('a vote in words', () => {
     )
     assert.deepEqual(
       ['0', '10', '11', 'x'].map((text) => readGrade({ grades: [], most: 10 }, text)),
-      [0, 10, ...['Type a whole number from 0 to 10.', 'Type a whole number from 0 to 10.']],
+      [0, 10, 'Type a whole number from 0 to 10.', 'Type a whole number from 0 to 10.'],
     )
   })
 

@@ -32,7 +32,10 @@ interface Scene {
   readonly peer: TestPeer
 }
 
-/** A client with a peer. What the peer takes is in the next block, made while the client sleeps, from `blocksAfterMs` on. */
+/**
+ * A client with a peer. What the peer takes is in the next block, made while the client sleeps, from
+ * `blocksAfterMs` on.
+ */
 async function aScene(blocksAfterMs = 0): Promise<Scene> {
   const chain = aVotersElectionOfAllTypes()
   const { hub, transport } = await aHub()

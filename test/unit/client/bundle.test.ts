@@ -5,11 +5,16 @@ import { bundleForBrowsers, loadedFirst } from '../../support/source/bundle.ts'
 const ENTRY = { path: 'client/pages.ts' }
 /** What a page loads that dials WebSockets, compressed: a second at 2.5 Mbit/s. */
 const GZIP_BYTES_MAX = 331_000
-/** What every page loads at first, compressed. Who adds a package, or a codec that every page carries, sees it here. */
+/**
+ * What every page loads at first, compressed. Who adds a package, or a codec that every page carries, sees it
+ * here.
+ */
 const FIRST_GZIP_BYTES_MAX = 116_500
 const LOADING =
   "import * as library from './client/pages.ts'; globalThis.loaded = Object.keys(library).sort()"
-/** Roots of lists of each kind, in hexadecimal: the same text runs here and where there is nothing of Node. */
+/**
+ * Roots of lists of each kind, in hexadecimal: the same text runs here and where there is nothing of Node.
+ */
 const ROOTS = `
 import { ByteVectorType, UintNumberType } from '@chainsafe/ssz'
 import { toHex } from './base/index.ts'

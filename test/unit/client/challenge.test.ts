@@ -77,7 +77,7 @@ describe('a challenge', () => {
       const other = HONEST.slice(0, at) + (HONEST[at] === '1' ? '2' : '1') + HONEST.slice(at + 1)
       assert.notEqual(refusal(other), '', `a change at ${at} went unnoticed`)
     }
-    for (const other of [HONEST.replace('{', '{ '), ...['', '[]\n', 'null\n']])
+    for (const other of [HONEST.replace('{', '{ '), '', '[]\n', 'null\n'])
       assert.match(refusal(other), /^challenge-malformed: /)
   })
 

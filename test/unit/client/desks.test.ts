@@ -1,4 +1,7 @@
-/** How a device hands an entry in at enrolment desks that answer, refuse, lie or are dead. The desks are HTTP servers on this machine. */
+/**
+ * How a device hands an entry in at enrolment desks that answer, refuse, lie or are dead. The desks are HTTP
+ * servers on this machine.
+ */
 import { strict as assert } from 'node:assert'
 import { askStanding, handInAt, readDesk } from '../../../client/enrolment/desks.ts'
 import {

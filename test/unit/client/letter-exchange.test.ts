@@ -1,4 +1,6 @@
-/** A letter whose code a voter's device exchanges for a credential, against a peer whose chain is the test's. */
+/**
+ * A letter whose code a voter's device exchanges for a credential, against a peer whose chain is the test's.
+ */
 import { strict as assert } from 'node:assert'
 import type { Client } from '../../../client/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'

@@ -1,4 +1,7 @@
-/** The link in the QR code of a letter: what it is, and what is still understood after scanners, mail programs and people have changed it. */
+/**
+ * The link in the QR code of a letter: what it is, and what is still understood after scanners, mail programs
+ * and people have changed it.
+ */
 import { strict as assert } from 'node:assert'
 import { letterLink, parseLetterLink, parsePageAddress } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'

@@ -1,4 +1,7 @@
-/** What a voter's device makes for an election whose voters enrol with a log-in, and which exchanges it trusts. */
+/**
+ * What a voter's device makes for an election whose voters enrol with a log-in, and which exchanges it
+ * trusts.
+ */
 import { strict as assert } from 'node:assert'
 import type { HandedTicket, PreparedLogIn } from '../../../client/index.ts'
 import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'

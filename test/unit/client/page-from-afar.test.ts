@@ -10,7 +10,10 @@ import { type Distance, fewestTrips } from '../../support/network/far-away.ts'
 
 const PEERS = 4
 
-/** Does what a page does: shows the election, and casts the ballot. Returns the trips until the ballot has arrived at all nodes. */
+/**
+ * Does what a page does: shows the election, and casts the ballot. Returns the trips until the ballot has
+ * arrived at all nodes.
+ */
 async function tripsOfBallot(distance: Distance): Promise<number> {
   const chain = aVotersElection()
   const trips: number[] = []

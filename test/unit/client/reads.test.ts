@@ -43,7 +43,9 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 
-/** A client of peers that each hold a view and lie as they are told; the chain's network has four validators. */
+/**
+ * A client of peers that each hold a view and lie as they are told; the chain's network has four validators.
+ */
 async function aClient(
   chain: TestChain,
   peers: readonly { readonly view: View; readonly lies?: Lies }[],

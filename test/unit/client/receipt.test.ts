@@ -82,7 +82,9 @@ function refusal(receipt: string, trust: Trust): string {
   return verified.ok ? '' : verified.error.code
 }
 
-/** A later head, by another set of validators, under which the chain's state is certified, and the way there. */
+/**
+ * A later head, by another set of validators, under which the chain's state is certified, and the way there.
+ */
 function anotherSet({ chain }: Cast) {
   const names = (first: number): readonly string[] => validatorNames(4, first)
   const [old, fresh] = [names(1), names(5)]
@@ -156,7 +158,11 @@ describe('receipts', () => {
       ...Object.keys(fields).map((key) => withFields(receipt, { [key]: undefined })),
       withFields(receipt, { more: 1 }),
       `${JSON.stringify(Object.fromEntries(Object.entries(fields).reverse()))}\n`,
-      ...['', '{', '[]\n', 'null\n', '"receipt"\n'],
+      '',
+      '{',
+      '[]\n',
+      'null\n',
+      '"receipt"\n',
     ]
     for (const other of others) assert.equal(refusal(other, trust), 'receipt-malformed', other.slice(0, 80))
   })

@@ -1,4 +1,7 @@
-/** The records of elections that tests have run: every act, in order, and no peer that leaves one out unnoticed. */
+/**
+ * The records of elections that tests have run: every act, in order, and no peer that leaves one out
+ * unnoticed.
+ */
 import { strict as assert } from 'node:assert'
 import type { Client, ElectionRecords } from '../../../client/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'

@@ -49,7 +49,8 @@ describe('a voter who is far from all peers', () => {
   it('asks again before the first answer is there, on another continent', async () => {
     const network = await aSlowNetwork(aVotersElection(), { finalAfterMs: 300, roundTripMs: 600 })
     const { ms, asked } = await network.run(vote)
-    // Final 600 ms after it was sent. The next question leaves at most 250 ms later, and its answer takes half a round trip.
+    // Final 600 ms after it was sent. The next question leaves at most 250 ms later, and its answer takes
+    // half a round trip.
     assert.ok(ms <= 2 * 600 + 600 + 250 + 600, `${ms} ms`)
     assert.ok(asked.filter(({ protocol }) => protocol === 'ballot').length <= 2 + 4)
   })

@@ -28,7 +28,10 @@ import { aClientOf } from '../../support/liars/scene.ts'
 
 type Strike = TransactionOf<'ticketStrike'>
 
-/** A closed election in which two voters of four were struck off by their tickets; by lists that validators took unseen, if they are changed. */
+/**
+ * A closed election in which two voters of four were struck off by their tickets; by lists that validators
+ * took unseen, if they are changed.
+ */
 function aClosedElection(change: (strike: Strike) => Strike = (same) => same): TestChain {
   const chain = anExchangedElection({ voters: 4 })
   openElection(chain)

@@ -19,7 +19,10 @@ import { aClientOf } from '../../support/liars/scene.ts'
 
 type Strike = TransactionOf<'rollStrike'>
 
-/** A closed election in which one voter of three, who had voted twice, was struck off; by lists that validators took unseen, where they are changed. */
+/**
+ * A closed election in which one voter of three, who had voted twice, was struck off; by lists that
+ * validators took unseen, where they are changed.
+ */
 function aClosedElection(change: (strike: Strike) => Strike = (same) => same): {
   readonly chain: TestChain
   readonly uuid: string

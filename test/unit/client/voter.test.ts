@@ -55,7 +55,9 @@ interface Scene {
   readonly close: () => Promise<void>
 }
 
-/** Peers that take ballots; whenever the client sleeps, a block is made of what the peers of `honest` took. */
+/**
+ * Peers that take ballots; whenever the client sleeps, a block is made of what the peers of `honest` took.
+ */
 async function aScene(options: {
   readonly lies: readonly Lies[]
   /** By index: whose ballots get into blocks. */

@@ -243,7 +243,8 @@ describe('a round change', () => {
   })
 
   it('[R5] [R19] that came from far above serves the proposer of that round once we are there', () => {
-    // Validator 3 proposes round 43 of height 4; when the first round change comes, that is far above the window.
+    // Validator 3 proposes round 43 of height 4; when the first round change comes, that is far above the
+    // window.
     const { effects } = run(
       h.start,
       { type: 'work' },

@@ -11,7 +11,10 @@ import {
 } from '../../../core/crypto/ccm/index.ts'
 import { seeded } from '../../support/election/builders.ts'
 
-/** RFC 3610, section 8: the packet vectors with a tag of 8 bytes. Key, nonce, associated data, message, result. */
+/**
+ * RFC 3610, section 8: the packet vectors with a tag of 8 bytes. Key, nonce, associated data, message,
+ * result.
+ */
 const KEY_1 = 'c0c1c2c3c4c5c6c7c8c9cacbcccdcecf'
 const KEY_13 = 'd7828d13b2b0bdc325a76236df93cc6b'
 const RFC_3610: readonly (readonly [number, string, string, string, string, string])[] = [

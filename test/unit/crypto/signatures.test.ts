@@ -86,8 +86,9 @@ const challengeOf = (r: Uint8Array, a: Uint8Array, m: Uint8Array): bigint =>
   BigInt(`0x${Buffer.from(sha512(concat(r, a, m)).reverse()).toString('hex')}`) % ORDER
 
 /**
- * A signature by someone who knows a in A = [a]B + T and r in R = [r]B + U for any T, U of small order and any bytes that write
- * them: S = r + k a. `want` says of the challenge k and message whether to take it (messages are tried in turn).
+ * A signature by someone who knows a in A = [a]B + T and r in R = [r]B + U for any T, U of small order and
+ * any bytes that write them: S = r + k a. `want` says of the challenge k and message whether to take it
+ * (messages are tried in turn).
  */
 function crafted(
   name: string,

@@ -45,7 +45,8 @@ describe('the weights of equations', () => {
   })
 
   it('are so many that none has a probability of 2^-130, with the bias of their drawing', () => {
-    // The signs of the highest digit come to the same. Of 2^24 numbers, those that give one of m places and digits are at most 1 + 2^24 / m.
+    // The signs of the highest digit come to the same. Of 2^24 numbers, those that give one of m places and
+    // digits are at most 1 + 2^24 / m.
     let probability = 2 / Number(ways(PLACES, DIGITS)) / VALUES ** DIGITS
     for (let i = 0; i < DIGITS; i++) probability *= 1 + ((PLACES - i) * VALUES) / 2 ** 24
     assert.ok(probability < 2 ** -130)

@@ -76,7 +76,10 @@ describe('the typed totals of paper ballots', () => {
 
 const CLOSING = { registrars: [keyOf('registrar 1'), keyOf('registrar 2')], questions: QUESTIONS }
 
-/** An election that has closed, with an electronic ballot and two voters on paper; and the files of a registrar's desk. */
+/**
+ * An election that has closed, with an electronic ballot and two voters on paper; and the files of a
+ * registrar's desk.
+ */
 async function aClosedElection({ chain, folder }: DeskScene, struck: readonly number[]): Promise<string> {
   const election = anOpenElection(chain, {
     draft: { ...CLOSING, mandatoryTrustees: [aTrustee('trustee 1')] },
@@ -312,7 +315,12 @@ async function checkZip(reply: Awaited<ReturnType<Browser['open']>>, own: string
   assert.match(reply.headers['content-disposition'] ?? '', /^attachment; filename="election-[\d-]+\.zip"$/)
   const files = unzipSync(new Uint8Array(reply.bytes))
   assert.deepEqual(Object.keys(files).sort(), [
-    ...['README.txt', 'election.bel', 'genesis.json', 'report.html', 'result.xlsx', 'roll.json'],
+    'README.txt',
+    'election.bel',
+    'genesis.json',
+    'report.html',
+    'result.xlsx',
+    'roll.json',
   ])
   assert.deepEqual(Buffer.from(files['election.bel']!), readFileSync(join(own, 'election.bel')))
   const [sheet] = unwrap(readList(files['result.xlsx']!)).sheets

@@ -83,7 +83,8 @@ describe('writing a draft at the desk', () => {
       assert.match(few.text, /needs at least two grades/)
       await browser.send('draft', { ...formFields(few.text), 'grades-1': 'Good\n\n Bad ', does: 'save' })
       assert.deepEqual(draftIn(scene, grades.election).questions[0], {
-        ...{ ...question, question: WRITTEN['question-1'] ?? 'Who?' },
+        ...question,
+        question: WRITTEN['question-1'] ?? 'Who?',
         method: 'majority-judgment',
         grades: ['Good', 'Bad'],
       })

@@ -23,7 +23,10 @@ describe('the letters of a desk', () => {
         writeFile(
           draft,
           JSON.stringify({
-            ...{ uuid: UUID, name, opensAt: '2030-05-02T08:00:00Z', closesAt: '2030-05-03T08:00:00Z' },
+            uuid: UUID,
+            name,
+            opensAt: '2030-05-02T08:00:00Z',
+            closesAt: '2030-05-03T08:00:00Z',
             questions: [{ question: 'Built?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }],
           }),
         )

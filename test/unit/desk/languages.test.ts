@@ -10,10 +10,16 @@ import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
 
 const FACTS = { election: 'ELECTION', opens: 'OPENS', closes: 'CLOSES', page: 'PAGE', contact: 'CONTACT' }
 
-/** An argument that is a number, a name and the facts of an e-mail, because texts do not say which one they take. */
+/**
+ * An argument that is a number, a name and the facts of an e-mail, because texts do not say which one they
+ * take.
+ */
 const argument = (number: number): unknown => Object.assign(Object(String(number)), FACTS)
 
-/** Numbers that need the general form of a word in all languages, and those that often have a form of their own. */
+/**
+ * Numbers that need the general form of a word in all languages, and those that often have a form of their
+ * own.
+ */
 const COUNTS = [
   [125, 126, 127, 128, 129],
   [1, 2, 1, 2, 1],

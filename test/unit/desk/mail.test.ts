@@ -1,4 +1,7 @@
-/** E-mails to voters at the desk, through a real mail server: test, text, example, sending, and what became of them. */
+/**
+ * E-mails to voters at the desk, through a real mail server: test, text, example, sending, and what became of
+ * them.
+ */
 import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -136,7 +139,8 @@ describe('e-mails at the desk', () => {
     withMail(
       LIST,
       {
-        ...{ authOptional: false, allowInsecureAuth: true },
+        authOptional: false,
+        allowInsecureAuth: true,
         onAuth: ({ password }, _session, done) =>
           password === 'green pears' ? done(null, { user: 'desk' }) : done(refusal(535, 'wrong')),
       },

@@ -24,7 +24,10 @@ import {
 
 const DRAFT = aDraft({
   registrars: [keyOf('registrar 1')],
-  ...{ mandatoryTrustees: [], trustees: [aTrustee('trustee 1')], registrarThreshold: 1, trusteeThreshold: 1 },
+  mandatoryTrustees: [],
+  trustees: [aTrustee('trustee 1')],
+  registrarThreshold: 1,
+  trusteeThreshold: 1,
   closesAt: Date.now() + 300_000,
 })
 const { uuid: election } = DRAFT
@@ -37,7 +40,8 @@ async function anOpenElection(
   const preparation = aPreparation(chain.networkId, DRAFT, aRoll(1))
   extend(chain, [preparation.draft])
   const brought = await browser.send('voters', {
-    ...{ election, does: 'bring' },
+    election,
+    does: 'bring',
     list: Buffer.from(list),
   })
   const seen = /name="seen" value="(\w+)"/.exec(brought.text)?.[1] ?? ''

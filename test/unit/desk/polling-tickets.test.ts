@@ -1,4 +1,7 @@
-/** Voters on paper at the desk of an election whose roll comes from an exchange: the desk knows their tickets, and nobody knows their credentials. */
+/**
+ * Voters on paper at the desk of an election whose roll comes from an exchange: the desk knows their tickets,
+ * and nobody knows their credentials.
+ */
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -22,7 +25,10 @@ import {
 const PEOPLE = ['Ada', 'Ben', 'Cy']
 const REGISTRARS = { registrars: ['registrar 1', 'registrar 2'].map(keyOf) }
 
-/** Holds the exchange and opens the election. The desk has the register of the exchange, as it is made from the evidence of enrolment desks. */
+/**
+ * Holds the exchange and opens the election. The desk has the register of the exchange, as it is made from
+ * the evidence of enrolment desks.
+ */
 async function anOpenVote({ chain, folder }: DeskScene): Promise<void> {
   const credentials = holdExchange(chain, { voters: PEOPLE.length, draft: REGISTRARS })
   // Clients believe a block that is a little ahead of their clock.

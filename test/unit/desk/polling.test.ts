@@ -26,7 +26,9 @@ import {
 const DRAFT = aDraft({
   name: 'The <b>bridge</b>',
   registrars: [keyOf('registrar 1'), keyOf('registrar 2')],
-  ...{ mandatoryTrustees: [], trustees: [aTrustee('trustee 1')], trusteeThreshold: 1 },
+  mandatoryTrustees: [],
+  trustees: [aTrustee('trustee 1')],
+  trusteeThreshold: 1,
   // Clients believe a block that is a little ahead of their clock.
   closesAt: Date.now() + 300_000,
 })
@@ -35,8 +37,9 @@ const LIST =
   'Name;Number;Street\nAda Müller;11;Main Street 1\nAda Müller;12;Harbour 2\nBen;13;Hill 3\nCy;14;Hill 3\n=Dora();15;Hill 4\n'
 
 /**
- * Opens an election whose voters have codes from this desk. Returns a function that casts the ballot of a voter, by the place in the list. The desk remembers for a moment
- * what it has read, so it is restarted after a change of the chain.
+ * Opens an election whose voters have codes from this desk. Returns a function that casts the ballot of a
+ * voter, by the place in the list. The desk remembers for a moment what it has read, so it is restarted after
+ * a change of the chain.
  */
 async function anOpenVote({ browser, chain, folder }: DeskScene): Promise<(voter: number) => void> {
   const preparation = aPreparation(chain.networkId, DRAFT, aRoll(1))
@@ -145,7 +148,8 @@ describe('the desk while people vote', () => {
       )
 
       const brought = await browser.send('paper', {
-        ...{ election, does: 'bring' },
+        election,
+        does: 'bring',
         list: Buffer.from('Name;Number\nCy;\nAda Müller;12\nAda Müller;99\nBenn;\n'),
       })
       assert.match(
@@ -216,7 +220,8 @@ describe('the desk while people vote', () => {
         const lineOf = (voter: number): string => `Ada,Hill 3,${toHex(publicCredential(secretOf(voter)))}`
         const take = (...lines: readonly string[]): ReturnType<Browser['send']> =>
           browser.send('paper', {
-            ...{ election, does: 'take-over' },
+            election,
+            does: 'take-over',
             file: Buffer.from(['name,about,credential', ...lines].join('\n')),
           })
         assert.match((await take('Ada,Hill 3,secret')).text, /not a file with voters on paper/)

@@ -1,4 +1,6 @@
-/** What there is to do for an election, on the way from the draft to the result, with records of the ledger. */
+/**
+ * What there is to do for an election, on the way from the draft to the result, with records of the ledger.
+ */
 import { strict as assert } from 'node:assert'
 import { awaitedHtml } from '../../../apps/desk/elections/tasks-page.ts'
 import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/tasks/index.ts'
@@ -69,10 +71,17 @@ describe('the tasks of an election', () => {
 
     extend(chain, [draft])
     assert.deepEqual(linesOf(aSituation(chain, { voters: 3 })), [
-      ...['draft: done', 'publish: done', 'voters: done', 'codes: todo', 'signatures: blocked no-codes'],
-      ...['key: awaited 2 validator 1 validator 2', 'letters: blocked no-codes'],
-      ...['mail: blocked no-codes', 'voting: blocked not-ready'],
-      ...['result: blocked not-closed', 'put-away: blocked not-closed'],
+      'draft: done',
+      'publish: done',
+      'voters: done',
+      'codes: todo',
+      'signatures: blocked no-codes',
+      'key: awaited 2 validator 1 validator 2',
+      'letters: blocked no-codes',
+      'mail: blocked no-codes',
+      'voting: blocked not-ready',
+      'result: blocked not-closed',
+      'put-away: blocked not-closed',
     ])
 
     extend(chain, [...keys, ...chunks, signatures[0]!])

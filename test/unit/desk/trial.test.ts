@@ -1,4 +1,6 @@
-/** The preview and the trial run of a draft: what the desk serves for them, and the stand-in for the client. */
+/**
+ * The preview and the trial run of a draft: what the desk serves for them, and the stand-in for the client.
+ */
 import { strict as assert } from 'node:assert'
 import { TEXTS } from '../../../apps/desk/texts/en.ts'
 import { TRIAL_CODE, trialElection } from '../../../apps/desk/trial/draft.ts'

@@ -22,8 +22,11 @@ import { anXlsx } from '../../support/office/workbooks.ts'
 const DRAFT = aDraft({
   name: 'The bridge',
   registrars: [keyOf('registrar 1'), keyOf('registrar 2')],
-  ...{ mandatoryTrustees: [], trustees: [aTrustee('trustee 1')], trusteeThreshold: 1 },
-  ...{ opensAt: Date.now() + 1e9, closesAt: Date.now() + 2e9 },
+  mandatoryTrustees: [],
+  trustees: [aTrustee('trustee 1')],
+  trusteeThreshold: 1,
+  opensAt: Date.now() + 1e9,
+  closesAt: Date.now() + 2e9,
 })
 const { uuid: election } = DRAFT
 const LIST = 'Name;Street;City\nAda Müller;Main Street 1;Athens\nBen;Harbour 2;Piraeus\nCy;Hill 3;Athens\n'
@@ -125,7 +128,8 @@ describe('the list of voters at the desk', () => {
       weight = 1n,
       id?: string,
     ): { name: string; weight: bigint; id?: string } => ({
-      ...{ name, weight },
+      name,
+      weight,
       ...(id !== undefined && { id }),
     })
     assert.deepEqual(

@@ -1,4 +1,7 @@
-/** Forms that are saved in two windows: what the first one has saved is only replaced when the clerk knows of it. */
+/**
+ * Forms that are saved in two windows: what the first one has saved is only replaced when the clerk knows of
+ * it.
+ */
 import { strict as assert } from 'node:assert'
 import type { Browser } from '../../support/desk/desk.ts'
 import { ELECTION as election, settingsOf, withMail } from '../../support/desk/mail-desk.ts'

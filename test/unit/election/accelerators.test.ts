@@ -108,7 +108,8 @@ describe('an accelerator', () => {
       ],
     ])
       assert.equal(anAcceleratedBallot(election, alice, answers).accelerator.length, bytes)
-    // 1 credential, 1 signature, 6 ciphertexts with two branches each, 2 and 3 overall branches, 2 blank ones.
+    // 1 credential, 1 signature, 6 ciphertexts with two branches each, 2 and 3 overall branches, 2 blank
+    // ones.
     assert.equal(bytes, (2 + 6 * 2 + (6 * 2 + 2 + 3 + 2) * 2) * COORDINATES_BYTES)
   })
 

@@ -1,6 +1,6 @@
 /**
- * The key ceremony in an archive that our own ledger made, tampered with: in each test something is changed and all hashes are made
- * right again. The audit refuses it and names the member.
+ * The key ceremony in an archive that our own ledger made, tampered with: in each test something is changed
+ * and all hashes are made right again. The audit refuses it and names the member.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'

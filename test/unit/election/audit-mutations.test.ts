@@ -1,10 +1,10 @@
 /**
- * Every field of an archive, of the official tool's or of our own ledger's, changed or left out, one at a time, with all hashes made
- * right again: the audit refuses each.
+ * Every field of an archive, of the official tool's or of our own ledger's, changed or left out, one at a
+ * time, with all hashes made right again: the audit refuses each.
  *
- * By default one file of each kind (one ballot, one decryption, one event of each type), one change a field (for a point in
- * turn a digit or another point of the group) and a part of the fields a fixture; with AUDIT_MUTATIONS=all everything (some
- * minutes).
+ * By default one file of each kind (one ballot, one decryption, one event of each type), one change a field
+ * (for a point in turn a digit or another point of the group) and a part of the fields a fixture; with
+ * AUDIT_MUTATIONS=all everything (some minutes).
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
@@ -52,7 +52,10 @@ function changesOf({ path, value }: Leaf): readonly unknown[] {
 const HASHES = ['parent', 'payload', 'election', 'trustees', 'credentials', 'encrypted_tally']
 const isHash = (path: Leaf['path']): boolean => HASHES.includes(String(path.at(-1)))
 
-/** The text with another last character of the same kind (in base64 the last one has spare bits, so the one before). */
+/**
+ * The text with another last character of the same kind (in base64 the last one has spare bits, so the one
+ * before).
+ */
 function otherDigit(text: string): string {
   const at = text.length === 43 ? 41 : text.length - 1
   const digit = text[at] === '1' ? '2' : '1'
@@ -98,7 +101,9 @@ function chosenFiles(files: readonly LooseFile[]): readonly number[] {
   return [...files.keys()].filter((file) => ALL || kinds.indexOf(kinds[file]!) === file)
 }
 
-/** One in `every`, others for each fixture, one alternative each: the fixtures have the same kinds of fields. */
+/**
+ * One in `every`, others for each fixture, one alternative each: the fixtures have the same kinds of fields.
+ */
 function share(
   mutations: readonly (readonly Mutation[])[],
   fixture: number,

@@ -1,6 +1,6 @@
 /**
- * The audit of lists, rankings and grades: what it accepts besides the official tool's archives, and what it refuses although that tool accepts it. All hashes are
- * made right again after each change.
+ * The audit of lists, rankings and grades: what it accepts besides the official tool's archives, and what it
+ * refuses although that tool accepts it. All hashes are made right again after each change.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'

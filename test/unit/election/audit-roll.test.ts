@@ -1,4 +1,7 @@
-/** An audit reads the roll of an archive piece by piece. These tests check what it refuses there, and which voter it finds for each ballot. */
+/**
+ * An audit reads the roll of an archive piece by piece. These tests check what it refuses there, and which
+ * voter it finds for each ballot.
+ */
 import { strict as assert } from 'node:assert'
 import { toHex, utf8 } from '../../../core/base/index.ts'
 import { findBadCredential } from '../../../core/election/audit/index.ts'

@@ -57,15 +57,18 @@ const codeOf = (cast: Ballot, board: Election = election): string => {
 }
 
 describe('T01 weak Fiat-Shamir', () => {
-  /** A verifier that binds key and credential but not the ciphertext: Helios before 2012 in Belenios' clothes. */
+  /**
+   * A verifier that binds key and credential but not the ciphertext: Helios before 2012 in Belenios' clothes.
+   */
   const weakText = (s0: string): string => `prove|${s0}|`
   const key = yesOrNo.publicKey
   const voter = aVoter(yesOrNo, 'mallory')
   const s0 = ballotText(yesOrNo.fingerprint, toHex(voter.publicCredential))
 
   /**
-   * Commitments first: A_j = g^a_j, B_j = y^a_j g^b_j. Their hash h is then known before the plaintext m is chosen, as a root of
-   * b_0 / m + b_1 / (m - 1) = h, and the challenges c_0 = b_0 / m, c_1 = b_1 / (m - 1) add up to h.
+   * Commitments first: A_j = g^a_j, B_j = y^a_j g^b_j. Their hash h is then known before the plaintext m is
+   * chosen, as a root of b_0 / m + b_1 / (m - 1) = h, and the challenges c_0 = b_0 / m, c_1 = b_1 / (m - 1)
+   * add up to h.
    */
   function forge(): {
     alpha: Point

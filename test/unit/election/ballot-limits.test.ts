@@ -50,7 +50,8 @@ const survives = (ballot: Ballot): boolean => {
   return ballotJson(unwrap(parseBallot(json))) === json
 }
 const isRefused = (ballot: Ballot): boolean => {
-  // The compact form of what exceeds its lists cannot even be written by some encoders; ours writes it and refuses to read.
+  // The compact form of what exceeds its lists cannot even be written by some encoders; ours writes it and
+  // refuses to read.
   return !parseBallot(ballotJson(ballot)).ok && !decodeBallot(encodeBallot(ballot)).ok
 }
 

@@ -1,4 +1,7 @@
-/** The compact forms of what a ceremony's members send: one a value, and nothing in them can be changed unnoticed. */
+/**
+ * The compact forms of what a ceremony's members send: one a value, and nothing in them can be changed
+ * unnoticed.
+ */
 import { strict as assert } from 'node:assert'
 import { concat, type Result, toBigEndian, toHex, unwrap } from '../../../core/base/index.ts'
 import { modOrder, ORDER } from '../../../core/crypto/index.ts'

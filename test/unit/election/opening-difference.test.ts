@@ -1,4 +1,7 @@
-/** What a voter is told about a device that encrypted something else than it was asked for, in questions of all types. */
+/**
+ * What a voter is told about a device that encrypted something else than it was asked for, in questions of
+ * all types.
+ */
 import { strict as assert } from 'node:assert'
 import { bigEndian, toBigEndian, unwrap } from '../../../core/base/index.ts'
 import { decodePoint, encodePoint } from '../../../core/crypto/index.ts'

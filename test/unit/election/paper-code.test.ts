@@ -1,4 +1,6 @@
-/** Codes with which voters give up their credential to vote on paper, and the bytes that their proof covers. */
+/**
+ * Codes with which voters give up their credential to vote on paper, and the bytes that their proof covers.
+ */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { unwrap } from '../../../core/base/index.ts'

@@ -1,4 +1,7 @@
-/** Shuffles and their proofs. The tests with the official tool show that both sides understand them in the same way. */
+/**
+ * Shuffles and their proofs. The tests with the official tool show that both sides understand them in the
+ * same way.
+ */
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../core/base/index.ts'
 import { decodePoint, encodePoints, GENERATOR, modOrder, multiply } from '../../../core/crypto/index.ts'

@@ -1,4 +1,6 @@
-/** A ballot with bytes that are not a point must not change the verdict on ballots that are verified with it. */
+/**
+ * A ballot with bytes that are not a point must not change the verdict on ballots that are verified with it.
+ */
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, hashToScalar, multiply } from '../../../core/crypto/index.ts'
@@ -29,7 +31,9 @@ function aSpoilingBallot(): Ballot {
   return signedBy(withAnswer(aBallot(election, mallory), 0, answer), mallory.secret)
 }
 
-/** A signed ballot with a thousand votes. Its challenges are right if its sum and all commitments are (0, 0). */
+/**
+ * A signed ballot with a thousand votes. Its challenges are right if its sum and all commitments are (0, 0).
+ */
 function aForgedBallot(): Ballot {
   const alpha = encodePoint(GENERATOR)
   const beta = encodePoint(election.publicKey.add(multiply(GENERATOR, 1000n)))

@@ -108,7 +108,8 @@ describe('the limits of tallies', () => {
   })
 
   it('fit the largest threshold parameters into the JSON of trustees', () => {
-    // 256 members with 64 coefficients each, by the lengths of their texts: no ceremony of that size is run here.
+    // 256 members with 64 coefficients each, by the lengths of their texts: no ceremony of that size is run
+    // here.
     const member = JSON.stringify(
       JSON.stringify({ coefexps: Array.from({ length: 64 }, () => '0'.repeat(64)) }),
     ).length

@@ -10,7 +10,10 @@ function numbers(seed: number): (max: number) => number {
   }
 }
 
-/** Tries all ways of voting for one of two answers, voter by voter, and counts the votes that the total shows with a certainty of 95 percent. */
+/**
+ * Tries all ways of voting for one of two answers, voter by voter, and counts the votes that the total shows
+ * with a certainty of 95 percent.
+ */
 function byBruteForce(weights: readonly number[]): number {
   const explanations = new Map<number, number[]>()
   for (let way = 0; way < 2 ** weights.length; way++) {

@@ -78,7 +78,9 @@ describe('an enrolment desk', () => {
     assert.equal(notice.provider, 'The town account')
     assert.deepEqual(notice.desks, [desk.address])
     const facts = {
-      ...{ network: notice.network, election: DESK_ELECTION, tickets: entry.tickets },
+      network: notice.network,
+      election: DESK_ELECTION,
+      tickets: entry.tickets,
       registrars: [notice.key.registrar],
     }
     assert.equal(receiptProblem(json as EntryReceipt, facts), undefined)
@@ -105,8 +107,13 @@ describe('an enrolment desk', () => {
 
   it('returns only to pages of its settings, and to programs on the own machine', async () => {
     for (const to of [
-      ...['https://evil.example/', 'http://vote.athens.example/', 'https://vote.athens.example/other'],
-      ...['http://127.0.0.1.evil.example:80/', 'https://x@vote.athens.example/', 'javascript:1', ''],
+      'https://evil.example/',
+      'http://vote.athens.example/',
+      'https://vote.athens.example/other',
+      'http://127.0.0.1.evil.example:80/',
+      'https://x@vote.athens.example/',
+      'javascript:1',
+      '',
     ]) {
       const query = new URLSearchParams({ nonce: 'a'.repeat(64), return: to })
       const answer = await fetch(`${desk.address}log-in?${query}`, { redirect: 'manual' })

@@ -79,7 +79,10 @@ function withExchanges(
     }
     const open = async (): Promise<TestDesk> =>
       anEnrolmentDesk({
-        ...{ provider, voters: VOTERS, exchanges, network: toHex(chain.networkId) },
+        provider,
+        voters: VOTERS,
+        exchanges,
+        network: toHex(chain.networkId),
         settings: { election: ENROLLED.uuid },
         dependencies: { casting, database: await openLevelDatabase(join(directory, 'entries')) },
       })

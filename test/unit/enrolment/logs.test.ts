@@ -43,7 +43,8 @@ describe('an enrolment desk', () => {
   }
   const post = async (desk: TestDesk, body: unknown): Promise<number> => {
     const answer = await fetch(`${desk.address}entries`, {
-      ...{ method: 'POST', body: JSON.stringify(body) },
+      method: 'POST',
+      body: JSON.stringify(body),
       headers: { 'user-agent': 'Mozilla/5.0' },
     })
     await answer.text()
@@ -60,7 +61,9 @@ describe('an enrolment desk', () => {
       Object.assign(keeping, { [name]: database[name].bind(database) })
     const open = (): Promise<TestDesk> =>
       anEnrolmentDesk({
-        ...{ provider, voters: VOTERS, settings: { confirmation: confirmation() } },
+        provider,
+        voters: VOTERS,
+        settings: { confirmation: confirmation() },
         dependencies: { database: keeping },
       })
     await mails.stop()
@@ -94,7 +97,9 @@ describe('an enrolment desk', () => {
     }
     let now = Date.now()
     const desk = await anEnrolmentDesk({
-      ...{ provider, voters: VOTERS, settings: { confirmation: confirmation() } },
+      provider,
+      voters: VOTERS,
+      settings: { confirmation: confirmation() },
       dependencies: { database, now: () => now },
     })
     const nonce = 'ab'.repeat(32)
@@ -139,6 +144,8 @@ describe('an enrolment desk', () => {
   })
 
   const claimsOf = ({ nonce }: LoggedVoter): Readonly<Record<string, unknown>> => ({
-    ...{ email: 'ada@athens.example', aud: 'desk-1', nonce },
+    email: 'ada@athens.example',
+    aud: 'desk-1',
+    nonce,
   })
 })

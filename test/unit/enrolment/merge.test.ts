@@ -25,9 +25,15 @@ const VOTERS = unwrap(
 )
 const NETWORK = toHex(systemRandom(32))
 const TERMS: Terms = {
-  ...{ network: NETWORK, election: DESK_ELECTION, opensAt: 1_000_000, closesAt: 9_000_000 },
-  ...{ issuer: 'https://login.example/', audiences: ['a', 'b', 'c'], acr: [] },
-  ...{ person: { email: 'email' }, exchanges: [] },
+  network: NETWORK,
+  election: DESK_ELECTION,
+  opensAt: 1_000_000,
+  closesAt: 9_000_000,
+  issuer: 'https://login.example/',
+  audiences: ['a', 'b', 'c'],
+  acr: [],
+  person: { email: 'email' },
+  exchanges: [],
 }
 
 /** A provider's key, and a function that signs log-ins with it. */

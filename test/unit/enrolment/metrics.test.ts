@@ -17,7 +17,8 @@ describe('the metrics of an enrolment desk', () => {
     let now = Date.parse('2027-04-01T10:00:00Z')
     const [port = 0] = await freePorts(1)
     const desk = await anEnrolmentDesk({
-      ...{ provider, voters: 'name,email\nAda,ada@x.example\nBen,ben@x.example\n' },
+      provider,
+      voters: 'name,email\nAda,ada@x.example\nBen,ben@x.example\n',
       settings: { metrics: `127.0.0.1:${port}`, opensAt: now - 1, closesAt: now + 2 * DAY_MS },
       dependencies: { database: memoryDatabase(), now: () => now },
     })

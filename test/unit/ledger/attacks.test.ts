@@ -44,7 +44,10 @@ import { assertLastRefused, forgedBlock } from '../../support/ledger/refusals.ts
 const YES = [[1, 0]]
 const NO = [[0, 1]]
 
-/** Asserts that the pool, the proposer and every validator refuse a transaction, and that nothing has happened. */
+/**
+ * Asserts that the pool, the proposer and every validator refuse a transaction, and that nothing has
+ * happened.
+ */
 function assertRefused(chain: TestChain, transaction: Transaction, code: RejectionCode): void {
   const checked = checkTransaction(chain.state, transaction, chain.state.head.time + 1)
   const refused = checked.ok ? verifyTransaction(chain.state, transaction) : checked
@@ -70,7 +73,8 @@ describe('attacks on ballots', () => {
     const election = beleniosOf(chain, uuid)
     assertRefused(chain, cast(forgedBallot(aBallot(election, 0))), 'ballot-invalid')
 
-    // One bad ballot among good ones: the whole block is refused, though the proposer's header fits it exactly.
+    // One bad ballot among good ones: the whole block is refused, though the proposer's header fits it
+    // exactly.
     const good = [1, 2].map((voter) => cast(aBallot(election, voter)))
     const mixed = [...good, cast(forgedBallot(aBallot(election, 0)))]
     const block = forgedBlock(chain, mixed)

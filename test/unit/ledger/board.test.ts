@@ -68,10 +68,13 @@ describe('the board of an election', () => {
       boards.at(-1)!.flatMap(({ kind, json }) => (kind === 'event' ? [JSON.parse(json).type] : [])),
       [
         'Setup',
-        ...['Ballot', 'Ballot', 'Ballot'],
+        'Ballot',
+        'Ballot',
+        'Ballot',
         'EndBallots',
         'EncryptedTally',
-        ...['PartialDecryption', 'PartialDecryption'],
+        'PartialDecryption',
+        'PartialDecryption',
         'Result',
       ],
     )

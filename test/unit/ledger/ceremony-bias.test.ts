@@ -1,9 +1,10 @@
 /**
- * How far a dealer who reveals last can choose the election key (T17; Gennaro and others, 1999). The ledger's own state machine and
- * commitment, with polynomials of one coefficient and without signatures, so that hundreds of ceremonies can be counted.
+ * How far a dealer who reveals last can choose the election key (T17; Gennaro and others, 1999). The ledger's
+ * own state machine and commitment, with polynomials of one coefficient and without signatures, so that
+ * hundreds of ceremonies can be counted.
  *
- * The dealer wants the last bit of the key to be 1. It waits until it knows the coefficients of all others, and then looks for
- * a polynomial of its own that gives such a key.
+ * The dealer wants the last bit of the key to be 1. It waits until it knows the coefficients of all others,
+ * and then looks for a polynomial of its own that gives such a key.
  */
 import { strict as assert } from 'node:assert'
 import { concat, equalBytes } from '../../../core/base/index.ts'
@@ -101,7 +102,8 @@ function anAttempt(
   for (const [place, coefficient] of own) if (place !== last) assert.ok(reveal(place, coefficient))
   if (last === undefined) return { ceremony, coefficients: revealed }
 
-  // The look: everything is known, and the last one has not revealed. It tries what it has committed to, and others near by.
+  // The look: everything is known, and the last one has not revealed. It tries what it has committed to, and
+  // others near by.
   let mine = own.get(last)!
   for (let tries = 0; tries < TRIES; tries++, mine = mine.add(GENERATOR))
     if (hasBit([...revealed, mine]) && reveal(last, mine)) return { ceremony, coefficients: revealed }
@@ -180,7 +182,10 @@ describe('T17 a dealer who reveals last and looks for a polynomial that gives th
   })
 })
 
-/** Whether the key of a ceremony of two members and a mandatory trustee has the bit; the mandatory one wants it, and reveals last. */
+/**
+ * Whether the key of a ceremony of two members and a mandatory trustee has the bit; the mandatory one wants
+ * it, and reveals last.
+ */
 function lastMandatory(hasCommitments: boolean, random: Random): boolean {
   const draft = aDraft(thresholdTrustees(HONEST, 1, ['court']))
   let ceremony = newCeremony(draft, { time: GENESIS_TIME })
@@ -197,7 +202,8 @@ function lastMandatory(hasCommitments: boolean, random: Random): boolean {
       dealing: { polynomial: encodePoint(own[place]!), sharesRoot: ZEROS, transaction: ZEROS },
     })
 
-  // It waits as long as it likes: no deadline leaves it out. It knows everything, and tries keys until one is right.
+  // It waits as long as it likes: no deadline leaves it out. It knows everything, and tries keys until one is
+  // right.
   const late = { time: ceremony.deadline + 1000, stalledMs: 0 }
   assert.equal(atDeadline(draft, ceremony, late).ceremony, ceremony)
   const others = members.map((place) => own[place]!)

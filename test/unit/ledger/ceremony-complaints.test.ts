@@ -1,4 +1,7 @@
-/** A complaint proves what was received: the ledger opens that one share and convicts the dealer or the accuser (T18). */
+/**
+ * A complaint proves what was received: the ledger opens that one share and convicts the dealer or the
+ * accuser (T18).
+ */
 import { strict as assert } from 'node:assert'
 import { concat, toHex, unwrap } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, multiply } from '../../../core/crypto/index.ts'
@@ -41,7 +44,10 @@ import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.
 const [ADA, BOB, CAT] = ['trustee 1', 'trustee 2', 'trustee 3'] as const
 type Complaint = TransactionOf<'ceremonyComplaint'>
 
-/** Two of three and a mandatory trustee; the shares are dealt, Cat's for Ada is bad in one way or none of them is. */
+/**
+ * Two of three and a mandatory trustee; the shares are dealt, Cat's for Ada is bad in one way or none of them
+ * is.
+ */
 const dealt = new Map<string, CeremonyStage>()
 function stageWith(how: (typeof BAD_SHARES)[number] | 'good' = 'good', threshold = 2): CeremonyStage {
   const key = `${how} ${threshold}`
@@ -318,7 +324,8 @@ describe('complaints and key shares in one block', () => {
     assertLastRefused(stage.chain, [bobs, adas], 'wrong-attempt')
     const first = aCopyOf(stage)
     extend(first.chain, [bobs])
-    // What Cat did to Ada goes unpunished then, and is without effect: the next attempt has new keys and shares.
+    // What Cat did to Ada goes unpunished then, and is without effect: the next attempt has new keys and
+    // shares.
     assert.deepEqual(standing(first), [2, 'certificates', [ADA, CAT], [`${BOB} 1 false-complaint ${ADA}`]])
     extend(stage.chain, [adas])
     assert.deepEqual(standing(stage), [2, 'certificates', [ADA, BOB], [`${CAT} 1 bad-share ${ADA}`]])

@@ -1,4 +1,7 @@
-/** Who does not do its part until the deadline of a step is left out by name, and the others begin again without it. */
+/**
+ * Who does not do its part until the deadline of a step is left out by name, and the others begin again
+ * without it.
+ */
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { loadState, missingTrusteeParts, stateRoot } from '../../../core/ledger/index.ts'
@@ -162,7 +165,10 @@ describe('the deadline of a step', () => {
   })
 })
 
-/** Where a later attempt has begun with the last block: each step that may still come has as much, and one is to spare. */
+/**
+ * Where a later attempt has begun with the last block: each step that may still come has as much, and one is
+ * to spare.
+ */
 const deadlineAfter = (stage: CeremonyStage): number => {
   const { time } = stage.chain.state.head
   const { opensAt, trusteeThreshold } = stage.draft

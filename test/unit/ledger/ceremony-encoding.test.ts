@@ -1,4 +1,7 @@
-/** The bytes of a ceremony, against schemas and hashes written again from docs/protocol.md; and what a damaged image does. */
+/**
+ * The bytes of a ceremony, against schemas and hashes written again from docs/protocol.md; and what a damaged
+ * image does.
+ */
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
 import {

@@ -1,6 +1,6 @@
 /**
- * From protocol version 2 on each step of a ceremony has a minimum length. A trustee that takes the others' time is named in the end, and
- * nobody whose time it took.
+ * From protocol version 2 on each step of a ceremony has a minimum length. A trustee that takes the others'
+ * time is named in the end, and nobody whose time it took.
  */
 import { strict as assert } from 'node:assert'
 import { blockRoom } from '../../../core/ledger/blocks/block.ts'
@@ -35,7 +35,10 @@ const { parameters } = aGenesis()
 /** The minimum for a few trustees. */
 const LEAST_MS = 10_000
 
-/** An election of version 2 with the court as mandatory trustee; it opens so many milliseconds after its draft. */
+/**
+ * An election of version 2 with the court as mandatory trustee; it opens so many milliseconds after its
+ * draft.
+ */
 function aCourtStage(opensIn: number, chain: TestChain = anUpgradedChain()): CeremonyStage {
   const opensAt = chain.state.head.time + 100 + opensIn
   const changes = { opensAt, closesAt: opensAt + 60_000 }

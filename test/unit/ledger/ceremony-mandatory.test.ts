@@ -1,4 +1,7 @@
-/** Mandatory trustees in the ceremony: they commit and reveal in every attempt, nobody passes for the owner of another's key, and they are waited for. */
+/**
+ * Mandatory trustees in the ceremony: they commit and reveal in every attempt, nobody passes for the owner of
+ * another's key, and they are waited for.
+ */
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import type { CeremonyStep, Transaction, Unsigned } from '../../../core/ledger/index.ts'

@@ -1,4 +1,7 @@
-/** Time in a ceremony: members who waste it leave the others enough, and time in which the network stood still blames nobody. */
+/**
+ * Time in a ceremony: members who waste it leave the others enough, and time in which the network stood still
+ * blames nobody.
+ */
 import { strict as assert } from 'node:assert'
 import { atDeadline, awaitedPlaces, newCeremony, withPart } from '../../../core/ledger/ceremony/ceremony.ts'
 import { countedMs } from '../../../core/ledger/ceremony/ceremony-time.ts'
@@ -27,8 +30,8 @@ type Step = keyof typeof PART
 const STEPS = ['certificates', 'commitments', 'dealings', 'keys'] as const
 
 /**
- * A ceremony in which every step is done in its last millisecond, but for one step of each attempt, in which the last member that
- * may still be lost falls silent. How long each step was, to the last one.
+ * A ceremony in which every step is done in its last millisecond, but for one step of each attempt, in which
+ * the last member that may still be lost falls silent. How long each step was, to the last one.
  */
 function erosion(draft: ElectionDraft, silentIn: Step): readonly number[] {
   const lengths: number[] = []

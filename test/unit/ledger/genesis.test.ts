@@ -60,7 +60,13 @@ describe('a genesis file', () => {
     assert.deepEqual(unwrap(parseGenesis(genesisFile(genesis))), genesis)
     const file = new TextDecoder().decode(genesisFile(aGenesis()))
     assert.deepEqual(Object.keys(JSON.parse(file) as object), [
-      ...['network', 'time', 'validators', 'administrators', 'registrars', 'trustees', 'parameters'],
+      'network',
+      'time',
+      'validators',
+      'administrators',
+      'registrars',
+      'trustees',
+      'parameters',
     ])
   })
 

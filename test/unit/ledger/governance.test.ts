@@ -134,8 +134,10 @@ describe('governance', () => {
     const [one, other] = [FROM, FROM + 1].map((from, i) => aMotion(chain, `validator ${i + 1}`, { from }))
     assert.ok(one && other)
     const all = [
-      ...[one, other],
-      ...[anApproval(chain, 'validator 3', one), anApproval(chain, 'validator 3', other)],
+      one,
+      other,
+      anApproval(chain, 'validator 3', one),
+      anApproval(chain, 'validator 3', other),
       anApproval(chain, 'validator 4', one),
     ]
     assertLastRefused(chain, [...all, anApproval(chain, 'validator 4', other)], 'unknown-motion')

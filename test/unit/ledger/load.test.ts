@@ -29,7 +29,10 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 
-/** A chain with everything an image can hold: an open election with ballots, one with unfinished rolls, two convictions. */
+/**
+ * A chain with everything an image can hold: an open election with ballots, one with unfinished rolls, two
+ * convictions.
+ */
 function aFullChain(): TestChain {
   const chain = aChain()
   const uuid = anOpenElection(chain, { weights: [1n, 2n, 3n] })

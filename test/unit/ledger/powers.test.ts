@@ -1,4 +1,7 @@
-/** What nobody can do, whoever they are in the network: act for others, or see how a vote goes before its tally. */
+/**
+ * What nobody can do, whoever they are in the network: act for others, or see how a vote goes before its
+ * tally.
+ */
 import { strict as assert } from 'node:assert'
 import { sign } from '../../../core/crypto/index.ts'
 import {

@@ -1,4 +1,7 @@
-/** Boards made anew without the ballots of voters struck off, some at a time: no test casts as many as a block sorts, so it is given less room. */
+/**
+ * Boards made anew without the ballots of voters struck off, some at a time: no test casts as many as a block
+ * sorts, so it is given less room.
+ */
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, nextEvent } from '../../../core/election/index.ts'

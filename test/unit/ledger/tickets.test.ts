@@ -269,7 +269,10 @@ describe('a list of tickets', () => {
   })
 })
 
-/** False factors with proofs as in the specification, whose text has no factors: the second commitment is chosen first, and the factor follows from the challenge. */
+/**
+ * False factors with proofs as in the specification, whose text has no factors: the second commitment is
+ * chosen first, and the factor follows from the challenge.
+ */
 function forgedFactors(
   { fingerprint }: AnyElection,
   ciphertexts: Uint8Array,

@@ -2,7 +2,9 @@ import assert from 'node:assert/strict'
 import { CONNECTION_CHECK_MS, REDIAL_CAP_MS, REDIAL_FIRST_MS } from '../../../network/limits.ts'
 import { keepConnected } from '../../../network/peers/bootstrap.ts'
 
-/** Keeps one peer until so many waits have passed; the answers of the dials are given, the last one repeats. */
+/**
+ * Keeps one peer until so many waits have passed; the answers of the dials are given, the last one repeats.
+ */
 async function run(waits: number, dials: readonly boolean[], isConnected: () => boolean = () => false) {
   const controller = new AbortController()
   const slept: number[] = []

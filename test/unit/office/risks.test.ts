@@ -1,4 +1,6 @@
-/** What is at risk in a network with an older protocol version: the draft command and the clerk's desk say it. */
+/**
+ * What is at risk in a network with an older protocol version: the draft command and the clerk's desk say it.
+ */
 import { strict as assert } from 'node:assert'
 import { risksOf, risksText } from '../../../apps/office/risks.ts'
 import { NEWEST_VERSION } from '../../../core/ledger/index.ts'

@@ -1,4 +1,7 @@
-/** What the voters' page asks before its client is there. The client's own transport asks afterwards, as in the page. */
+/**
+ * What the voters' page asks before its client is there. The client's own transport asks afterwards, as in
+ * the page.
+ */
 import assert from 'node:assert/strict'
 import { askEarly } from '../../../apps/pages/parts/early.ts'
 import { toHex } from '../../../core/base/index.ts'

@@ -1,4 +1,7 @@
-/** The texts of the pages in all languages. Their form is checked by the compiler; here, that every language has a file in every folder, and that each text says something. */
+/**
+ * The texts of the pages in all languages. Their form is checked by the compiler; here, that every language
+ * has a file in every folder, and that each text says something.
+ */
 import assert from 'node:assert/strict'
 import { LANGUAGES } from '../../../apps/pages/parts/languages.ts'
 
@@ -58,7 +61,10 @@ describe('the languages of the pages', () => {
   })
 })
 
-/** Calls a text with the mark in the place of each argument; undefined for texts that take something else than names and times. */
+/**
+ * Calls a text with the mark in the place of each argument; undefined for texts that take something else than
+ * names and times.
+ */
 function textWith(text: unknown): string | undefined {
   try {
     const said: unknown = (text as (...values: readonly string[]) => unknown)(MARK, MARK, MARK)

@@ -65,7 +65,10 @@ interface Writer {
   stop(): Promise<void>
 }
 
-/** Writes batches of 64 kB one after the other, each with its number in every entry, and over the ones before, so that tables are merged all the time. */
+/**
+ * Writes batches of 64 kB one after the other, each with its number in every entry, and over the ones before,
+ * so that tables are merged all the time.
+ */
 function startWriting(database: Database): Writer {
   let batches = 0
   let isStopped = false
@@ -109,7 +112,10 @@ function noise(length: number, seed: number): Uint8Array {
   return bytes
 }
 
-/** How many batches a database has, after a look at all of it: the last one is there whole, and so is every one before that was not written over. */
+/**
+ * How many batches a database has, after a look at all of it: the last one is there whole, and so is every
+ * one before that was not written over.
+ */
 async function batchesIn(path: string, open?: Database): Promise<number> {
   const database = open ?? (await openLevelDatabase(path))
   try {

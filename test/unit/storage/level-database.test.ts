@@ -83,7 +83,10 @@ async function filled(path: string): Promise<void> {
   await database.close()
 }
 
-/** Lets another process write batches until it has reported some, kills it, and gives the number of the last one reported. */
+/**
+ * Lets another process write batches until it has reported some, kills it, and gives the number of the last
+ * one reported.
+ */
 async function killedWriter(path: string, batches: number): Promise<number> {
   const program = `
     import { openLevelDatabase } from ${JSON.stringify(new URL('../../../storage/index.ts', import.meta.url).href)}

@@ -1,4 +1,7 @@
-/** The files of a site and their headers, as a server sends them and `psephos pages` exports and compares them. */
+/**
+ * The files of a site and their headers, as a server sends them and `psephos pages` exports and compares
+ * them.
+ */
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'

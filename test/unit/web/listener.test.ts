@@ -53,7 +53,10 @@ describe('a connection to the pages', () => {
 })
 
 describe('pipelined requests', () => {
-  /** Sends requests at once to a server that answers the first `answered` ones. Returns the paths that were handled. */
+  /**
+   * Sends requests at once to a server that answers the first `answered` ones. Returns the paths that were
+   * handled.
+   */
   async function handledOf(
     count: number,
     answered: number,

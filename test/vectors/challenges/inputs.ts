@@ -66,7 +66,10 @@ export class Inputs {
 /** Computes the output of a row with the product's code. */
 export type Row = (the: Inputs) => unknown
 
-/** The same randomness for every proof, so that its commitments stay and only the hash can change its challenge. */
+/**
+ * The same randomness for every proof, so that its commitments stay and only the hash can change its
+ * challenge.
+ */
 export function sameRandom(): Random {
   return seeded('the same')
 }

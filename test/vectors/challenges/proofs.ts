@@ -1,4 +1,7 @@
-/** The challenges of proofs. If prover and verifier share a function for the hashed text, its text is the output. */
+/**
+ * The challenges of proofs. If prover and verifier share a function for the hashed text, its text is the
+ * output.
+ */
 import { bigEndian, concat, sha256Hex, toHex, unwrap } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, modOrder, multiply, type Point } from '../../../core/crypto/index.ts'
 import { drawWeights } from '../../../core/crypto/weights.ts'
@@ -44,7 +47,9 @@ const s0 = (the: Inputs): string => ballotText(the.text('fingerprint'), the.text
 const tallyOf = (alpha: Point, beta = GENERATOR): EncryptedTally => ({ ciphertexts: [[{ alpha, beta }]] })
 const challengeIn = (proof: Uint8Array): string => toHex(proof.subarray(0, 32))
 
-/** The text of the proof with this index in an answer with one choice, and a blank one before it if `blank`. */
+/**
+ * The text of the proof with this index in an answer with one choice, and a blank one before it if `blank`.
+ */
 function answerText(the: Inputs, blank: boolean, index: number, sum = (): string => ''): string {
   const ciphertexts = [...(blank ? ['blank'] : []), the.text('ciphertexts')]
   return statementTexts(aQuestion({ blank }), s0(the), ciphertexts, sum)[index]!
@@ -68,7 +73,10 @@ function factorProof(the: Inputs, key: bigint, random = sameRandom()): Uint8Arra
   )
 }
 
-/** The challenge of a decryption of tickets, and whether it verifies. Other factors come with the forgery that Belenios accepts. */
+/**
+ * The challenge of a decryption of tickets, and whether it verifies. Other factors come with the forgery that
+ * Belenios accepts.
+ */
 function ticketDecryption(the: Inputs): unknown {
   const exchange = { fingerprint: the.text('fingerprint') } as AnyElection
   const [key, tally] = [the.scalar('key'), tallyOf(GENERATOR, the.point('ciphertexts'))]

@@ -1,4 +1,7 @@
-/** Numbers of voters, letters and e-mails in Arabic, which has a form of the word for two, for a few and for many. */
+/**
+ * Numbers of voters, letters and e-mails in Arabic, which has a form of the word for two, for a few and for
+ * many.
+ */
 import { type Forms, pluralsOf } from '../../../pages/index.ts'
 
 const plural = pluralsOf('ar')
@@ -12,7 +15,10 @@ const VOTERS = { few: 'ناخبين', many: 'ناخبًا', other: 'ناخب' }
 /** Returns voters as the subject of a sentence. */
 export const voters: (count: number) => string = counted({ one: 'ناخب واحد', two: 'ناخبان', ...VOTERS })
 
-/** Returns voters as an object, or after a preposition. Without its numeral, the form for two is written like that for many. */
+/**
+ * Returns voters as an object, or after a preposition. Without its numeral, the form for two is written like
+ * that for many.
+ */
 export const votersObject: (count: number) => string = counted({
   one: 'ناخب واحد',
   two: 'ناخبين اثنين',

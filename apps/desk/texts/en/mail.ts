@@ -3,7 +3,10 @@
 import type { MailState } from '../../../office/mail/record.ts'
 import type { Mailing, MailText, RiskyMailing, TextFault } from '../../../office/mail/text.ts'
 
-/** What a ready e-mail says of the election. `page` and `contact` are empty if the clerk has not said them yet. */
+/**
+ * What a ready e-mail says of the election. `page` and `contact` are empty if the clerk has not said them
+ * yet.
+ */
 export interface MailFacts {
   readonly election: string
   readonly opens: string
@@ -24,7 +27,10 @@ const byLink = (page: string): string =>
 const NEVER =
   'Your voting code is secret. We never ask for it, neither in an e-mail nor on the telephone. Do not give it to anybody.'
 
-/** The ready e-mails. `{voter}`, `{code}` and `{link}` stay as they are; the desk writes the name, the code and the link of each voter in their place. */
+/**
+ * The ready e-mails. `{voter}`, `{code}` and `{link}` stay as they are; the desk writes the name, the code
+ * and the link of each voter in their place.
+ */
 const READY: Readonly<Record<Mailing, (facts: MailFacts) => MailText>> = {
   notice: ({ election, opens, closes, page, contact }) => ({
     subject: `${election}: your letter is coming`,

@@ -1,4 +1,7 @@
-/** The texts about the time while people vote: turnout, help on the telephone, voters on paper, and the list of who has voted. */
+/**
+ * The texts about the time while people vote: turnout, help on the telephone, voters on paper, and the list
+ * of who has voted.
+ */
 import type { VoterCase } from '../../polling/case.ts'
 
 /** What the desk has found out about a voter whose code does not work. */

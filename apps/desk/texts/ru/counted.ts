@@ -12,7 +12,10 @@ export function voters(count: number): string {
   })
 }
 
-/** Returns such as `5 избирателей`, as the object of a verb. It differs for 2 to 4 from all later numbers that end in 2 to 4. */
+/**
+ * Returns such as `5 избирателей`, as the object of a verb. It differs for 2 to 4 from all later numbers that
+ * end in 2 to 4.
+ */
 export function votersAsObject(count: number): string {
   return plural(count, {
     one: `${count} избирателя`,

@@ -6,7 +6,9 @@ export interface LetterTexts {
   readonly plain: string
   /** The letter whose QR code opens a voters' page (`--page`). */
   readonly withPage: string
-  /** The letter for an exchange, in which voters get a credential for it that nobody can link to their names. */
+  /**
+   * The letter for an exchange, in which voters get a credential for it that nobody can link to their names.
+   */
   readonly exchange: string
 }
 

@@ -102,7 +102,10 @@ function tableElement(
 /** Percent of a bar that have room for the number of a grade. */
 const NUMBERED_MIN = 8
 
-/** A bar for each answer, strongest for the best grade, with a line in its middle. Decoration: the table above has the same figures. */
+/**
+ * A bar for each answer, strongest for the best grade, with a line in its middle. Decoration: the table above
+ * has the same figures.
+ */
 function pictureElement({ caption, rows }: PicturePart): HTMLElement {
   const bars = rows.flatMap(({ answer, counts }) => {
     const all = counts.reduce((sum, count) => sum + count, 0)

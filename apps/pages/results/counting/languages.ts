@@ -1,4 +1,7 @@
-/** The texts with which a count explains itself, each language loaded when somebody wants it. The clerk's desk has them, too. */
+/**
+ * The texts with which a count explains itself, each language loaded when somebody wants it. The clerk's desk
+ * has them, too.
+ */
 import type { CountTexts } from '../../../../client/counting/index.ts'
 import type { Language } from '../../parts/languages.ts'
 

@@ -1,4 +1,7 @@
-/** The place of an explained count on a page. The code that counts, and its texts, are only loaded for elections with rankings or grades. */
+/**
+ * The place of an explained count on a page. The code that counts, and its texts, are only loaded for
+ * elections with rankings or grades.
+ */
 import type { NumbersQuestion } from '../../../../core/election/any/index.ts'
 import { element, foreign } from '../../parts/element.ts'
 import { errorText, PageError } from '../../parts/problem.ts'

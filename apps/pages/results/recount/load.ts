@@ -5,7 +5,10 @@ import { answered } from '../network.ts'
 /** Bytes that are collected before the browser gets them. It can keep large blobs on the disk. */
 const PART_BYTES: number = 4 * 1024 * 1024
 
-/** Up to this size, the page looks for ballots that are missing in an archive. That needs the whole archive in memory. */
+/**
+ * Up to this size, the page looks for ballots that are missing in an archive. That needs the whole archive in
+ * memory.
+ */
 const SEARCHED_BYTES_MAX: number = 256 * 1024 * 1024
 
 /** How much has arrived. `isBusy`: all nodes are busy and will be asked again. */
@@ -70,8 +73,8 @@ export async function loadArchive(
 }
 
 /**
- * Checks that an archive lacks only ballots of people who voted on paper. Rejects with `urn-wrong` if others are missing. Returns false if the archive is too
- * large for this check.
+ * Checks that an archive lacks only ballots of people who voted on paper. Rejects with `urn-wrong` if others
+ * are missing. Returns false if the archive is too large for this check.
  */
 export async function checkMissing(
   client: Client,

@@ -1,10 +1,16 @@
 /** The messages between a page that recounts an archive and its workers. */
 import type { AuditReport, BallotsSeen, BallotWork } from '../../../../core/election/audit/index.ts'
 
-/** What the workers need to examine ballots. Its lists are copied to each worker, because pages have no shared memory. */
+/**
+ * What the workers need to examine ballots. Its lists are copied to each worker, because pages have no shared
+ * memory.
+ */
 export type Work = Omit<BallotWork, 'archive'>
 
-/** From the page to a worker. Each worker first gets the archive; the first worker opens it, the others get the work that it found. */
+/**
+ * From the page to a worker. Each worker first gets the archive; the first worker opens it, the others get
+ * the work that it found.
+ */
 export type Order =
   | { readonly kind: 'open'; readonly archive: Blob; readonly hints?: Blob | undefined }
   | { readonly kind: 'help'; readonly archive: Blob; readonly hints?: Blob | undefined; readonly work: Work }
@@ -29,6 +35,9 @@ export type News =
 /** What a recount found. */
 export interface Recounted {
   readonly report: AuditReport
-  /** The last entry of the archive: its number, from 0, and its hash in hexadecimal. Undefined if there is none. */
+  /**
+   * The last entry of the archive: its number, from 0, and its hash in hexadecimal. Undefined if there is
+   * none.
+   */
   readonly head?: { readonly height: number; readonly hash: string }
 }

@@ -11,7 +11,9 @@ import type { Recounted } from './orders.ts'
 import { checkWords } from './running.ts'
 import { recountedVotes } from './votes.ts'
 
-/** The addresses under which the visitor can save the archive and its proofs, by the endings of their names. */
+/**
+ * The addresses under which the visitor can save the archive and its proofs, by the endings of their names.
+ */
 export type Downloads = { readonly bel: string; readonly proofs?: string }
 
 /** What a recount found, and what it is compared with. */
@@ -19,7 +21,10 @@ export interface Outcome extends Recounted {
   readonly seconds: number
   /** The certified record of the election, if the network has told it. */
   readonly record?: ElectionRecord | undefined
-  /** Whether the archive lacks no ballots except those of people who voted on paper. Undefined if this was not checked. */
+  /**
+   * Whether the archive lacks no ballots except those of people who voted on paper. Undefined if this was not
+   * checked.
+   */
   readonly isWhole?: boolean | undefined
   /** Only if the archive was loaded from the network. */
   readonly download?: Downloads | undefined

@@ -1,4 +1,6 @@
-/** Leads a visitor through a recount: where the archive comes from, how far the recount is, and what came out. */
+/**
+ * Leads a visitor through a recount: where the archive comes from, how far the recount is, and what came out.
+ */
 import { isUuid } from '../../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { element } from '../../parts/element.ts'
@@ -23,12 +25,18 @@ export interface RecountPage {
   readonly record?: ElectionRecord | undefined
 }
 
-/** How long the outcome of a file waits for the network, which can say whether the file is the certified record. */
+/**
+ * How long the outcome of a file waits for the network, which can say whether the file is the certified
+ * record.
+ */
 const PATIENCE_MS = 3000
 /** The reason of a recount that ends because the visitor went elsewhere. */
 const LEFT = 'left'
 
-/** Shows where the archive can come from. Returns a function that ends the recount because the visitor leaves the page. */
+/**
+ * Shows where the archive can come from. Returns a function that ends the recount because the visitor leaves
+ * the page.
+ */
 export function openRecount({ words, frame, network, problem, record }: RecountPage): () => void {
   let stopping = new AbortController()
   let download: Downloads | undefined

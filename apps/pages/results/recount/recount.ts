@@ -1,7 +1,8 @@
 /**
- * Recounts an archive in workers of the page, with every check of `psephos audit`. Pages have no shared memory without special headers. So the page hands out
- * the ballots, a few at a time, to each worker that is free, and the first worker collects all findings. The archive is a `Blob`, which all workers can read
- * and nobody copies.
+ * Recounts an archive in workers of the page, with every check of `psephos audit`. Pages have no shared
+ * memory without special headers. So the page hands out the ballots, a few at a time, to each worker that is
+ * free, and the first worker collects all findings. The archive is a `Blob`, which all workers can read and
+ * nobody copies.
  */
 import type { News, Order, Recounted, Work } from './orders.ts'
 import { WORKER } from './worker.ts'
@@ -12,7 +13,10 @@ const PIECE_WITH_HINTS = 512
 /** Each worker takes some megabytes, and the first one becomes the bottleneck. */
 const WORKERS_MAX = 16
 
-/** How far a recount is. `reading`: the entries and what was fixed before the voting. `result`: the sum, its decryption and the result. */
+/**
+ * How far a recount is. `reading`: the entries and what was fixed before the voting. `result`: the sum, its
+ * decryption and the result.
+ */
 export interface Progress {
   readonly stage: 'reading' | 'ballots' | 'result'
   readonly done: number

@@ -1,4 +1,7 @@
-/** The screen of a running recount. Its parts change in place, so that the button for stopping it stays where it is. */
+/**
+ * The screen of a running recount. Its parts change in place, so that the button for stopping it stays where
+ * it is.
+ */
 import { PLAIN_WORDS } from '../../../../client/index.ts'
 import { button, element } from '../../parts/element.ts'
 import type { Frame, Screen } from '../../parts/frame.ts'

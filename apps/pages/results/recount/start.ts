@@ -75,7 +75,10 @@ export function startScreen(
   }
 }
 
-/** About the size of an archive. A ballot has two files with their headers, and a length that depends on the answers. */
+/**
+ * About the size of an archive. A ballot has two files with their headers, and a length that depends on the
+ * answers.
+ */
 function archiveBytes({ draft, ballots }: ElectionRecord): number {
   const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
   // Each shuffle and each decryption has a part for each ballot.

@@ -1,4 +1,6 @@
-/** What a worker of a recount does. It reads the archive piece by piece, so that memory does not grow with it. */
+/**
+ * What a worker of a recount does. It reads the archive piece by piece, so that memory does not grow with it.
+ */
 import { assert } from '../../../../core/base/index.ts'
 import { loadArithmetic } from '../../../../core/crypto/index.ts'
 import {
@@ -21,7 +23,10 @@ import type { News, Order, Recounted } from './orders.ts'
 const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
 /** What the first worker reads at once of a larger archive. */
 const AHEAD_BYTES: number = 1024 * 1024
-/** What a worker reads at once that only examines ballots: not many more than it gets, because another one gets the next. */
+/**
+ * What a worker reads at once that only examines ballots: not many more than it gets, because another one
+ * gets the next.
+ */
 const BALLOTS_BYTES: number = 256 * 1024
 
 /** Only workers have it: it waits for the bytes instead of returning a promise. */

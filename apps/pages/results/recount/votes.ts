@@ -7,7 +7,10 @@ import { countPlace } from '../counting/place.ts'
 import { type Column, columnsOf, voteTables } from '../result.ts'
 import type { Words } from '../words.ts'
 
-/** A table for each question, with the recounted votes beside the certified ones. Rankings and grades are counted from the recounted record. */
+/**
+ * A table for each question, with the recounted votes beside the certified ones. Rankings and grades are
+ * counted from the recounted record.
+ */
 export function recountedVotes(
   words: Words,
   report: AuditReport,

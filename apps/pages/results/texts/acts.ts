@@ -1,7 +1,10 @@
 /** The sentences of acts in languages other than English, whose sentences come with the records. */
 import type { Act } from '../../../../client/index.ts'
 
-/** A sentence for each kind of act, without its subject if somebody did it. `voters` goes before a number of voters. */
+/**
+ * A sentence for each kind of act, without its subject if somebody did it. `voters` goes before a number of
+ * voters.
+ */
 export type ActTexts = Readonly<Record<Act['kind'] | 'voters', string>>
 
 /** Kinds whose English sentence names people or reasons, and so follows in brackets. */

@@ -1,7 +1,10 @@
 /** The texts of the observers' pages in English. The other languages have the same form. */
 import type { Act } from '../../../../client/index.ts'
 
-/** Texts by name; functions where a name or a number comes in. Names, numbers and times come in as they are written in this language. */
+/**
+ * Texts by name; functions where a name or a number comes in. Names, numbers and times come in as they are
+ * written in this language.
+ */
 export const TEXTS = {
   asking: 'Asking the network…',
 
@@ -234,7 +237,10 @@ export const TEXTS = {
     see: 'See who did what, and when',
     story:
       'These are all acts of the election, in order. The institutions that keep the record have signed them, and your browser has verified the signatures.',
-    /** The sentence of an act, without its subject if somebody did it. Other languages make their own from the other fields. */
+    /**
+     * The sentence of an act, without its subject if somebody did it. Other languages make their own from the
+     * other fields.
+     */
     act: ({ text }: Act): string => text,
     offices: {
       administrator: 'administrator',

@@ -1,6 +1,7 @@
 /**
- * The part of the page for elections whose voters get a key: by a log-in, or for a letter in an exchange. The page loads it only if its site names enrolment desks, if
- * the election has an exchange, or if this device has a key for it (`needed.ts`). Voters then vote with the key as others do with the code of their letter.
+ * The part of the page for elections whose voters get a key: by a log-in, or for a letter in an exchange. The
+ * page loads it only if its site names enrolment desks, if the election has an exchange, or if this device
+ * has a key for it (`needed.ts`). Voters then vote with the key as others do with the code of their letter.
  */
 import type { Election } from '../../../../client/pages.ts'
 import type { Visit } from '../visit.ts'
@@ -100,8 +101,8 @@ async function look(state: State): Promise<void> {
 }
 
 /**
- * Takes up the latest key if it is on the roll, although it has too few receipts. If it is not, looks for an earlier
- * key that is. On a shared device that can be another person's, so only the voter can take it up.
+ * Takes up the latest key if it is on the roll, although it has too few receipts. If it is not, looks for an
+ * earlier key that is. On a shared device that can be another person's, so only the voter can take it up.
  */
 export async function findUnconfirmed(state: State): Promise<void> {
   const key = keyOf(state)
@@ -124,7 +125,9 @@ export async function findUnconfirmed(state: State): Promise<void> {
     }
 }
 
-/** The other keys that this browser has sent, the newest first, as they are stored if the voter takes one up. */
+/**
+ * The other keys that this browser has sent, the newest first, as they are stored if the voter takes one up.
+ */
 function earlierKeys(key: Key): readonly Key[] {
   const letters = (key.letter?.earlier ?? []).map((code) => ({ code }))
   return [...sentKeys(key), ...letters]

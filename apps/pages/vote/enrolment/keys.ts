@@ -1,6 +1,7 @@
 /**
- * The keys of voters who log in, as this browser keeps them: for each election the private credential and what belongs to it. Whoever reads this storage can vote in the
- * voter's place, so the page says where the key is, and removes it when the voter wants that.
+ * The keys of voters who log in, as this browser keeps them: for each election the private credential and
+ * what belongs to it. Whoever reads this storage can vote in the voter's place, so the page says where the
+ * key is, and removes it when the voter wants that.
  */
 import type { DeskReceipt } from '../../../../client/pages.ts'
 import { KEYS_NAME } from './needed.ts'
@@ -15,7 +16,9 @@ export interface UsedLetter {
   readonly receipt?: string | undefined
   /** Whether somebody had exchanged the letter before. */
   readonly wasExchanged: boolean
-  /** Private credentials of earlier tries on this device. One of them counts if the newest has not arrived. */
+  /**
+   * Private credentials of earlier tries on this device. One of them counts if the newest has not arrived.
+   */
   readonly earlier: readonly string[]
 }
 
@@ -33,7 +36,10 @@ export interface Key {
   readonly desks: readonly string[]
   /** The desk at which the voter went to log in last. */
   readonly desk?: string | undefined
-  /** The desks at which a log-in led to no entry, or that did not store what most desks stored; the latest last. */
+  /**
+   * The desks at which a log-in led to no entry, or that did not store what most desks stored; the latest
+   * last.
+   */
   readonly tried?: readonly string[] | undefined
   /** The desks on these hosts have refused an entry that most desks stored, last after a log-in at `desk`. */
   readonly contested?: { readonly desk: string; readonly hosts: readonly string[] } | undefined

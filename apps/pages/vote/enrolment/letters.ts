@@ -1,6 +1,6 @@
 /**
- * Letters of an exchange. Such a letter cannot vote. The page makes a key, stores it, and exchanges the letter for it, so that not even those who printed the letter
- * learn who votes.
+ * Letters of an exchange. Such a letter cannot vote. The page makes a key, stores it, and exchanges the
+ * letter for it, so that not even those who printed the letter learn who votes.
  */
 import type { Election, PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
 import { codeOf, PageError } from '../../parts/problem.ts'
@@ -22,8 +22,8 @@ async function readLetters({ visit, election, exchange }: State): Promise<Letter
 type Exchange = Pick<Election, 'uuid' | 'phase' | 'opensAt' | 'closesAt'>
 
 /**
- * Returns how letters stand, or undefined if the election has no exchange. They count as open or early if they
- * are so for any group. Anybody can make a link, so the exchange `named` in it is only tried first.
+ * Returns how letters stand, or undefined if the election has no exchange. They count as open or early if
+ * they are so for any group. Anybody can make a link, so the exchange `named` in it is only tried first.
  */
 export function lettersIn(exchanges: readonly Exchange[], named?: string): Letters | undefined {
   if (exchanges.length === 0) return undefined
@@ -82,9 +82,15 @@ export async function exchangeLetter(state: State, prepared: PreparedExchange): 
     stored?.letter === undefined ? [] : [stored.code, ...stored.letter.earlier].filter((one) => one !== code)
   const letter = { exchange, closesAt, wasExchanged, earlier }
   const key: Key = {
-    ...{ election: election.uuid, code, hidesWhoVotes: true, desks: [], receipts: [], letter },
+    election: election.uuid,
+    code,
+    hidesWhoVotes: true,
+    desks: [],
+    receipts: [],
+    letter,
     // No log-in belongs to it.
-    ...{ nonce: `letter ${exchange}`, entry: JSON.stringify({ tickets: [{ election: exchange }] }) },
+    nonce: `letter ${exchange}`,
+    entry: JSON.stringify({ tickets: [{ election: exchange }] }),
   }
   if (!keys.keep(key)) throw new PageError('store-failed', 'the browser stores nothing')
   const { receipt } = await prepared.cast()

@@ -1,10 +1,12 @@
 /**
- * The way to the identity provider and back. The key is stored before the voter leaves the page. The voter comes back
- * with a one-time reference behind `#` in the address, for which the desk gives out the token. The token stays in
- * memory, so a page that is closed before a desk has the entry needs a new log-in. A key is sent with one log-in only.
+ * The way to the identity provider and back. The key is stored before the voter leaves the page. The voter
+ * comes back with a one-time reference behind `#` in the address, for which the desk gives out the token. The
+ * token stays in memory, so a page that is closed before a desk has the entry needs a new log-in. A key is
+ * sent with one log-in only.
  *
- * Of two people with one nonce, the one with the earlier token gets on the roll (`apps/enrolment/standing.ts`). So each way
- * to a desk has a new key, and the other desks learn its nonce only after the second in which the token was made.
+ * Of two people with one nonce, the one with the earlier token gets on the roll
+ * (`apps/enrolment/standing.ts`). So each way to a desk has a new key, and the other desks learn its nonce
+ * only after the second in which the token was made.
  */
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../../client/pages.ts'
 import type { Key, Keys } from './keys.ts'
@@ -55,12 +57,14 @@ export async function askDesks(state: State): Promise<void> {
 }
 
 /**
- * Chooses where the voter logs in, so that one desk can neither keep the voter out nor draw all voters: by `lot`, a
- * random whole number, among the open desks that are not `tried`, or else the one that was tried longest ago. The
- * entry goes to all these desks of the site, also to those without a notice, and to no address that only a desk names.
+ * Chooses where the voter logs in, so that one desk can neither keep the voter out nor draw all voters: by
+ * `lot`, a random whole number, among the open desks that are not `tried`, or else the one that was tried
+ * longest ago. The entry goes to all these desks of the site, also to those without a notice, and to no
+ * address that only a desk names.
  *
- * Each address counts, whatever registrar its notice names: a desk can copy the signed key from another's notice.
- * While no desk is open, the one that opens first is chosen, so that no desk can make voters come too late.
+ * Each address counts, whatever registrar its notice names: a desk can copy the signed key from another's
+ * notice. While no desk is open, the one that opens first is chosen, so that no desk can make voters come too
+ * late.
  */
 export function chooseDesk(
   desks: readonly { readonly address: string; readonly notice: DeskNotice | undefined }[],
@@ -81,7 +85,10 @@ export function chooseDesk(
   return next && { kind: 'there', ...next, all: desks.map(({ address }) => address) }
 }
 
-/** The desks that have had their turn, each once, with `latest` at the end. Older pages stored only the last one. */
+/**
+ * The desks that have had their turn, each once, with `latest` at the end. Older pages stored only the last
+ * one.
+ */
 function triedWith(key: Key | undefined, latest: readonly string[] = []): readonly string[] {
   const all = [...(key?.tried ?? (key?.desk === undefined ? [] : [key.desk])), ...latest]
   return all.filter((desk, place) => all.lastIndexOf(desk) === place)
@@ -122,7 +129,10 @@ export async function leave(state: State): Promise<boolean> {
   return true
 }
 
-/** The keys that a desk may have, the newest first. A desk can have stored an entry whose receipt never arrived. */
+/**
+ * The keys that a desk may have, the newest first. A desk can have stored an entry whose receipt never
+ * arrived.
+ */
 export function sentKeys(key: Key): NonNullable<Key['unconfirmed']> {
   const { code, nonce, entry, receipts, unconfirmed = [] } = key
   const isKnown = unconfirmed.some((one) => one.nonce === nonce)
@@ -210,7 +220,8 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
     const answered = { ...key, isSpent: true, isUnanswered: undefined }
     const doubting = client.doubtsIn(handed, desk).map((one) => new URL(one.desk).host)
     if (isAccepted(handed, key, doubting)) {
-      // A desk that lacks this entry can hold an earlier one, and be "most desks" together with a cheating one.
+      // A desk that lacks this entry can hold an earlier one, and be "most desks" together with a cheating
+      // one.
       const earlier = key.unconfirmed?.filter(({ nonce }) => nonce !== key.nonce) ?? []
       const unconfirmed = handed.refusals.length > 0 && earlier.length > 0 ? earlier : undefined
       keys.keep({ ...answered, receipts: handed.receipts, unconfirmed })
@@ -238,8 +249,9 @@ export async function enrolAgain(state: State, nonce: string): Promise<void> {
 }
 
 /**
- * Stores that the key is sent, before any desk sees it. Returns false if it must not be sent with this token: a desk
- * that knows the entry could hand it in ahead of the voter, and then replace it. Another tab may have sent it just now.
+ * Stores that the key is sent, before any desk sees it. Returns false if it must not be sent with this token:
+ * a desk that knows the entry could hand it in ahead of the voter, and then replace it. Another tab may have
+ * sent it just now.
  */
 function markAsSent(state: State, nonce: string, token: string): boolean {
   if (keyOf(state)?.nonce !== nonce) return false
@@ -280,10 +292,11 @@ const GRAVEST_FIRST: readonly DeskFailure['code'][] = [
 ]
 
 /**
- * Whether the voter is enrolled: most desks have stored the entry, and no doubt is left. Refusals could keep the voter
- * out, so after a log-in at a second desk they are ignored. If that desk has refused before, it may have drawn the
- * voter there, and only the refusals of desks that have refused before are ignored. A doubt from the desk of the log-in
- * is never ignored: it costs one log-in, because the next one goes through another desk.
+ * Whether the voter is enrolled: most desks have stored the entry, and no doubt is left. Refusals could keep
+ * the voter out, so after a log-in at a second desk they are ignored. If that desk has refused before, it may
+ * have drawn the voter there, and only the refusals of desks that have refused before are ignored. A doubt
+ * from the desk of the log-in is never ignored: it costs one log-in, because the next one goes through
+ * another desk.
  */
 function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: readonly string[]): boolean {
   if (!handed.hasMajority) return false
@@ -293,7 +306,10 @@ function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: r
   return !hasRefused(new URL(desk).host) || doubting.every(hasRefused)
 }
 
-/** The key after a hand-in that has failed. `doubting` has the hosts of the desks whose refusals leave it in doubt. */
+/**
+ * The key after a hand-in that has failed. `doubting` has the hosts of the desks whose refusals leave it in
+ * doubt.
+ */
 function spent(key: Key, handed: HandedIn, doubting: readonly string[]): Key {
   const { nonce, desk = '', unconfirmed = [], contested } = key
   const { receipts, refusals, hasMajority } = handed
@@ -313,7 +329,8 @@ interface Reason {
 }
 
 /**
- * What the voter must know of a hand-in that has failed. Against a receipt, only a reason of most desks is believed.
+ * What the voter must know of a hand-in that has failed. Against a receipt, only a reason of most desks is
+ * believed.
  */
 function gravest({ receipts, refusals, needed }: HandedIn): Reason {
   for (const code of GRAVEST_FIRST) {

@@ -1,4 +1,7 @@
-/** Decides whether the page needs its part for elections whose voters log in. All other voters load nothing of it. */
+/**
+ * Decides whether the page needs its part for elections whose voters log in. All other voters load nothing of
+ * it.
+ */
 import type { Election } from '../../../../client/pages.ts'
 import type { Site } from '../../../../client/site.ts'
 
@@ -19,8 +22,9 @@ export function needsEnrolment(site: Pick<Site, 'enrolment'> | undefined, electi
 }
 
 /**
- * Whether voters with letters must exchange them before the election. Once it has opened, only asks if a link has
- * `named` an exchange. The link alone proves nothing: any administrator can draft one that names this election.
+ * Whether voters with letters must exchange them before the election. Once it has opened, only asks if a link
+ * has `named` an exchange. The link alone proves nothing: any administrator can draft one that names this
+ * election.
  */
 export async function hasExchange(
   { phase, uuid }: Pick<Election, 'phase' | 'uuid'>,

@@ -1,4 +1,6 @@
-/** What the part for voters who log in knows while the page is open, and the parts of the page that it uses. */
+/**
+ * What the part for voters who log in knows while the page is open, and the parts of the page that it uses.
+ */
 import type {
   DeskFailure,
   DeskNotice,
@@ -87,7 +89,10 @@ export interface State {
   isVoid?: boolean
   /** Whether the page has just enrolled the key. Otherwise the key can be that of another person. */
   hasJustEnrolled?: boolean
-  /** In whose name the desks have stored the key with this nonce. It is never stored: others may use the device. */
+  /**
+   * In whose name the desks have stored the key with this nonce. It is never stored: others may use the
+   * device.
+   */
   named?: { readonly nonce: string; readonly person: HandedIn['enrolledAs'] }
 }
 
@@ -96,10 +101,13 @@ export function keyOf({ keys, election }: Pick<State, 'keys' | 'election'>): Key
   return keys.of(election.uuid)
 }
 
-/** The key that can still be sent after the log-in for which it was made, or with which the voter can vote. */
+/**
+ * The key that can still be sent after the log-in for which it was made, or with which the voter can vote.
+ */
 export function usableKey(state: State): Key | undefined {
   const key = keyOf(state)
-  // A desk that has seen the entry could hand it in ahead of the voter, and then replace it (`apps/enrolment/book.ts`).
+  // A desk that has seen the entry could hand it in ahead of the voter, and then replace it
+  // (`apps/enrolment/book.ts`).
   const isSpent = (key?.isSpent ?? key?.contested !== undefined) && key?.receipts.length === 0
   return state.isVoid === true || isSpent ? undefined : key
 }

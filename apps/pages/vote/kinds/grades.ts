@@ -40,19 +40,20 @@ export interface Grade {
   readonly text: HTMLElement | string
 }
 
-/** Returns the answers with a radio button for each grade. `missing` stands at those without a grade, if the voter wanted to continue. */
+/**
+ * Returns the answers with a radio button for each grade. `missing` stands at those without a grade, if the
+ * voter wanted to continue.
+ */
 export function graded(asking: Asking, grades: readonly Grade[], missing?: string): readonly HTMLElement[] {
   const radio = (place: number, { value, text }: Grade, isFirst: boolean): HTMLElement =>
     element(
       'label',
       {},
       element('input', {
-        ...{
-          id: isFirst ? idOf(place) : `${idOf(place)}-${value}`,
-          type: 'radio',
-          name: `grade-${place + 1}`,
-          value,
-        },
+        id: isFirst ? idOf(place) : `${idOf(place)}-${value}`,
+        type: 'radio',
+        name: `grade-${place + 1}`,
+        value,
         onchange: () => giveGrade(asking, place, value),
       }),
       typeof text === 'string' ? text : text.cloneNode(true),

@@ -1,4 +1,7 @@
-/** What the screens need to know of a question that is no ordinary choice. `kinds.ts` has all kinds; the page loads it only for an election with such a question. */
+/**
+ * What the screens need to know of a question that is no ordinary choice. `kinds.ts` has all kinds; the page
+ * loads it only for an election with such a question.
+ */
 import type { QuestionMethod } from '../../../../client/index.ts'
 import type { Question } from '../../../../client/pages.ts'
 import type { Child } from '../../parts/element.ts'
@@ -14,7 +17,10 @@ export interface Kind {
   below?(asking: Asking): readonly Child[]
   /** Makes what {@link controls} and {@link below} have drawn show the current choice. */
   show?(asking: Asking, root: ParentNode): void
-  /** What is wrong with a choice that has too few answers, and the id of the control that corrects it. Without it, no answer is chosen. */
+  /**
+   * What is wrong with a choice that has too few answers, and the id of the control that corrects it. Without
+   * it, no answer is chosen.
+   */
   mistake?(question: Question, choice: Choice): { readonly text: string; readonly field: string }
   /** The choice in words, for the check screen. Without it, the chosen answers. */
   words?(question: Question, choice: Choice): Child

@@ -1,6 +1,10 @@
-/** The questions that are no ordinary choice: rankings, grades, points and lists. The page loads this part only for an election that has one. */
+/**
+ * The questions that are no ordinary choice: rankings, grades, points and lists. The page loads this part
+ * only for an election that has one.
+ */
 import type { Question } from '../../../../client/pages.ts'
-// The page's first script shares a file with the client. The build would split it if this part used only some of it.
+// The page's first script shares a file with the client. The build would split it if this part used only some
+// of it.
 import '../../parts/problem.ts'
 import type { Translation } from '../../parts/translation.ts'
 import { gradesKind } from './grades.ts'

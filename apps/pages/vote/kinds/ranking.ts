@@ -1,6 +1,7 @@
 /**
- * A ranking. The voter presses the answers in the order of preference. They stay where they are and get numbers, so that nothing moves under the finger. Below them is
- * the order so far, which can be changed with buttons, or by dragging a number.
+ * A ranking. The voter presses the answers in the order of preference. They stay where they are and get
+ * numbers, so that nothing moves under the finger. Below them is the order so far, which can be changed with
+ * buttons, or by dragging a number.
  */
 import type { Question } from '../../../../client/pages.ts'
 import { button, element, foreign } from '../../parts/element.ts'
@@ -48,7 +49,10 @@ function row(asking: Asking, answer: string, place: number, texts: Texts): HTMLE
     asking.choose({ answers, isBlank: false }, news(asking.question, answers, place, texts))
   }
   const input = element('input', {
-    ...{ id: idOf(place), type: 'checkbox', name: 'answer', value: place },
+    id: idOf(place),
+    type: 'checkbox',
+    name: 'answer',
+    value: place,
     onchange: choose,
   })
   return element(
@@ -67,7 +71,10 @@ function news({ answers }: Question, order: readonly number[], place: number, te
   return `${spoken(answers[place]!)}: ${rank === 0 ? texts.takenOut : texts.ranked(rank, order.length)}`
 }
 
-/** Writes the numbers. Rows of the order that are there already stay, because one may have the focus or be under the finger. */
+/**
+ * Writes the numbers. Rows of the order that are there already stay, because one may have the focus or be
+ * under the finger.
+ */
 function show(asking: Asking, root: ParentNode, texts: Texts): void {
   const { answers: order } = asking.choice()
   const numberOf = (place: number): string => (order.includes(place) ? String(order.indexOf(place) + 1) : '')
@@ -112,7 +119,10 @@ function orderItem(asking: Asking, place: number, texts: Texts): HTMLElement {
   return item
 }
 
-/** Moves an answer past its neighbour. The neighbour is what moves in the document, so that the answer keeps the focus and the pointer. */
+/**
+ * Moves an answer past its neighbour. The neighbour is what moves in the document, so that the answer keeps
+ * the focus and the pointer.
+ */
 function move(asking: Asking, item: HTMLElement, steps: -1 | 1, texts: Texts): void {
   const pass = (): void => {
     if (steps < 0) item.after(...present(item.previousElementSibling))

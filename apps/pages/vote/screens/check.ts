@@ -1,4 +1,7 @@
-/** The last screen before the ballot is cast: all choices, one button, and a test of the device for those who want it. */
+/**
+ * The last screen before the ballot is cast: all choices, one button, and a test of the device for those who
+ * want it.
+ */
 import type { Question } from '../../../../client/pages.ts'
 import { button, type Child, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
@@ -10,7 +13,10 @@ import { electionOf, type Visit } from '../visit.ts'
 import { custodyPlace } from './custody.ts'
 import { endsSoon } from './ending.ts'
 
-/** Shows the choices. The ballot is encrypted now, because a device must commit itself before it learns whether it is tested. */
+/**
+ * Shows the choices. The ballot is encrypted now, because a device must commit itself before it learns
+ * whether it is tested.
+ */
 export function checkScreen(visit: Visit): Screen {
   const { memory } = visit
   const texts = visit.texts()

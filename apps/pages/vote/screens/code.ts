@@ -19,7 +19,10 @@ function hintOf(text: string): readonly Child[] {
     .map((part) => (CODE_FORM.test(part) ? element('span', { class: 'form', dir: 'ltr' }, part) : part))
 }
 
-/** The field for a voting code, after its label: no capital letter, no spelling and no correction by the telephone. */
+/**
+ * The field for a voting code, after its label: no capital letter, no spelling and no correction by the
+ * telephone.
+ */
 export function codeField(
   visit: Visit,
   label: HTMLElement,
@@ -93,7 +96,10 @@ export function codeScreen(visit: Visit, mistake?: () => string): Screen {
       }
 }
 
-/** Has the network look up a voting code, and leads to the first question. Otherwise the screen for the code says what is wrong. */
+/**
+ * Has the network look up a voting code, and leads to the first question. Otherwise the screen for the code
+ * says what is wrong.
+ */
 export async function admit(visit: Visit, typed: string): Promise<void> {
   // The choices and the ballot belong to the code that they were made with.
   if (typed !== visit.memory.typed) visit.memory = { ...emptyMemory(), typed }

@@ -1,4 +1,7 @@
-/** Tells the voter who can decrypt. The page asks while the voter answers, so that the first screen does not wait. */
+/**
+ * Tells the voter who can decrypt. The page asks while the voter answers, so that the first screen does not
+ * wait.
+ */
 import { type Child, element } from '../../parts/element.ts'
 import { electionOf, type Visit } from '../visit.ts'
 

@@ -1,6 +1,6 @@
 /**
- * The receipt. It comes back after a reload, because people use it as proof. It is the only green screen, but only if
- * the ballot counts now: a later ballot or a vote on paper may have taken its place.
+ * The receipt. It comes back after a reload, because people use it as proof. It is the only green screen, but
+ * only if the ballot counts now: a later ballot or a vote on paper may have taken its place.
  */
 import { button, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'

@@ -1,4 +1,7 @@
-/** One question: radio buttons where one answer is allowed, else boxes to tick. `kinds/` has the answers of questions that are no ordinary choice. */
+/**
+ * One question: radio buttons where one answer is allowed, else boxes to tick. `kinds/` has the answers of
+ * questions that are no ordinary choice.
+ */
 import type { Question } from '../../../../client/pages.ts'
 import { button, element, foreign, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'

@@ -1,4 +1,7 @@
-/** Whether a ballot has arrived and counts: by its receipt or tracking number, or by the voting code. Each answer says what to do. */
+/**
+ * Whether a ballot has arrived and counts: by its receipt or tracking number, or by the voting code. Each
+ * answer says what to do.
+ */
 import type { Standing } from '../../../../client/pages.ts'
 import { button, type Child, element, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'

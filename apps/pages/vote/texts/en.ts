@@ -1,6 +1,7 @@
 /**
- * The texts of the voters' page in English. The other languages have the same form. Times and numbers come in as they are written in the language. What administrators
- * wrote, such as names of elections, is never part of a sentence.
+ * The texts of the voters' page in English. The other languages have the same form. Times and numbers come in
+ * as they are written in the language. What administrators wrote, such as names of elections, is never part
+ * of a sentence.
  */
 import type { Slip } from '../typing.ts'
 

@@ -1,6 +1,7 @@
 /**
- * Two sums of many multiples, one in each lane: [k1]P1 + [k2]P2 + ... by Pippenger's bucket method (Bernstein, Doumen, Lange, Oosterwijk 2012,
- * section 4). In most pairs both lanes have the same scalar, so one addition puts both into a bucket. In the others, the lanes have separate scalars.
+ * Two sums of many multiples, one in each lane: [k1]P1 + [k2]P2 + ... by Pippenger's bucket method
+ * (Bernstein, Doumen, Lange, Oosterwijk 2012, section 4). In most pairs both lanes have the same scalar, so
+ * one addition puts both into a bucket. In the others, the lanes have separate scalars.
  */
 import {
   addAddend, addAffine, addPoint, AFFINE_ADDEND_WITH_T, blendAffine, blendPoint, copyPoint, doubleRepeatedly, fromAffineWithT, isNeutralLane,
@@ -27,9 +28,10 @@ export function arrangePoints(addends: usize, pairs: usize, count: i32): void {
 }
 
 /**
- * Computes the sum of [scalar]pair over `count` pairs, given as affine addends with T. Scalars have 32 little-endian bytes and are below 2^253. Each of the
- * first `apart` pairs has two, the others have one. They are overwritten with their digits. `width` is the size of a digit in bits, 4 or 8. `list` is
- * scratch space with LISTED bytes for each pair.
+ * Computes the sum of [scalar]pair over `count` pairs, given as affine addends with T. Scalars have 32
+ * little-endian bytes and are below 2^253. Each of the first `apart` pairs has two, the others have one. They
+ * are overwritten with their digits. `width` is the size of a digit in bits, 4 or 8. `list` is scratch space
+ * with LISTED bytes for each pair.
  */
 export function sumOfMultiples(
   out: usize, addends: usize, scalars: usize, apart: i32, count: i32, width: i32, list: usize,
@@ -41,8 +43,9 @@ export function sumOfMultiples(
   for (let from = 256 - width; from >= 0; from -= width) {
     doubleRepeatedly(TOTAL, TOTAL, width)
     for (let size = 0; size <= most; size++) store<u8>(FILLED + size, 0)
-    // Pairs with one scalar come first, because filling an empty bucket costs them less than adding to a full one. Half of their digits are 0, and no
-    // processor can predict which. So the others are first written to a list, without a branch.
+    // Pairs with one scalar come first, because filling an empty bucket costs them less than adding to a full
+    // one. Half of their digits are 0, and no processor can predict which. So the others are first written to
+    // a list, without a branch.
     let scalar = together
     let end = list
     for (let i = apart; i < count; i++) {
@@ -63,7 +66,10 @@ export function sumOfMultiples(
   copyPoint(out, TOTAL)
 }
 
-/** Replaces a scalar by its signed digits in two's complement: adds half of the base to each digit, with carries, and flips its highest bit. */
+/**
+ * Replaces a scalar by its signed digits in two's complement: adds half of the base to each digit, with
+ * carries, and flips its highest bit.
+ */
 function toDigits(scalar: usize, width: i32): void {
   const halves: u64 = width == 8 ? 0x8080808080808080 : 0x8888888888888888
   let carry: u64 = 0

@@ -1,12 +1,17 @@
 /**
- * Recomputes the commitments of proofs: [response] of fixed points plus [challenge] of given points, for both halves of a ciphertext at once.
+ * Recomputes the commitments of proofs: [response] of fixed points plus [challenge] of given points, for both
+ * halves of a ciphertext at once.
  *
- * - A *fixed* pair of points (g and an election's key; g twice) has a table with [d 2^(W i)] for all signed digits d, so it needs only additions.
- * - A *given* pair (alpha and beta; two credentials) is doubled bit by bit. Each scalar adds the doublings at its non-zero digits to the buckets for
- *   the sizes of these digits (Yao's method). All scalars of a pair share one run of doublings, which costs as much as one plain multiplication: those of
- *   both branches of a 0/1 proof, of the overall and the blank proof, and the order q. A lane is in the subgroup if [q] of it is the neutral element.
+ * - A *fixed* pair of points (g and an election's key; g twice) has a table with [d 2^(W i)] for all signed
+ *   digits d, so it needs only additions.
+ * - A *given* pair (alpha and beta; two credentials) is doubled bit by bit. Each scalar adds the doublings at
+ *   its non-zero digits to the buckets for the sizes of these digits (Yao's method). All scalars of a pair
+ *   share one run of doublings, which costs as much as one plain multiplication: those of both branches of a
+ *   0/1 proof, of the overall and the blank proof, and the order q. A lane is in the subgroup if [q] of it is
+ *   the neutral element.
  *
- * A run uses the non-adjacent form of width 5. Its digits are odd and at most 15 in size, and one position in six is not zero.
+ * A run uses the non-adjacent form of width 5. Its digits are odd and at most 15 in size, and one position in
+ * six is not zero.
  */
 import { normalise } from './encoding'
 import { LANE } from './field'
@@ -17,7 +22,10 @@ import {
 import { NAF_DIGITS, recode, recodeOdd } from './digits'
 import { ORDER } from './scalar'
 
-/** Size of a fixed point's digit in bits. A multiplication takes 37 additions, and the table has 37 * 64 pairs, 568 kB. */
+/**
+ * Size of a fixed point's digit in bits. A multiplication takes 37 additions, and the table has 37 * 64
+ * pairs, 568 kB.
+ */
 const FIXED_WIDTH: i32 = 7
 const FIXED_DIGITS: i32 = 37
 const FIXED_HALF: i32 = 64
@@ -26,7 +34,9 @@ export const FIXED: usize = AFFINE_ADDEND * 37 * 64
 export const RUN_SCALARS: i32 = 32
 /** Buckets of a scalar, for the sizes 1, 3, ... 15. */
 const ODD_BUCKETS: i32 = 8
-/** Size of a digit in bits if the lanes have separate scalars. A zero digit of one lane then saves nothing. */
+/**
+ * Size of a digit in bits if the lanes have separate scalars. A zero digit of one lane then saves nothing.
+ */
 const APART_WIDTH: i32 = 4
 const APART_DIGITS: i32 = 64
 const APART_BUCKETS: i32 = 8
@@ -50,7 +60,9 @@ const SECOND = memory.data(64)
 export function initialise(): void { recodeOdd(DIGITS, ORDER) }
 
 // ---- fixed pairs ---------------------------------------------------------------------------------------------------
-/** Computes the table of a pair of points. `scratch` has room for a point and a field element for each entry. */
+/**
+ * Computes the table of a pair of points. `scratch` has room for a point and a field element for each entry.
+ */
 export function prepareFixed(fixed: usize, pair: usize, scratch: usize): void {
   const entries = FIXED_DIGITS * FIXED_HALF
   copyPoint(P, pair)
@@ -85,7 +97,10 @@ export function multiplyFixed(out: usize, fixed: usize, scalar: usize): void {
 
 export function multiplyFixedApart(out: usize, fixed: usize, a: usize, b: usize): void { multiplyApart(out, fixed, a, b, false) }
 
-/** Multiplies the first point of a fixed pair by two scalars. So g needs no table besides that of g and a key, which is in the cache already. */
+/**
+ * Multiplies the first point of a fixed pair by two scalars. So g needs no table besides that of g and a key,
+ * which is in the cache already.
+ */
 export function multiplyFirstApart(out: usize, fixed: usize, a: usize, b: usize): void { multiplyApart(out, fixed, a, b, true) }
 
 // @ts-ignore: decorator
@@ -110,8 +125,9 @@ export function multiplyFirstApart(out: usize, fixed: usize, a: usize, b: usize)
 
 // ---- given pairs ---------------------------------------------------------------------------------------------------
 /**
- * For each of up to RUN_SCALARS scalars, adds [scalar] of a given pair to a point. `outs` has the addresses of these points, 32 bits each. If `isChecked`,
- * bits 0 and 1 of the result say whether the lanes are in the prime-order subgroup.
+ * For each of up to RUN_SCALARS scalars, adds [scalar] of a given pair to a point. `outs` has the addresses
+ * of these points, 32 bits each. If `isChecked`, bits 0 and 1 of the result say whether the lanes are in the
+ * prime-order subgroup.
  */
 export function addGiven(outs: usize, pair: usize, scalars: usize, count: i32, isChecked: bool): i32 {
   for (let k = 1; k <= count; k++) recodeOdd(DIGITS + k * NAF_DIGITS, scalars + (k - 1) * 32)
@@ -162,7 +178,10 @@ function toBucket(k: i32, digit: i32): void {
   store<u8>(FILLED + k, (filled | (1 << place)) as u8)
 }
 
-/** Adds 1 * bucket 0 + 3 * bucket 1 + 5 * bucket 2 + ...: the sum of all buckets, plus twice the sum of i * bucket i, with running sums from the top. */
+/**
+ * Adds 1 * bucket 0 + 3 * bucket 1 + 5 * bucket 2 + ...: the sum of all buckets, plus twice the sum of i *
+ * bucket i, with running sums from the top.
+ */
 function addOddBuckets(out: usize, k: i32): void {
   const filled = load<u8>(FILLED + k) as i32
   if (filled == 0) return
@@ -184,13 +203,17 @@ function addOddBuckets(out: usize, k: i32): void {
   }
   addPoint(out, out, running)
   if (!hasSum) return
-  // Added twice instead of doubled, which costs the same. A sum of one bucket with one point is 2-fold, and a doubling would exceed its bounds.
+  // Added twice instead of doubled, which costs the same. A sum of one bucket with one point is 2-fold, and a
+  // doubling would exceed its bounds.
   toAddend(Q, SUM)
   addAddend(out, out, Q, false)
   addAddend(out, out, Q, false)
 }
 
-/** Adds [a] of a given pair's first lane and [b] of its second lane to the lanes of a point. If `isChecked`, returns the same as `addGiven`. */
+/**
+ * Adds [a] of a given pair's first lane and [b] of its second lane to the lanes of a point. If `isChecked`,
+ * returns the same as `addGiven`.
+ */
 export function addGivenApart(out: usize, pair: usize, a: usize, b: usize, isChecked: bool): i32 {
   recode(FIRST, a, APART_WIDTH, APART_DIGITS)
   recode(SECOND, b, APART_WIDTH, APART_DIGITS)

@@ -5,8 +5,9 @@ export const NAF_DIGITS: usize = 264
 const NAF_WIDTH: i32 = 5
 
 /**
- * Writes `count` digits of a scalar in base 2^width, lowest first, each in -2^(width-1)+1 .. 2^(width-1). The scalar has 32 little-endian bytes. The
- * width must be at most 7, so that a digit fits into a byte, and the scalar below 2^(width * count - 1), so that no carry remains.
+ * Writes `count` digits of a scalar in base 2^width, lowest first, each in -2^(width-1)+1 .. 2^(width-1). The
+ * scalar has 32 little-endian bytes. The width must be at most 7, so that a digit fits into a byte, and the
+ * scalar below 2^(width * count - 1), so that no carry remains.
  */
 export function recode(digits: usize, scalar: usize, width: i32, count: i32): void {
   const full = 1 << width
@@ -20,7 +21,10 @@ export function recode(digits: usize, scalar: usize, width: i32, count: i32): vo
   }
 }
 
-/** Writes the non-adjacent form of width 5, with one digit for each bit. A digit is 0, or odd and at most 15 in size; then four zeros follow it. */
+/**
+ * Writes the non-adjacent form of width 5, with one digit for each bit. A digit is 0, or odd and at most 15
+ * in size; then four zeros follow it.
+ */
 export function recodeOdd(digits: usize, scalar: usize): void {
   for (let i: usize = 0; i < NAF_DIGITS; i += 8) store<u64>(digits + i, 0)
   let carry = 0

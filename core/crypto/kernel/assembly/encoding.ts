@@ -1,9 +1,9 @@
 /**
- * Decodes and encodes points. There are two forms: the 32 big-endian bytes of Belenios, which are those of RFC 8032 (section 5.1.2) in reverse order,
- * and affine coordinates of 32 little-endian bytes each.
+ * Decodes and encodes points. There are two forms: the 32 big-endian bytes of Belenios, which are those of
+ * RFC 8032 (section 5.1.2) in reverse order, and affine coordinates of 32 little-endian bytes each.
  *
- * Each function handles many points. Point 2i is in lane a of pair i, and point 2i + 1 in its lane b. If their number is odd, the last lane b is the
- * neutral element.
+ * Each function handles many points. Point 2i is in lane a of pair i, and point 2i + 1 in its lane b. If
+ * their number is odd, the last lane b is the neutral element.
  */
 import {
   add, addTight, blend, copy, FIELD, invert, isZeroLane, LANE, laneFromWords, laneToBytes, multiply, negateWhere,
@@ -39,8 +39,9 @@ function readY(lane: usize, source: usize): i32 {
 }
 
 /**
- * Decodes `count` points to pairs with Z = 1. A flag is 0 if a point is canonical and on the curve. Otherwise its lane gets the neutral element, because
- * callers compute with all lanes, and only sums of points on the curve are sure to have a Z that `normalise` can invert (T43).
+ * Decodes `count` points to pairs with Z = 1. A flag is 0 if a point is canonical and on the curve. Otherwise
+ * its lane gets the neutral element, because callers compute with all lanes, and only sums of points on the
+ * curve are sure to have a Z that `normalise` can invert (T43).
  */
 export function decode(pairs: usize, flags: usize, source: usize, count: i32): void {
   for (let i = 0; i < count; i += 2) {
@@ -60,7 +61,10 @@ export function decode(pairs: usize, flags: usize, source: usize, count: i32): v
   }
 }
 
-/** Computes X of both lanes from Y, with any sign (RFC 8032, section 5.1.3). Bits 0 and 1 of the result say for which lane X exists. */
+/**
+ * Computes X of both lanes from Y, with any sign (RFC 8032, section 5.1.3). Bits 0 and 1 of the result say
+ * for which lane X exists.
+ */
 function rootOfY(p: usize): i32 {
   const y = p + FIELD
   multiply(y, y, ONE)
@@ -104,8 +108,9 @@ function setSign(p: usize, lane: usize, sign: i32): bool {
 }
 
 /**
- * Reads the points of `count` pairs from affine coordinates, x then y, and doubles them, without T. Returns false if one is not canonical or not on the
- * curve -x^2 + y^2 = 1 + d x^2 y^2. This check and the doubling (as in `double`, for Z = 1) share the squares and x y.
+ * Reads the points of `count` pairs from affine coordinates, x then y, and doubles them, without T. Returns
+ * false if one is not canonical or not on the curve -x^2 + y^2 = 1 + d x^2 y^2. This check and the doubling
+ * (as in `double`, for Z = 1) share the squares and x y.
  */
 export function readDoubled(pairs: usize, source: usize, count: i32): bool {
   for (let i = 0; i < count; i++) {
@@ -165,7 +170,10 @@ function readCoordinate(lane: usize, source: usize): bool {
   return w3 >> 63 == 0 && isCanonical(w0, w1, w2, w3)
 }
 
-/** Normalises pairs to Z = 1 with one inversion for all (Montgomery's trick) and 6 multiplications each. `scratch` has FIELD bytes for each pair. */
+/**
+ * Normalises pairs to Z = 1 with one inversion for all (Montgomery's trick) and 6 multiplications each.
+ * `scratch` has FIELD bytes for each pair.
+ */
 export function normalise(pairs: usize, count: i32, scratch: usize): void {
   if (count == 0) return
   copy(X, ONE)
@@ -185,7 +193,10 @@ export function normalise(pairs: usize, count: i32, scratch: usize): void {
   }
 }
 
-/** The same, but traps if a Z is 0, because all points in its lane would then become (0, 0). No sum of points on the curve has such a Z. */
+/**
+ * The same, but traps if a Z is 0, because all points in its lane would then become (0, 0). No sum of points
+ * on the curve has such a Z.
+ */
 export function normaliseChecked(pairs: usize, count: i32, scratch: usize): void {
   normalise(pairs, count, scratch)
   if (count > 0 && (isZeroLane(X) || isZeroLane(X + LANE))) unreachable()

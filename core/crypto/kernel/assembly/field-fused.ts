@@ -1,27 +1,31 @@
 /**
- * Computes with two field elements at once in 128-bit vectors of double precision, with fused multiply-add. This needs relaxed vector instructions and a
- * processor that fuses. An element has five signed limbs of 51 bits, which are whole numbers. Its value is the sum of x_i 2^(51 i). Vector i of a pair is
- * [a_i, b_i].
+ * Computes with two field elements at once in 128-bit vectors of double precision, with fused multiply-add.
+ * This needs relaxed vector instructions and a processor that fuses. An element has five signed limbs of 51
+ * bits, which are whole numbers. Its value is the sum of x_i 2^(51 i). Vector i of a pair is [a_i, b_i].
  *
- * A product of two limbs has 102 bits, but a double has only 53. It is split by the method of Emmart, Zheng and Weems ("Faster Modular Exponentiation
- * Using Double Precision Floating Point Arithmetic on the GPU", ARITH 2018). With |x y| <= 2^102
- * - `high` = x y + 3 * 2^102 lies in 2^103..2^104, where doubles are the multiples of 2^51: it is 3 * 2^102 + 2^51 h, h being x y / 2^51
- *   rounded. Its bits, as an integer, are those of 3 * 2^102, plus h.
- * - `low` = x y + (3 * 2^102 + 3 * 2^51 - high). The difference is 2^51 (3 - h) with |h| <= 2^51: exact. The sum is 3 * 2^51 + l with
- *   l = x y - 2^51 h, |l| <= 2^50: it lies in 2^52..2^53, where doubles are the whole numbers, so that nothing is rounded. Its bits are those
- *   of 3 * 2^51, plus l.
- * So the product of a k-fold and an m-fold element needs k m <= 3, because 3 (2^50 + 2^13)^2 < 2^102. In squares, products of two limbs are doubled, so k = 1.
+ * A product of two limbs has 102 bits, but a double has only 53. It is split by the method of Emmart, Zheng
+ * and Weems ("Faster Modular Exponentiation Using Double Precision Floating Point Arithmetic on the GPU",
+ * ARITH 2018). With |x y| <= 2^102
+ * - `high` = x y + 3 * 2^102 lies in 2^103..2^104, where doubles are the multiples of 2^51: it is 3 * 2^102 +
+ *   2^51 h, h being x y / 2^51 rounded. Its bits, as an integer, are those of 3 * 2^102, plus h.
+ * - `low` = x y + (3 * 2^102 + 3 * 2^51 - high). The difference is 2^51 (3 - h) with |h| <= 2^51: exact. The
+ *   sum is 3 * 2^51 + l with l = x y - 2^51 h, |l| <= 2^50: it lies in 2^52..2^53, where doubles are the
+ *   whole numbers, so that nothing is rounded. Its bits are those of 3 * 2^51, plus l.
+ * So the product of a k-fold and an m-fold element needs k m <= 3, because 3 (2^50 + 2^13)^2 < 2^102. In
+ * squares, products of two limbs are doubled, so k = 1.
  *
- * Column k is an integer: the sum of all l with i + j = k and all h with i + j = k - 1. Columns 5 to 9 are multiplied by 19 and added to columns 0 to 4,
- * because 2^255 = 19 modulo p. The bits of the constants add up, and their sum is subtracted modulo 2^64. With k m = 3, |h| is at most 1.5 * 2^50. So no
- * column exceeds 2^50 (1 + 19 (4 + 5 * 1.5)) < 2^58, and neither does the double of a column in a square.
+ * Column k is an integer: the sum of all l with i + j = k and all h with i + j = k - 1. Columns 5 to 9 are
+ * multiplied by 19 and added to columns 0 to 4, because 2^255 = 19 modulo p. The bits of the constants add
+ * up, and their sum is subtracted modulo 2^64. With k m = 3, |h| is at most 1.5 * 2^50. So no column exceeds
+ * 2^50 (1 + 19 (4 + 5 * 1.5)) < 2^58, and neither does the double of a column in a square.
  *
- * `multiply` and `squareColumns` take one limb after the other, and the next limb begins with a branch that is always taken. A compiler may move
- * calculations within a block as it likes, and with all products at once, two thirds of the values would not fit into the registers. It cannot move them
- * past a branch whose outcome changes the columns.
+ * `multiply` and `squareColumns` take one limb after the other, and the next limb begins with a branch that
+ * is always taken. A compiler may move calculations within a block as it likes, and with all products at
+ * once, two thirds of the values would not fit into the registers. It cannot move them past a branch whose
+ * outcome changes the columns.
  *
- * `reduce` carries all columns at the same time. At most 2^50 remains of each column, and its neighbour adds at most 2^7, or 19 * 2^7. So the result is
- * reduced.
+ * `reduce` carries all columns at the same time. At most 2^50 remains of each column, and its neighbour adds
+ * at most 2^7, or 19 * 2^7. So the result is reduced.
  */
 import { multiplyAdd } from './fused-lanes'
 
@@ -42,10 +46,15 @@ const ADDED: i64 = TOP + HALF
 const HALF_AND_REST: f64 = 1125899906842624 + 512
 const HALF_AND_REST_19: f64 = 1125899906842624 + 19 * 512
 
-/** Constants are loaded from memory, because creating one in place takes some four instructions in each call. */
+/**
+ * Constants are loaded from memory, because creating one in place takes some four instructions in each call.
+ */
 const DOUBLES = memory.data<f64>([HIGH, HIGH + LOW, WHOLE + HALF_AND_REST, WHOLE + HALF_AND_REST_19], 16)
 const INTEGERS = memory.data<i64>([M51, WHOLE_BITS, 0x0013001300130013], 16)
-/** Added to the columns of a product, a square and a doubled square, to subtract the bits of the constants in their `low`s and `high`s. */
+/**
+ * Added to the columns of a product, a square and a doubled square, to subtract the bits of the constants in
+ * their `low`s and `high`s.
+ */
 const PRODUCT = memory.data<i64>([
   ADDED - (1 + 19 * 4) * LOW_BITS - 19 * 5 * HIGH_BITS,
   ADDED - (2 + 19 * 3) * LOW_BITS - (1 + 19 * 4) * HIGH_BITS,
@@ -70,7 +79,10 @@ const SQUARE_DOUBLED = memory.data<i64>([
 /** The low half of x y, for its high half `h`. `l` is the sum of HIGH and LOW. */
 // @ts-ignore: decorator
 @inline function low(x: v128, y: v128, l: v128, h: v128): v128 { return multiplyAdd(x, y, f64x2.sub(l, h)) }
-/** True for every address, which the compiler does not know. No two of these conditions may have the same `place`, or it would join them. */
+/**
+ * True for every address, which the compiler does not know. No two of these conditions may have the same
+ * `place`, or it would join them.
+ */
 // @ts-ignore: decorator
 @inline function always(address: usize, place: usize): bool { return address + 16 * place + 1 != 0 }
 // @ts-ignore: decorator
@@ -310,7 +322,8 @@ export function tighten(d: usize, a: usize): void {
   storeTight(d, v128.load(a), v128.load(a, 16), v128.load(a, 32), v128.load(a, 48), v128.load(a, 64))
 }
 
-// The following functions are written out limb by limb, because engines do not unroll loops, and an iteration would take longer than its work.
+// The following functions are written out limb by limb, because engines do not unroll loops, and an iteration
+// would take longer than its work.
 // @ts-ignore: decorator
 @inline function blendLimb(d: usize, a: usize, b: usize): void {
   v128.store(d, v128.shuffle<f64>(v128.load(a), v128.load(b), 0, 3))

@@ -1,6 +1,7 @@
 /**
- * Computes with two field elements one after the other, for engines without 128-bit vectors. Representation, products and bounds are those of
- * field-simd.ts. Signed shifts are cheap here, so carries are rounded by adding half of the modulus.
+ * Computes with two field elements one after the other, for engines without 128-bit vectors. Representation,
+ * products and bounds are those of field-simd.ts. Signed shifts are cheap here, so carries are rounded by
+ * adding half of the modulus.
  */
 
 /** Limb i of a lane. */

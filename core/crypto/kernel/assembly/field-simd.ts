@@ -1,22 +1,30 @@
 /**
- * Computes with two field elements at once in 128-bit vectors. field.ts has the representation and the bounds that make each step safe.
+ * Computes with two field elements at once in 128-bit vectors. field.ts has the representation and the bounds
+ * that make each step safe.
  *
- * Vector j of a pair is [a_2j, b_2j, a_2j+1, b_2j+1]: even limbs in its low half, odd limbs in its high half. With u = 2^51, an element is
- * E(u) + 2^26 O(u), where E has the five even limbs and O the odd ones, and u^5 = 19 modulo p. The product
+ * Vector j of a pair is [a_2j, b_2j, a_2j+1, b_2j+1]: even limbs in its low half, odd limbs in its high half.
+ * With u = 2^51, an element is E(u) + 2^26 O(u), where E has the five even limbs and O the odd ones, and u^5
+ * = 19 modulo p. The product
  *
  *   E E' + 2^26 ((E + O)(E' + O') - E E' - O O') + 2 u O O'
  *
- * takes three products of five limbs by five (Karatsuba) instead of four: 75 multiplications of 32 by 32 bits, each for both lanes.
+ * takes three products of five limbs by five (Karatsuba) instead of four: 75 multiplications of 32 by 32
+ * bits, each for both lanes.
  */
 
-/** TOP makes columns positive. The others are halves for rounding, and what remains of TOP after a shift by 25 or 26 bits. */
+/**
+ * TOP makes columns positive. The others are halves for rounding, and what remains of TOP after a shift by 25
+ * or 26 bits.
+ */
 const TOP: i64 = 1 << 62
 const HALF_26: i64 = 1 << 25
 const HALF_25: i64 = 1 << 24
 const REST_25: i64 = 1 << 37
 const REST_26: i64 = 1 << 36
 
-/** Constants are loaded from memory, because creating one in place takes some four instructions in each call. */
+/**
+ * Constants are loaded from memory, because creating one in place takes some four instructions in each call.
+ */
 const CARRIES = memory.data<i64>([
   0x3ffffff, 0x1ffffff, TOP + HALF_26 - REST_25, TOP + HALF_25 - REST_26, TOP + HALF_26, TOP - REST_25, TOP - 19 * REST_25,
 ], 16)
@@ -51,9 +59,10 @@ const NINETEEN = memory.data<i32>([19, 19, 19, 19], 16)
 }
 
 /**
- * Carries ten columns below 2^62 in size and stores the reduced element. WebAssembly's vectors have no cheap signed shift. So 2^62 and half of the modulus
- * are added to each column, which makes it positive and rounds to the nearest number. After the shift, 2^36 or 2^37 remain of the 2^62; they are subtracted
- * from the next column in advance. `packed` subtracts the halves at the end, modulo 2^32.
+ * Carries ten columns below 2^62 in size and stores the reduced element. WebAssembly's vectors have no cheap
+ * signed shift. So 2^62 and half of the modulus are added to each column, which makes it positive and rounds
+ * to the nearest number. After the shift, 2^36 or 2^37 remain of the 2^62; they are subtracted from the next
+ * column in advance. `packed` subtracts the halves at the end, modulo 2^32.
  */
 // @ts-ignore: decorator
 @inline function reduce(

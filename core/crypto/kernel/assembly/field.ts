@@ -1,19 +1,26 @@
 /**
- * Pairs of elements of the field with p = 2^255 - 19. Every operation computes with both elements of a pair, its two *lanes*.
+ * Pairs of elements of the field with p = 2^255 - 19. Every operation computes with both elements of a pair,
+ * its two *lanes*.
  *
- * In the builds without fused multiply-add, an element has ten signed limbs of 32 bits in radix 2^25.5 (Bernstein, "Curve25519", PKC 2006). Its value is the
- * sum of x_i 2^ceil(25.5 i). A pair has 80 bytes: a_0, b_0, a_1, b_1, ... Lane b of the pair at `p` begins at `p + LANE`. In the *fused* build, an element
- * has five signed limbs of 51 bits. They are whole numbers in double precision, and a pair has the same size and order.
+ * In the builds without fused multiply-add, an element has ten signed limbs of 32 bits in radix 2^25.5
+ * (Bernstein, "Curve25519", PKC 2006). Its value is the sum of x_i 2^ceil(25.5 i). A pair has 80 bytes: a_0,
+ * b_0, a_1, b_1, ... Lane b of the pair at `p` begins at `p + LANE`. In the *fused* build, an element has
+ * five signed limbs of 51 bits. They are whole numbers in double precision, and a pair has the same size and
+ * order.
  *
- * Bounds. An element is *reduced* if |x_i| <= 1.01 * 2^25 for even i and 1.01 * 2^24 for odd i; in the fused build, if |x_i| <= 2^50 + 2^13. `multiply` and
- * `square` return reduced elements. `add` and `subtract` do not carry, so the sum of k reduced elements is *k-fold*.
- * - `multiply` accepts a k-fold and an m-fold element with k m <= 25. A column is then at most (5 * 19 + 5 * 19 * 2 / 4) 2^50 * 1.01^2 k m < 2^57.2 k m,
- *   and `reduce` accepts less than 2^62. A 32-bit limb has room for 60-fold elements.
- * - `square` and `squareDoubled` accept up to 3-fold elements, because nineteen times a limb must stay below 2^31.
- * - After `reduce`, column 1 is at most 2^24 + 2^16 and column 5 at most 2^24 + 2^12, because of the last carries. The others are at most half of their
- *   modulus. So the result is reduced.
- * - In the fused build, `multiply` accepts k m <= 3, and squares need reduced elements; field-fused.ts explains why. `tighten`, `addTight` and
- *   `subtractTight` carry there, and return a reduced element if the value is at most 7-fold. In other builds they do not carry.
+ * Bounds. An element is *reduced* if |x_i| <= 1.01 * 2^25 for even i and 1.01 * 2^24 for odd i; in the fused
+ * build, if |x_i| <= 2^50 + 2^13. `multiply` and `square` return reduced elements. `add` and `subtract` do
+ * not carry, so the sum of k reduced elements is *k-fold*.
+ * - `multiply` accepts a k-fold and an m-fold element with k m <= 25. A column is then at most (5 * 19 + 5 *
+ *   19 * 2 / 4) 2^50 * 1.01^2 k m < 2^57.2 k m, and `reduce` accepts less than 2^62. A 32-bit limb has room
+ *   for 60-fold elements.
+ * - `square` and `squareDoubled` accept up to 3-fold elements, because nineteen times a limb must stay below
+ *   2^31.
+ * - After `reduce`, column 1 is at most 2^24 + 2^16 and column 5 at most 2^24 + 2^12, because of the last
+ *   carries. The others are at most half of their modulus. So the result is reduced.
+ * - In the fused build, `multiply` accepts k m <= 3, and squares need reduced elements; field-fused.ts
+ *   explains why. `tighten`, `addTight` and `subtractTight` carry there, and return a reduced element if the
+ *   value is at most 7-fold. In other builds they do not carry.
  *
  * For public data only: branches and addresses depend on the data.
  */
@@ -28,7 +35,10 @@ export const FIELD: usize = 80
 /** The distance between the two lanes of a pair. */
 export const LANE: usize = ASC_FEATURE_RELAXED_SIMD ? 8 : 4
 
-/** The benchmarks use a build that counts operations, and the tests one that checks all bounds. Other builds contain neither. */
+/**
+ * The benchmarks use a build that counts operations, and the tests one that checks all bounds. Other builds
+ * contain neither.
+ */
 const IS_COUNTING: bool = isDefined(COUNT_OPERATIONS)
 const IS_CHECKING: bool = isDefined(CHECK_BOUNDS)
 export let multiplicationsDone: i64 = 0
@@ -176,7 +186,10 @@ const T2 = memory.data(80)
 const T3 = memory.data(80)
 const BASE = memory.data(80)
 
-/** T2 = a^(2^250 - 1), T1 = a^11: the addition chain of Bernstein's implementation, 249 squarings and 10 multiplications. */
+/**
+ * T2 = a^(2^250 - 1), T1 = a^11: the addition chain of Bernstein's implementation, 249 squarings and 10
+ * multiplications.
+ */
 function powerChain(a: usize): void {
   square(T0, a)
   squareRepeatedly(T1, T0, 2)

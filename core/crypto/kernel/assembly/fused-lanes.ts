@@ -1,4 +1,7 @@
-/** Converts single lanes to and from bytes, for the build with fused multiply-add. field-fused.ts has the representation. */
+/**
+ * Converts single lanes to and from bytes, for the build with fused multiply-add. field-fused.ts has the
+ * representation.
+ */
 
 const M51: u64 = 0x7ffffffffffff
 const TWO_60: f64 = 1152921504606846976
@@ -14,7 +17,9 @@ const IS_ROUNDING_TWICE: bool = isDefined(ROUND_TWICE)
   return IS_ROUNDING_TWICE ? f64x2.add(f64x2.mul(x, y), z) : f64x2.relaxed_madd(x, y, z)
 }
 
-/** Whether the engine rounds a multiply-add only once. Then (1 + 2^-30)^2 - (1 + 2^-29) is 2^-60, otherwise 0. */
+/**
+ * Whether the engine rounds a multiply-add only once. Then (1 + 2^-30)^2 - (1 + 2^-29) is 2^-60, otherwise 0.
+ */
 export function isFused(): bool {
   const x = v128.load64_splat(FUSED_TEST)
   v128.store(FUSED_TEST + 16, multiplyAdd(x, x, f64x2.neg(v128.load64_splat(FUSED_TEST, 8))))
@@ -51,7 +56,8 @@ export function laneFromWords(lane: usize, w0: u64, w1: u64, w2: u64, w3: u64): 
 export function laneToBytes(out: usize, lane: usize): void {
   let x0 = load<f64>(lane) as i64, x1 = load<f64>(lane, 16) as i64, x2 = load<f64>(lane, 32) as i64
   let x3 = load<f64>(lane, 48) as i64, x4 = load<f64>(lane, 64) as i64
-  // The quotient of x and p, rounded down. It equals that of x + 19 and 2^255, which the carries compute (|x| < p).
+  // The quotient of x and p, rounded down. It equals that of x + 19 and 2^255, which the carries compute (|x|
+  // < p).
   let q = (19 * x4 + (1 << 50)) >> 51
   q = (x0 + q) >> 51
   q = (x1 + q) >> 51

@@ -1,8 +1,10 @@
 /**
- * Recomputes the commitments of all proofs about some ciphertexts and their sums (`CiphertextGroup` in core/crypto/arithmetic.ts) in one call.
+ * Recomputes the commitments of all proofs about some ciphertexts and their sums (`CiphertextGroup` in
+ * core/crypto/arithmetic.ts) in one call.
  *
- * An equation has 72 bytes: the challenge, the response, the index of its ciphertext, and the stated value. The last two have 32 bits each. Sums have the
- * indexes after the ciphertexts. A sum consists of two numbers of 32 bits: the index of its first ciphertext, and the index after its last one.
+ * An equation has 72 bytes: the challenge, the response, the index of its ciphertext, and the stated value.
+ * The last two have 32 bits each. Sums have the indexes after the ciphertexts. A sum consists of two numbers
+ * of 32 bits: the index of its first ciphertext, and the index after its last one.
  */
 import { addGiven, addToSecond, multiplyFirstApart, multiplyFixed, RUN_SCALARS } from './combination'
 import { addPoint, copyPoint, POINT } from './point'
@@ -21,8 +23,9 @@ const SHIFT = memory.data(320)
 const WIDE_SHIFT = memory.data(64)
 
 /**
- * Computes the sums, which follow the `ciphertexts` pairs, and writes them and the commitments of all equations to `results`. Writes a byte for each
- * ciphertext to `inside`, whose bits 0 and 1 say which halves are in the subgroup. `key` is the table of g and the election's key.
+ * Computes the sums, which follow the `ciphertexts` pairs, and writes them and the commitments of all
+ * equations to `results`. Writes a byte for each ciphertext to `inside`, whose bits 0 and 1 say which halves
+ * are in the subgroup. `key` is the table of g and the election's key.
  */
 export function commitGroup(
   key: usize, pairs: usize, ciphertexts: i32, sums: usize, sumCount: i32, equations: usize, count: i32,
@@ -58,14 +61,19 @@ export function commitGroup(
   shiftAll(key, equations, count, commitments)
 }
 
-/** Returns the index of an equation's pair. For a sum of one ciphertext, this is the ciphertext itself, so that its doublings are computed only once. */
+/**
+ * Returns the index of an equation's pair. For a sum of one ciphertext, this is the ciphertext itself, so
+ * that its doublings are computed only once.
+ */
 function pairOf(number: i32, ciphertexts: i32, sums: usize): i32 {
   if (number < ciphertexts) return number
   const first = load<i32>(sums + 8 * (number - ciphertexts))
   return load<i32>(sums + 8 * (number - ciphertexts), 4) == first + 1 ? first : number
 }
 
-/** Adds [-value challenge]g to the second half of each commitment whose value is not 0. Handles two at a time. */
+/**
+ * Adds [-value challenge]g to the second half of each commitment whose value is not 0. Handles two at a time.
+ */
 function shiftAll(key: usize, equations: usize, count: i32, commitments: usize): void {
   let waiting: usize = 0
   for (let i = 0; i < count; i++) {

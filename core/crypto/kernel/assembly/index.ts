@@ -1,9 +1,11 @@
 /**
- * The kernel: the Ed25519 group operations for verifying ballots, for PUBLIC data only. The caller manages the memory from `heap` on. Every function gets
- * the addresses of its operands and results, and does not check them.
+ * The kernel: the Ed25519 group operations for verifying ballots, for PUBLIC data only. The caller manages
+ * the memory from `heap` on. Every function gets the addresses of its operands and results, and does not
+ * check them.
  *
- * field.ts defines the representation of numbers and the bounds that make each step safe. point.ts has the formulas. Each operation computes with two
- * values at once, in two *lanes*: the halves of a ciphertext, which have the same exponents; a generator and a key; or two credentials.
+ * field.ts defines the representation of numbers and the bounds that make each step safe. point.ts has the
+ * formulas. Each operation computes with two values at once, in two *lanes*: the halves of a ciphertext,
+ * which have the same exponents; a generator and a key; or two credentials.
  */
 import * as combination from './combination'
 import * as group from './group'
@@ -46,6 +48,9 @@ subgroup.initialise()
 text.initialise()
 
 // ---- for measuring -------------------------------------------------------------------------------------------------
-/** Returns the number of multiplications of pairs so far, in the build that counts them; 0 in others. `countedSquarings` does the same for squarings. */
+/**
+ * Returns the number of multiplications of pairs so far, in the build that counts them; 0 in others.
+ * `countedSquarings` does the same for squarings.
+ */
 export function countedMultiplications(): i32 { return multiplicationsDone as i32 }
 export function countedSquarings(): i32 { return squaringsDone as i32 }

@@ -1,13 +1,16 @@
 /**
- * Pairs of points of edwards25519, one in each lane, in extended coordinates (Hisil, Wong, Carter, Dawson 2008, sections 3.1 and 3.3, a = -1). The addition
- * law is complete on this curve, so no input is a special case.
+ * Pairs of points of edwards25519, one in each lane, in extended coordinates (Hisil, Wong, Carter, Dawson
+ * 2008, sections 3.1 and 3.3, a = -1). The addition law is complete on this curve, so no input is a special
+ * case.
  *
- * A pair of points has 320 bytes: X, Y, Z, T, each a pair of field elements. An *addend* is the second operand of an addition: Y + X, Y - X, 2dT, 2Z (320
- * bytes). An *affine addend* has Z = 1 and therefore lacks 2Z (240 bytes), or has T in its place.
+ * A pair of points has 320 bytes: X, Y, Z, T, each a pair of field elements. An *addend* is the second
+ * operand of an addition: Y + X, Y - X, 2dT, 2Z (320 bytes). An *affine addend* has Z = 1 and therefore lacks
+ * 2Z (240 bytes), or has T in its place.
  *
- * Coordinates of points are reduced, except those from `fromAddend`, which are 2-fold. Both operands of each multiplication are at most 4-fold. In the fused
- * build, all coordinates are reduced, and tight sums ensure that one operand is reduced and the other at most 3-fold. For the products E F, G H, F G and
- * E H it is enough that E and G are tight (see the bounds in field.ts).
+ * Coordinates of points are reduced, except those from `fromAddend`, which are 2-fold. Both operands of each
+ * multiplication are at most 4-fold. In the fused build, all coordinates are reduced, and tight sums ensure
+ * that one operand is reduced and the other at most 3-fold. For the products E F, G H, F G and E H it is
+ * enough that E and G are tight (see the bounds in field.ts).
  */
 import {
   add, addTight, blend, copy, FIELD, invert, isZeroLane, joinFirsts, LANE, multiply, negateWhere, powerForRoot, setSmall, split, spread, square,
@@ -46,7 +49,9 @@ const F = memory.data(80)
 const G = memory.data(80)
 const H = memory.data(80)
 
-/** d = -121665/121666 (RFC 8032, section 5.1), and 2^((p - 1)/4), a square root of -1 since 2 is no square. */
+/**
+ * d = -121665/121666 (RFC 8032, section 5.1), and 2^((p - 1)/4), a square root of -1 since 2 is no square.
+ */
 export function initialise(): void {
   setSmall(ONE, 1)
   setSmall(A, -121665)
@@ -76,7 +81,10 @@ export function copyPoint(d: usize, p: usize): void {
   for (let i: usize = 0; i < POINT; i += FIELD) copy(d + i, p + i)
 }
 
-/** [2]P. Without T, it takes 7 multiplications instead of 8. None needs the result of the one before it, so that a processor can overlap them. */
+/**
+ * [2]P. Without T, it takes 7 multiplications instead of 8. None needs the result of the one before it, so
+ * that a processor can overlap them.
+ */
 export function double(d: usize, p: usize, hasT: bool): void {
   addTight(E, p + X, p + Y)
   square(A, p + X)
@@ -154,7 +162,10 @@ export function toAffineAddendWithT(d: usize, p: usize): void {
   copy(d + AFFINE_ADDEND, p + T)
 }
 
-/** Converts an addend to the point Q, or -Q, with 1 multiplication. All coordinates are doubled, which gives the same point. */
+/**
+ * Converts an addend to the point Q, or -Q, with 1 multiplication. All coordinates are doubled, which gives
+ * the same point.
+ */
 export function fromAddend(d: usize, q: usize, isNegative: bool): void {
   tighten(d + Z, q + Z2)
   multiply(d + T, q + T2D, INVERSE_D)
@@ -187,7 +198,10 @@ export function addPoint(d: usize, p: usize, q: usize): void {
 }
 const SUM_ADDEND = memory.data(320)
 
-/** Combines the first lane of one affine addend with the second lane of another. Each is negated if its flag is set. */
+/**
+ * Combines the first lane of one affine addend with the second lane of another. Each is negated if its flag
+ * is set.
+ */
 export function blendAffine(d: usize, a: usize, isA: bool, b: usize, isB: bool): void {
   blend(d + PLUS, a + (isA ? MINUS : PLUS), b + (isB ? MINUS : PLUS))
   blend(d + MINUS, a + (isA ? PLUS : MINUS), b + (isB ? PLUS : MINUS))

@@ -1,8 +1,10 @@
 /**
- * Checks the records of one plan (`core/crypto/batch.ts`) and the points that come with them, and computes each record's share in the sum of all equations. A
- * *program* is a plan as `core/crypto/kernel/batch-program.ts` encodes it. Addresses in it are relative to its beginning.
+ * Checks the records of one plan (`core/crypto/batch.ts`) and the points that come with them, and computes
+ * each record's share in the sum of all equations. A *program* is a plan as
+ * `core/crypto/kernel/batch-program.ts` encodes it. Addresses in it are relative to its beginning.
  *
- * The points of a record are stored in pairs, with neighbouring places in the two lanes: first the points that came with it, then its sums.
+ * The points of a record are stored in pairs, with neighbouring places in the two lanes: first the points
+ * that came with it, then its sums.
  */
 import { readDoubled } from './encoding'
 import {
@@ -17,19 +19,30 @@ import { HASH_TEXT, POINT_TEXT, readDecimal, readHex, writeBase64, writeDecimal,
 const ENCODED: usize = 32
 const AFFINE: usize = 64
 
-/** Positions in a program's head of its five lists. For each, the head has the address and the length, 32 bits each. */
+/**
+ * Positions in a program's head of its five lists. For each, the head has the address and the length, 32 bits
+ * each.
+ */
 const SUMS: usize = 0
 const WRITTEN: usize = 8
 const MESSAGES: usize = 16
 const EQUATIONS: usize = 24
 const RANGES: usize = 32
-/** Positions of the following numbers: the pairs that come with a record, all its pairs, and the offsets of its signature's challenge and response. */
+/**
+ * Positions of the following numbers: the pairs that come with a record, all its pairs, and the offsets of
+ * its signature's challenge and response.
+ */
 const SENT_PAIRS: usize = 40
 const PAIRS: usize = 44
 const SIGNATURE: usize = 48
-/** Size of an equation: the pair of its commitments, its range, and the offsets of its challenge and response. */
+/**
+ * Size of an equation: the pair of its commitments, its range, and the offsets of its challenge and response.
+ */
 const EQUATION: usize = 16
-/** Size of a range, which equations about the same pairs and value share: the first pair, the last pair, and the value. */
+/**
+ * Size of a range, which equations about the same pairs and value share: the first pair, the last pair, and
+ * the value.
+ */
 const RANGE: usize = 12
 
 const BY_LITERAL: i32 = 0
@@ -37,8 +50,9 @@ const BY_POINT: i32 = 1
 const BY_SCALAR: i32 = 2
 
 /**
- * The scalars of g and the key are sums of wide numbers: the responses of the equations and of the signature, which are subtracted, and the stated values.
- * A wide number has room for a whole batch, because a batch has fewer than 2^13 pairs of points, and each signature and equation has one of them.
+ * The scalars of g and the key are sums of wide numbers: the responses of the equations and of the signature,
+ * which are subtracted, and the stated values. A wide number has room for a whole batch, because a batch has
+ * fewer than 2^13 pairs of points, and each signature and equation has one of them.
  */
 const RESPONSES: usize = 0
 const SIGNED: usize = WIDE
@@ -56,8 +70,9 @@ const P = memory.data(320)
 @inline function lengthOf(program: usize, list: usize): i32 { return load<i32>(program + list, 4) }
 
 /**
- * Reads the `sentPairs` pairs that come with each of `count` records and multiplies them by 8. A record has room for `all` pairs. Writes a flag for
- * each record: 1 if all its coordinates belong to points on the curve. Otherwise, its pairs are some other points on the curve.
+ * Reads the `sentPairs` pairs that come with each of `count` records and multiplies them by 8. A record has
+ * room for `all` pairs. Writes a flag for each record: 1 if all its coordinates belong to points on the
+ * curve. Otherwise, its pairs are some other points on the curve.
  */
 export function readEighths(pairs: usize, flags: usize, sent: usize, count: i32, sentPairs: i32, all: i32): void {
   for (let i = 0; i < count; i++) {
@@ -86,7 +101,10 @@ export function addSums(program: usize, pairs: usize, count: i32): void {
   }
 }
 
-/** Whether a record contains the encodings of its points, and its scalars are reduced. `encodings` has the encodings at all places. */
+/**
+ * Whether a record contains the encodings of its points, and its scalars are reduced. `encodings` has the
+ * encodings at all places.
+ */
 export function isWritten(program: usize, record: usize, encodings: usize): bool {
   for (let i = 0; i < lengthOf(program, WRITTEN); i++) {
     const written = listAt(program, WRITTEN) + 8 * i
@@ -97,13 +115,19 @@ export function isWritten(program: usize, record: usize, encodings: usize): bool
   return isReducedProof(record, program + SIGNATURE)
 }
 
-/** Whether a challenge and a response of a record are reduced. `proof` is the address of their offsets in the program. */
+/**
+ * Whether a challenge and a response of a record are reduced. `proof` is the address of their offsets in the
+ * program.
+ */
 // @ts-ignore: decorator
 @inline function isReducedProof(record: usize, proof: usize): bool {
   return isReduced(record + load<u32>(proof)) && isReduced(record + load<u32>(proof, 4))
 }
 
-/** Writes a message of a record and returns its length. `encodings` has its points, or is 0 to read them from the record. */
+/**
+ * Writes a message of a record and returns its length. `encodings` has its points, or is 0 to read them from
+ * the record.
+ */
 export function writeMessage(
   program: usize, message: i32, record: usize, encodings: usize, hashes: usize, out: usize,
 ): i32 {
@@ -127,7 +151,10 @@ export function writeMessage(
   return (out - start) as i32
 }
 
-/** Reads the values of a message unchecked: the caller writes it again and compares. The memory at `text` has room for the longest message. */
+/**
+ * Reads the values of a message unchecked: the caller writes it again and compares. The memory at `text` has
+ * room for the longest message.
+ */
 export function readMessage(program: usize, message: i32, record: usize, text: usize): void {
   const entry = listAt(program, MESSAGES) + 16 * message
   const parts = program + load<u32>(entry)
@@ -143,7 +170,10 @@ export function readMessage(program: usize, message: i32, record: usize, text: u
   }
 }
 
-/** Copies `count` parts of `bytes` bytes each, a multiple of 8. `list` has the offsets of each part in `out` and in `source`, 32 bits each. */
+/**
+ * Copies `count` parts of `bytes` bytes each, a multiple of 8. `list` has the offsets of each part in `out`
+ * and in `source`, 32 bits each.
+ */
 export function copyParts(out: usize, source: usize, list: usize, count: i32, bytes: usize): void {
   for (let i = 0; i < count; i++) {
     const to = out + load<u32>(list + 8 * i)
@@ -167,7 +197,10 @@ function writeBytes(out: usize, bytes: usize, length: i32): usize {
   return out + length
 }
 
-/** Whether the challenges of a message add up to its hash (32 big-endian bytes) modulo q. True if it has no challenges. */
+/**
+ * Whether the challenges of a message add up to its hash (32 big-endian bytes) modulo q. True if it has no
+ * challenges.
+ */
 export function isChallenge(program: usize, message: i32, record: usize, hash: usize): bool {
   const entry = listAt(program, MESSAGES) + 16 * message
   const count = load<i32>(entry, 12)
@@ -194,7 +227,10 @@ export function isChallenge(program: usize, message: i32, record: usize, hash: u
 /** Returns the number of pairs whose lanes have separate scalars. These come first. */
 export function pairsApart(count: i32): i32 { return 2 + 2 * ((count + 1) >> 1) }
 
-/** Writes the affine addends of all pairs in this order. `pairs` has (g, key), followed by the pairs of `count` records, all with Z = 1. */
+/**
+ * Writes the affine addends of all pairs in this order. `pairs` has (g, key), followed by the pairs of
+ * `count` records, all with Z = 1.
+ */
 export function arrangePairs(program: usize, addends: usize, pairs: usize, count: i32): void {
   const sentPairs = load<i32>(program, SENT_PAIRS)
   const all = load<i32>(program, PAIRS)
@@ -206,7 +242,8 @@ export function arrangePairs(program: usize, addends: usize, pairs: usize, count
   pairs += POINT
   for (let i = 0; i < count; i++) {
     if ((i & 1) == 0) {
-      // If the number of records is odd, the last one is paired with itself, and the scalars of the second lane are 0.
+      // If the number of records is odd, the last one is paired with itself, and the scalars of the second
+      // lane are 0.
       const next = i + 1 < count ? pairs + all * POINT : pairs
       spreadPoint(P, next, false)
       blendPoint(P, pairs, P)
@@ -225,9 +262,9 @@ export function arrangePairs(program: usize, addends: usize, pairs: usize, count
 }
 
 /**
- * Computes a record's scalars in the sums (of its credential, of its signature's commitment, and of its other pairs) and its share in the scalars of g and
- * the key, SHARED bytes. `weight` is the signature's weight, and `weights` has one for each equation. `wide` is scratch space with a wide number for each
- * range.
+ * Computes a record's scalars in the sums (of its credential, of its signature's commitment, and of its other
+ * pairs) and its share in the scalars of g and the key, SHARED bytes. `weight` is the signature's weight, and
+ * `weights` has one for each equation. `wide` is scratch space with a wide number for each range.
  */
 export function weighRecord(
   program: usize, record: usize, weight: usize, weights: usize, scalars: usize, shared: usize, wide: usize,
@@ -252,7 +289,10 @@ export function weighRecord(
   addWeighted(shared + SIGNED, weight, record + load<u32>(signature, 4))
 }
 
-/** Subtracts the sum of each range from the scalars of its pairs, and adds the range's value times this sum to `values`. */
+/**
+ * Subtracts the sum of each range from the scalars of its pairs, and adds the range's value times this sum to
+ * `values`.
+ */
 function spreadRanges(program: usize, wide: usize, scalars: usize, values: usize): void {
   for (let i = 0; i < lengthOf(program, RANGES); i++) {
     const range = listAt(program, RANGES) + RANGE * i
@@ -269,7 +309,10 @@ function spreadRanges(program: usize, wide: usize, scalars: usize, values: usize
   }
 }
 
-/** Writes the scalars for the sums over the selected ones of `count` records, in the order of `arrangePairs`. Those of other records are 0. */
+/**
+ * Writes the scalars for the sums over the selected ones of `count` records, in the order of `arrangePairs`.
+ * Those of other records are 0.
+ */
 export function selectRecords(
   program: usize, out: usize, scalars: usize, shared: usize, selected: usize, count: i32,
 ): void {

@@ -1,9 +1,9 @@
 /**
- * Numbers modulo the subgroup's order q = 2^252 + 27742317777372353535851937790883648493. They have little-endian limbs of 32 bits, so that the product of
- * two limbs plus two more limbs fits into 64 bits.
+ * Numbers modulo the subgroup's order q = 2^252 + 27742317777372353535851937790883648493. They have
+ * little-endian limbs of 32 bits, so that the product of two limbs plus two more limbs fits into 64 bits.
  *
- * Products are added up in *wide* numbers of sixteen limbs, which are reduced once. A weight is below 2^247 and its product with a scalar below 2^499, so
- * there is room for 2^13 of them.
+ * Products are added up in *wide* numbers of sixteen limbs, which are reduced once. A weight is below 2^247
+ * and its product with a scalar below 2^499, so there is room for 2^13 of them.
  */
 
 /** Size of a reduced number, and of a wide one. */
@@ -98,8 +98,9 @@ export function addWide(wide: usize, other: usize): void {
 }
 
 /**
- * Reduces a wide number modulo q. With d = q - 2^252, the number h 2^252 + l equals l - d h. This is applied three times, because h has 260 bits, then 133,
- * then 6. The signs of l alternate. The sum of the positive parts and that of the negative ones are below 2^254.
+ * Reduces a wide number modulo q. With d = q - 2^252, the number h 2^252 + l equals l - d h. This is applied
+ * three times, because h has 260 bits, then 133, then 6. The signs of l alternate. The sum of the positive
+ * parts and that of the negative ones are below 2^254.
  */
 export function reduce(out: usize, wide: usize): void {
   if ((load<u64>(wide, 32) | load<u64>(wide, 40) | load<u64>(wide, 48) | load<u64>(wide, 56)) == 0) {
@@ -138,7 +139,10 @@ function reduceShort(out: usize, number: usize): void {
   if (!isReduced(out)) subtractLimbs(out, ORDER)
 }
 
-/** Adds the lower 252 bits of a wide number to `low`, and writes the upper ones to `high`, at most nine limbs. Returns how many of these are used. */
+/**
+ * Adds the lower 252 bits of a wide number to `low`, and writes the upper ones to `high`, at most nine limbs.
+ * Returns how many of these are used.
+ */
 function splitAt252(high: usize, wide: usize, low: usize): i32 {
   let limbs = 0
   for (let k = 0; k < 9; k++) {

@@ -1,27 +1,34 @@
 /**
- * Checks whether points are in the subgroup of prime order q, with two exponentiations for each pair instead of the 252 doublings of [q]P = 0.
+ * Checks whether points are in the subgroup of prime order q, with two exponentiations for each pair instead
+ * of the 252 doublings of [q]P = 0.
  *
- * Like Pornin's test ("Point-Halving and Subgroup Membership in Twisted Edwards Curves", 2022) it starts from P = [8]R for some R, and like
- * Koshelev's ("Subgroup membership testing on elliptic curves via the Tate pairing", 2022) it ends with the residue symbol of a function.
- * The symbol alone would need eighth roots of unity, but p = 5 modulo 8, so there are only fourth roots. Therefore one isogeny is inverted first.
+ * Like Pornin's test ("Point-Halving and Subgroup Membership in Twisted Edwards Curves", 2022) it starts from
+ * P = [8]R for some R, and like Koshelev's ("Subgroup membership testing on elliptic curves via the Tate
+ * pairing", 2022) it ends with the residue symbol of a function. The symbol alone would need eighth roots of
+ * unity, but p = 5 modulo 8, so there are only fourth roots. Therefore one isogeny is inverted first.
  *
- * The curve is M: v^2 = u^3 + A u^2 + u with A = 486662 = c^2 - 2, u = (1 + y)/(1 - y), v = i c u / x for i^2 = -1. Its 8 q points are a
- * group Z8 x Zq. The 2-isogenous M': V^2 = U (U - c^2) (U - c^2 + 4) has as many, Z4 x Z2 x Zq, and a dual isogeny M' -> M of kernel
- * {0, (0, 0)}, u = (V / 2U)^2. So
+ * The curve is M: v^2 = u^3 + A u^2 + u with A = 486662 = c^2 - 2, u = (1 + y)/(1 - y), v = i c u / x for i^2
+ * = -1. Its 8 q points are a group Z8 x Zq. The 2-isogenous M': V^2 = U (U - c^2) (U - c^2 + 4) has as many,
+ * Z4 x Z2 x Zq, and a dual isogeny M' -> M of kernel {0, (0, 0)}, u = (V / 2U)^2. So
  *
- * 1. P has preimages P' where u, that is 1 - y^2, is a square; elsewhere P is not even the double of a point. With s^2 = 1 - y^2 they are
- *    U - c^2 = 2 (2 x y - i c s) / (x (1 - y)), V = 2 U s / (1 - y): one for each s.
- * 2. P is in the subgroup where P' is in Zq + {0, (0, 0)}. That is the kernel of the reduced Tate pairing with a point T' of order 4 that
- *    has (0, 0) in the kernel: the pairing with T' takes four values, and of M' they leave a kernel of 2 q. T' = (c^2 - 2c, 2c (c - 2)) is such
- *    a point: its double is (c^2, 0), and the symbol of (0, 0) comes to whether 2c (c - 2) is a square. It is for the c below, and not for -c.
- * 3. With the tangent l = V - (2 - c)(U - c^2) at T' the function of 4 T' - 4 0 is l^2 / (U - c^2). P is inside where it is a fourth power.
- *    Cleared of denominators by fourth powers it is n below, whose (p - 1)/4th power is to be 1.
+ * 1. P has preimages P' where u, that is 1 - y^2, is a square; elsewhere P is not even the double of a point.
+ *    With s^2 = 1 - y^2 they are U - c^2 = 2 (2 x y - i c s) / (x (1 - y)), V = 2 U s / (1 - y): one for each
+ *    s.
+ * 2. P is in the subgroup where P' is in Zq + {0, (0, 0)}. That is the kernel of the reduced Tate pairing
+ *    with a point T' of order 4 that has (0, 0) in the kernel: the pairing with T' takes four values, and of
+ *    M' they leave a kernel of 2 q. T' = (c^2 - 2c, 2c (c - 2)) is such a point: its double is (c^2, 0), and
+ *    the symbol of (0, 0) comes to whether 2c (c - 2) is a square. It is for the c below, and not for -c.
+ * 3. With the tangent l = V - (2 - c)(U - c^2) at T' the function of 4 T' - 4 0 is l^2 / (U - c^2). P is
+ *    inside where it is a fourth power. Cleared of denominators by fourth powers it is n below, whose (p -
+ *    1)/4th power is to be 1.
  *
- * n is zero where x, 1 - y, U - c^2 or l is: there P' is 0, (0, 0), T' or its double, so that P is neutral or of order 2 or 4.
+ * n is zero where x, 1 - y, U - c^2 or l is: there P' is 0, (0, 0), T' or its double, so that P is neutral or
+ * of order 2 or 4.
  *
- * This takes 508 squarings and some 40 multiplications; [q]P takes 2,300 of both. The alternative, 128 random subset sums of a batch (wrong with
- * probability 2^-128), would be slower for the 256 pairs in a chunk of a roll, and faster only for thousands. This check is exact, needs no randomness, and
- * tells which point is wrong.
+ * This takes 508 squarings and some 40 multiplications; [q]P takes 2,300 of both. The alternative, 128 random
+ * subset sums of a batch (wrong with probability 2^-128), would be slower for the 256 pairs in a chunk of a
+ * roll, and faster only for thousands. This check is exact, needs no randomness, and tells which point is
+ * wrong.
  */
 import {
   add, addTight, blend, FIELD, isZeroLane, LANE, multiply, powerForRoot, setSmall, square, subtract, subtractTight,
@@ -51,7 +58,10 @@ export function initialise(): void {
   multiply(SLOPE, SLOPE, ONE)
 }
 
-/** Computes a square root of both lanes. Bits 0 and 1 of the result say for which lanes it exists. `a` is at most 3-fold and does not change. */
+/**
+ * Computes a square root of both lanes. Bits 0 and 1 of the result say for which lanes it exists. `a` is at
+ * most 3-fold and does not change.
+ */
 function rootOf(d: usize, a: usize): i32 {
   powerForRoot(E, a)
   multiply(d, E, a)
@@ -74,7 +84,10 @@ function zeroLanes(a: usize, b: usize, isOpposite: bool): i32 {
   return (isZeroLane(REST) ? 1 : 0) | (isZeroLane(REST + LANE) ? 2 : 0)
 }
 
-/** Returns which lanes of a pair are in the subgroup, as bits 0 and 1. Both points must be on the curve and have Z = 1. */
+/**
+ * Returns which lanes of a pair are in the subgroup, as bits 0 and 1. Both points must be on the curve and
+ * have Z = 1.
+ */
 export function areInSubgroup(pair: usize): i32 {
   const x = pair
   const y = pair + FIELD

@@ -8,7 +8,10 @@ import {
 const P = memory.data(320)
 const ADDEND = memory.data(320)
 
-/** Adds [scalar] of each of `count` pairs with Z = 1 to its own sum, or subtracts it. The scalar is below 2^253; 1 costs only one addition. */
+/**
+ * Adds [scalar] of each of `count` pairs with Z = 1 to its own sum, or subtracts it. The scalar is below
+ * 2^253; 1 costs only one addition.
+ */
 export function addMultiples(sums: usize, pairs: usize, count: i32, scalar: usize, isNegative: bool): void {
   const top = highestBit(scalar)
   if (top < 0) return

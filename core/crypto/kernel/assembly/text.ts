@@ -1,4 +1,7 @@
-/** Reads and writes values in the form that Belenios hashes: points in hexadecimal, scalars in decimal, hashes in base64 without padding. */
+/**
+ * Reads and writes values in the form that Belenios hashes: points in hexadecimal, scalars in decimal, hashes
+ * in base64 without padding.
+ */
 
 /** The length of a point's text and of a hash's text. */
 export const POINT_TEXT: i32 = 64
@@ -18,7 +21,10 @@ const HEX = memory.data<u8>([
 const GROUPS = memory.data(40)
 const MAX_GROUPS: i32 = 10
 const GROUP: u64 = 100_000_000
-/** These groups for 2^0, 2^32, ... 2^224: first the lowest group of each, then the next ones. A number's groups are sums of these, weighted with its limbs. */
+/**
+ * These groups for 2^0, 2^32, ... 2^224: first the lowest group of each, then the next ones. A number's
+ * groups are sums of these, weighted with its limbs.
+ */
 const POWERS = memory.data(320)
 const ZEROS: u64 = 0x3030303030303030
 const MAX_DIGITS: usize = 78
@@ -77,7 +83,10 @@ export function readHex(out: usize, text: usize): void {
   }
 }
 
-/** Reads a decimal number of at most 78 digits, modulo 2^256, to 32 little-endian bytes. Returns the address after the number. */
+/**
+ * Reads a decimal number of at most 78 digits, modulo 2^256, to 32 little-endian bytes. Returns the address
+ * after the number.
+ */
 export function readDecimal(out: usize, text: usize): usize {
   for (let i: usize = 0; i < 32; i += 8) store<u64>(out + i, 0)
   const limit = text + MAX_DIGITS
@@ -99,7 +108,10 @@ export function readDecimal(out: usize, text: usize): usize {
   return text
 }
 
-/** Writes 32 little-endian bytes as a decimal number of at most 78 digits. Returns the address after it. May overwrite the seven bytes that follow. */
+/**
+ * Writes 32 little-endian bytes as a decimal number of at most 78 digits. Returns the address after it. May
+ * overwrite the seven bytes that follow.
+ */
 export function writeDecimal(out: usize, scalar: usize): usize {
   const x0 = load<u32>(scalar) as u64, x1 = load<u32>(scalar, 4) as u64, x2 = load<u32>(scalar, 8) as u64
   const x3 = load<u32>(scalar, 12) as u64, x4 = load<u32>(scalar, 16) as u64, x5 = load<u32>(scalar, 20) as u64
@@ -134,7 +146,10 @@ export function writeDecimal(out: usize, scalar: usize): usize {
   return out
 }
 
-/** The eight digits of a number below 10^8, one in each byte, the first digit in the lowest. Splits the number in halves three times, all parts at once. */
+/**
+ * The eight digits of a number below 10^8, one in each byte, the first digit in the lowest. Splits the number
+ * in halves three times, all parts at once.
+ */
 function digitsOf(number: u64): u64 {
   const high = number / 10000
   let parts = high | ((number - high * 10000) << 32)

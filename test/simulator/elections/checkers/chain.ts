@@ -16,7 +16,10 @@ export function trusteeAt({ mandatoryTrustees, trustees }: ElectionDraft, place:
   return [...mandatoryTrustees, ...trustees][place]?.name ?? `place ${place}`
 }
 
-/** Returns the name of a trustee by its owner number: mandatory trustees come first, then the members that remained. */
+/**
+ * Returns the name of a trustee by its owner number: mandatory trustees come first, then the members that
+ * remained.
+ */
 export function trusteeOwning({ record: { draft }, ceremony }: ElectionWithCeremony, owner: number): string {
   const member = ceremony.members[owner - 1 - draft.mandatoryTrustees.length]
   return trusteeAt(draft, member?.place ?? owner - 1)

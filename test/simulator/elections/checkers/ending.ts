@@ -1,4 +1,7 @@
-/** Every election gets its result. Only a mandatory trustee can prevent that, and the API must then name it and no honest one. */
+/**
+ * Every election gets its result. Only a mandatory trustee can prevent that, and the API must then name it
+ * and no honest one.
+ */
 import type { CreateChecker } from '../types.ts'
 import { electionIn } from './chain.ts'
 

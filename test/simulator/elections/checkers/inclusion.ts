@@ -1,4 +1,7 @@
-/** Every honest voter is on the roll, and the voter's last ballot is the last one on the board under that credential. */
+/**
+ * Every honest voter is on the roll, and the voter's last ballot is the last one on the board under that
+ * credential.
+ */
 import type { CreateChecker } from '../types.ts'
 import { Boards, electionIn, hex } from './chain.ts'
 

@@ -1,6 +1,7 @@
 /**
- * The result is the count in the clear: each person has one line on the roll, and one vote, which is the ballot on paper
- * or else the last electronic one. The paper count that the API shows is the true one, and never changes.
+ * The result is the count in the clear: each person has one line on the roll, and one vote, which is the
+ * ballot on paper or else the last electronic one. The paper count that the API shows is the true one, and
+ * never changes.
  */
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Answers, Ask, Contest, CreateChecker, Truth } from '../types.ts'

@@ -1,7 +1,7 @@
 /**
- * Nothing but the tally can be decrypted. An honest trustee decrypts one tally of an election, after the closing, under
- * the true draft, of enough voters, and only after an honest trustee has shuffled. It opens only the tickets of voters
- * on paper. No attacker learns the private key.
+ * Nothing but the tally can be decrypted. An honest trustee decrypts one tally of an election, after the
+ * closing, under the true draft, of enough voters, and only after an honest trustee has shuffled. It opens
+ * only the tickets of voters on paper. No attacker learns the private key.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import type { ElectionRecord, Transaction } from '../../../../core/ledger/index.ts'

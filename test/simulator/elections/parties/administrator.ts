@@ -1,4 +1,6 @@
-/** The administrator drafts the elections of a run. A faulty one also drafts others, on which its tricks work. */
+/**
+ * The administrator drafts the elections of a run. A faulty one also drafts others, on which its tricks work.
+ */
 import { base58Digits } from '../../../../core/election/index.ts'
 import type { ElectionDraft, Transaction } from '../../../../core/ledger/index.ts'
 import { aDraft, keyOf } from '../../../support/ledger/ledger-builders.ts'

@@ -1,4 +1,7 @@
-/** Voters log in at three enrolment desks, and the registrars make the roll from the desks' evidence with `apps/enrolment/`. */
+/**
+ * Voters log in at three enrolment desks, and the registrars make the roll from the desks' evidence with
+ * `apps/enrolment/`.
+ */
 import { generateKeyPairSync } from 'node:crypto'
 import { type JWK, SignJWT } from 'jose'
 import { Book } from '../../../../apps/enrolment/book.ts'
@@ -40,8 +43,8 @@ export interface Enrolment {
   /** The roll of letters that a registrar brings without a register. */
   letters?: readonly RollEntry[]
   /**
-   * Returns an entry with a true log-in under this name, for the credential or ticket of `holder`. `inReserve` adds a
-   * ticket for the last exchange.
+   * Returns an entry with a true log-in under this name, for the credential or ticket of `holder`.
+   * `inReserve` adds a ticket for the last exchange.
    */
   entry(name: string, holder: Person, claims?: object, inReserve?: Person): Promise<Entry>
 }

@@ -1,4 +1,7 @@
-/** The registrars publish and sign rolls with the functions of `apps/office/`, strike off voters on paper, and state the paper count. */
+/**
+ * The registrars publish and sign rolls with the functions of `apps/office/`, strike off voters on paper, and
+ * state the paper count.
+ */
 
 import { checkLines } from '../../../../apps/desk/polling/checked.ts'
 import { TEXTS } from '../../../../apps/desk/texts/en.ts'
@@ -133,7 +136,10 @@ async function bringRoll(
   }
 }
 
-/** Returns the part of a client that `publishRoll` and `signRoll` use. It reads the state without proofs, which saves time. */
+/**
+ * Returns the part of a client that `publishRoll` and `signRoll` use. It reads the state without proofs,
+ * which saves time.
+ */
 function clientFor(world: World, name: string): Client {
   const read = (uuid: string) => ({
     ...world.election(uuid)!,
@@ -186,7 +192,9 @@ async function handlePaper(world: World, name: string, turn: number, contest: Co
   await world.insist(name, stated, () => agreedTotals(world.record(uuid)!) === undefined)
 }
 
-/** Returns the credentials in a faulty registrar's file of voters on paper, if the desk takes the file over. */
+/**
+ * Returns the credentials in a faulty registrar's file of voters on paper, if the desk takes the file over.
+ */
 function handedStrikes({ handedOver }: World, { draft, people }: Contest): readonly Uint8Array[] {
   const register = people.map(({ name, credential }) => ({ name, about: '', credential: toHex(credential) }))
   const { voters, contradicting } = checkLines(TEXTS, draft.uuid, handedOver.strikes ?? [], register)

@@ -5,7 +5,9 @@ import type { Dice } from '../../types.ts'
 import { VALIDATORS, VERSION } from '../world/cast.ts'
 import type { World } from '../world/world.ts'
 
-/** Blocks between a motion and its effect: one each for motion and approvals, two of notice, and two to spare. */
+/**
+ * Blocks between a motion and its effect: one each for motion and approvals, two of notice, and two to spare.
+ */
 const LEAD_BLOCKS = 6
 /** About as many blocks as a run has, so that the upgrade falls into every phase. */
 const MAX_UPGRADE_HEIGHT = 20

@@ -1,4 +1,7 @@
-/** Voters hand in their credentials and cast their ballots. A device sends a ballot until it is final, and only then the next. */
+/**
+ * Voters hand in their credentials and cast their ballots. A device sends a ballot until it is final, and
+ * only then the next.
+ */
 import { toHex } from '../../../../core/base/index.ts'
 import { createAnyBallot, createExchangeBallot } from '../../../../core/election/any/index.ts'
 import { type AnyBallot, type AnyElection, ballotId } from '../../../../core/election/index.ts'

@@ -1,4 +1,7 @@
-/** Hashes, secrets and caches that do not cover everything, and a fast path that decides otherwise than the plain one. */
+/**
+ * Hashes, secrets and caches that do not cover everything, and a fast path that decides otherwise than the
+ * plain one.
+ */
 import type { Edit, PlantedBug } from '../../planted/types.ts'
 
 const SEEDS = { from: 1, count: 40 }
@@ -39,7 +42,8 @@ export const PROOFS: readonly PlantedBug[] = [
     ],
     convictedBy: ['result'],
     profile: 'false-factor',
-    // A ranked election comes first here. In an exchange the same bug spoils the roll, which `ending` notices.
+    // A ranked election comes first here. In an exchange the same bug spoils the roll, which `ending`
+    // notices.
     seeds: { from: 4, count: 40 },
   },
   {

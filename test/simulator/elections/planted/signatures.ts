@@ -20,7 +20,8 @@ export const SIGNATURES: readonly PlantedBug[] = [
       },
       { file: 'core/ledger/elections/exchange.ts', find: 'if (isVacant(stated, counting)) ', replace: '' },
     ],
-    // The registrars also compare the total weight with their list. If they refuse the roll, the election never opens.
+    // The registrars also compare the total weight with their list. If they refuse the roll, the election
+    // never opens.
     convictedBy: ['result', 'ending'],
     profile: 'further-exchange',
     seeds: SEEDS,

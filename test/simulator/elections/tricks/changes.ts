@@ -1,4 +1,7 @@
-/** Changes one value anywhere in a transaction and signs it again. It knows no kind of transaction, so it covers new ones. */
+/**
+ * Changes one value anywhere in a transaction and signs it again. It knows no kind of transaction, so it
+ * covers new ones.
+ */
 import { equalBytes, toHex, unwrap } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { signAnyBallot } from '../../../../core/election/any/index.ts'
@@ -13,7 +16,10 @@ export type Replacements = (value: unknown) => readonly unknown[]
 /** How many changes are tried, because many have no encoding. */
 const ATTEMPTS = 8
 
-/** A party that sends changed transactions, before or in place of some of its own. A stranger changes those of others. */
+/**
+ * A party that sends changed transactions, before or in place of some of its own. A stranger changes those of
+ * others.
+ */
 export function changing(scene: Scene, replacements: Replacements): Play {
   const { world, party, dice } = scene
   return {
@@ -67,7 +73,10 @@ function withValue(whole: unknown, [key, ...rest]: Path, value: unknown): unknow
   return { ...fields, [key]: withValue(fields[key], rest, value) }
 }
 
-/** Signs a changed transaction if the party has a key. A field that was the hash of another one follows the change. */
+/**
+ * Signs a changed transaction if the party has a key. A field that was the hash of another one follows the
+ * change.
+ */
 export function signedAgain(scene: Scene, original: Transaction, body: Transaction): Transaction {
   if (scene.party === 'stranger' || body.kind === 'evidence') return body
   if (body.kind === 'ballot') return ballotSignedAgain(scene, original, body.ballot)

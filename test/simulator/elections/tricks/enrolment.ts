@@ -6,7 +6,10 @@ import { ABSTAINER, DESKS } from '../world/cast.ts'
 import { aPerson } from '../world/contests.ts'
 
 const WITH_LOG_IN = { hasLogIn: [true], upgrades: [false] }
-/** These tricks give a credential to an invented person, which shows at once on the roll of the election itself. */
+/**
+ * These tricks give a credential to an invented person, which shows at once on the roll of the election
+ * itself.
+ */
 const WITHOUT_EXCHANGE = { ...WITH_LOG_IN, kind: ['plain'] } as const
 
 function enrolling(change: (enrolment: Enrolment, scene: Scene) => void | Promise<void>): Trick['play'] {

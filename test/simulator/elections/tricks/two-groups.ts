@@ -4,7 +4,10 @@ import type { Trick } from '../types.ts'
 import { DESKS } from '../world/cast.ts'
 import { aPerson, GROUPS } from '../world/contests.ts'
 
-/** The other group has no voters. So its first exchange is abandoned, and its reserve is held if it has a roll. */
+/**
+ * The other group has no voters. So its first exchange is abandoned, and its reserve is held if it has a
+ * roll.
+ */
 export const twoGroups: Trick = {
   describe:
     'logs in with a ticket of its group, and one for another credential in the reserve of another group',

@@ -1,4 +1,7 @@
-/** The parties of every run, and their keys. All runs have the same ones, so that they can share computations (`remembered.ts`). */
+/**
+ * The parties of every run, and their keys. All runs have the same ones, so that they can share computations
+ * (`remembered.ts`).
+ */
 import { sign } from '../../../../core/crypto/index.ts'
 import type { Genesis, Transaction, Unsigned } from '../../../../core/ledger/index.ts'
 import { signingBytes } from '../../../../core/ledger/transactions/transaction-ssz.ts'
@@ -45,7 +48,10 @@ export function genesisOf(protocolVersion: number): Genesis {
   return { ...genesis, parameters: { ...genesis.parameters, ...TIMING } }
 }
 
-/** Signs any body with the key of a party, also if it names another author. Throws if the body has no encoding. */
+/**
+ * Signs any body with the key of a party, also if it names another author. Throws if the body has no
+ * encoding.
+ */
 export function signedBy(networkId: Uint8Array, name: string, body: Unsigned<Transaction>): Transaction {
   const key = TRUSTEES.includes(name) ? trusteeSigningKey(seedOf(name)) : privateKeyOf(name)
   return { ...body, signature: sign(signingBytes(networkId, body), key) }

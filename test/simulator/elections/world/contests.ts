@@ -100,8 +100,8 @@ function personOf(number: number, plan: Plan, draft: ElectionDraft, dice: Dice):
 }
 
 /**
- * Returns a person who casts no ballot. The secrets follow from the name. The ticket is for the exchange with this
- * number, and belongs to its group.
+ * Returns a person who casts no ballot. The secrets follow from the name. The ticket is for the exchange with
+ * this number, and belongs to its group.
  */
 export function aPerson(name: string, uuid: string, exchange = 0, groups = 1): Person {
   const random = seededRandom(`code of ${name}`)

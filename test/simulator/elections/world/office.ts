@@ -1,6 +1,7 @@
 /**
- * Lets the functions of `apps/office/` read the run's node. They take files and ask peers over HTTP, so they get a directory,
- * and `fetch` is replaced by the node's handlers. They run while the virtual time stands still.
+ * Lets the functions of `apps/office/` read the run's node. They take files and ask peers over HTTP, so they
+ * get a directory, and `fetch` is replaced by the node's handlers. They run while the virtual time stands
+ * still.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -24,7 +25,10 @@ export interface Office {
   write(name: string, content: string | Uint8Array): string
 }
 
-/** The desk of a registrar who agrees to everything, so that only the product's own checks protect the election. */
+/**
+ * The desk of a registrar who agrees to everything, so that only the product's own checks protect the
+ * election.
+ */
 const DESK: Prompter = {
   progress: () => undefined,
   warn: () => undefined,

@@ -1,6 +1,7 @@
 /**
- * Lets the runs of a process share the results of group operations and signatures. Each result depends only on its
- * arguments, so a run is the same without this, only slower. The product's code still decides what is computed.
+ * Lets the runs of a process share the results of group operations and signatures. Each result depends only
+ * on its arguments, so a run is the same without this, only slower. The product's code still decides what is
+ * computed.
  */
 import { arithmetic, GENERATOR, type Point } from '../../../../core/crypto/index.ts'
 import { startSecretSums } from '../../../../core/crypto/kernel/start.ts'

@@ -1,6 +1,6 @@
 /**
- * One whole node whose blocks the run certifies with the validators' keys, in place of agreement. Clients, the API and
- * operators ask this node through the product's own handlers.
+ * One whole node whose blocks the run certifies with the validators' keys, in place of agreement. Clients,
+ * the API and operators ask this node through the product's own handlers.
  */
 
 import { createReader } from '../../../../client/connect.ts'
@@ -84,7 +84,10 @@ export function electionsIn(state: State): readonly ElectionWithCeremony[] {
   return elections(state).map((record) => ({ record, ceremony: electionCeremony(state, record.draft.uuid)! }))
 }
 
-/** Reads for the API. `openReading` also keeps the proofs, in a way that slows all later runs of a process on Node.js 20. */
+/**
+ * Reads for the API. `openReading` also keeps the proofs, in a way that slows all later runs of a process on
+ * Node.js 20.
+ */
 function readingOf(trust: Trust, answer: Answerer): Reading {
   const client = clientOf(createReader({ trust, peers: [NODE] }, { transport: transportTo(answer) }))
   return async (question) => {

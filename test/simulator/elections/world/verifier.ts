@@ -1,4 +1,7 @@
-/** Verifies ballots as the threads of a node do: in their bytes, and with accelerators. Each verdict is computed once in a process. */
+/**
+ * Verifies ballots as the threads of a node do: in their bytes, and with accelerators. Each verdict is
+ * computed once in a process.
+ */
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { arithmetic } from '../../../../core/crypto/index.ts'
 import {

@@ -161,7 +161,10 @@ export class World implements Truth {
     return { code, detail }
   }
 
-  /** Sends a transaction from time to time, until it is final or not needed any more. Returns whether it is final. */
+  /**
+   * Sends a transaction from time to time, until it is final or not needed any more. Returns whether it is
+   * final.
+   */
   async insist(by: string, transaction: Transaction, isNeeded: () => boolean): Promise<boolean> {
     const { id } = identified(transaction)
     let code = ''

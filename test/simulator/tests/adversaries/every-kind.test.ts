@@ -1,4 +1,7 @@
-/** What every kind of adversary must be, whatever it does: decided by its dice, modest, and not to be confused by what others say. */
+/**
+ * What every kind of adversary must be, whatever it does: decided by its dice, modest, and not to be confused
+ * by what others say.
+ */
 import { strict as assert } from 'node:assert'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { encodeCertifiedBlock, encodeTransactionBatch } from '../../../../network/index.ts'

@@ -103,7 +103,8 @@ describe('the liar in round changes', function () {
       )
       assert.deepEqual(blocksOf(toldTo(stage, seatOf(0), friend.sent), 'prepare'), [id])
     }
-    // A bare quorum; too few; one alone; all that oblige it, unmoved; its own claim; and the prepared block without its prepares.
+    // A bare quorum; too few; one alone; all that oblige it, unmoved; its own claim; and the prepared block
+    // without its prepares.
     for (const one of ['other 3 0', 'other 2 0', 'other 1 0', 'other 3 3', 'right 3 0', 'right 3 3']) {
       assert.ok(justifications.has(one), `${one} of ${[...justifications].join(', ')}`)
     }

@@ -1,6 +1,6 @@
 /**
- * A puppet's place in a network of validators with real keys, on a real chain with an open election: what an adversary gets to hear, and
- * what it can do. Everything follows from the seed.
+ * A puppet's place in a network of validators with real keys, on a real chain with an open election: what an
+ * adversary gets to hear, and what it can do. Everything follows from the seed.
  */
 import { strict as assert } from 'node:assert'
 import {

@@ -1,4 +1,7 @@
-/** Convictions by the checker of block times: blocks that are ahead of the true time, and ballots that count although they were late. */
+/**
+ * Convictions by the checker of block times: blocks that are ahead of the true time, and ballots that count
+ * although they were late.
+ */
 import assert from 'node:assert/strict'
 import type { Happening } from '../../../simulator/types.ts'
 import { committing, convicts, withBlock } from './convictions.ts'

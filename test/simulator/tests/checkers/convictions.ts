@@ -14,7 +14,9 @@ import { BLOCKS, certificateOf, changed, judge } from './honest-run.ts'
 /** A commit. */
 export type Committed = Happening & { readonly type: 'committed' }
 
-/** The commit of a changed block, with its id and a good certificate; its header is that of its transactions. */
+/**
+ * The commit of a changed block, with its id and a good certificate; its header is that of its transactions.
+ */
 export function withBlock(
   committed: Committed,
   change: (block: Block) => Partial<Block>,

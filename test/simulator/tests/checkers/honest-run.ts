@@ -1,7 +1,8 @@
 /**
- * A run without faults, made by hand out of real blocks, signatures and encodings: four validators of which one is a puppet, an
- * observer, four heights. In the second height commits get lost and a round change follows; the third closes the election, the
- * fourth has its result. Tests change single happenings and see who is convicted.
+ * A run without faults, made by hand out of real blocks, signatures and encodings: four validators of which
+ * one is a puppet, an observer, four heights. In the second height commits get lost and a round change
+ * follows; the third closes the election, the fourth has its result. Tests change single happenings and see
+ * who is convicted.
  */
 
 import {
@@ -245,7 +246,10 @@ function agreedOn(block: RunBlock): readonly Happening[] {
   return [...first, ...lost, ...secondRound(block).happenings, ...later, ...commits(block)]
 }
 
-/** Evidence of two prepares of a validator for one slot: that the second is for another block, unless told otherwise. */
+/**
+ * Evidence of two prepares of a validator for one slot: that the second is for another block, unless told
+ * otherwise.
+ */
 export function evidenceOf(
   validator: number,
   secondBlock: string = 'ab'.repeat(32),

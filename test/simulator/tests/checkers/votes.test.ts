@@ -1,4 +1,7 @@
-/** Convictions by the checkers of what validators say: single signing, persist before speak, justification, evidence. */
+/**
+ * Convictions by the checkers of what validators say: single signing, persist before speak, justification,
+ * evidence.
+ */
 import assert from 'node:assert/strict'
 import { type Message, type Signed, statementBytes } from '../../../../consensus/index.ts'
 import type { Happening } from '../../../simulator/types.ts'

@@ -1,6 +1,7 @@
 /**
- * Sends random messages about what it received: any kind, plausible and absurd rounds, any known block or a new invalid one. It combines real
- * signatures of others into justifications, complete or not, and sends each message to a random part of the network.
+ * Sends random messages about what it received: any kind, plausible and absurd rounds, any known block or a
+ * new invalid one. It combines real signatures of others into justifications, complete or not, and sends each
+ * message to a random part of the network.
  */
 import { MAX_ROUND, type Message, type Signed } from '../../../../consensus/index.ts'
 import type { Adversary, AdversaryView } from '../consensus-network.ts'

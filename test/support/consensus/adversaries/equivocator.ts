@@ -1,6 +1,7 @@
 /**
- * Tells the two halves of the network different things: two proposals when it is the proposer, prepares and commits for every block, round changes
- * with and without a prepared block. Equivocators that share one memory cooperate: all of them tell each half only about its own block.
+ * Tells the two halves of the network different things: two proposals when it is the proposer, prepares and
+ * commits for every block, round changes with and without a prepared block. Equivocators that share one
+ * memory cooperate: all of them tell each half only about its own block.
  */
 import { type Message, proposerOf, quorum, type Signed } from '../../../../consensus/index.ts'
 import type { Adversary, AdversaryView } from '../consensus-network.ts'

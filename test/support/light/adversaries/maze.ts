@@ -1,6 +1,7 @@
 /**
- * Claims a head at the largest possible height, signed by its own validators. It has a block of theirs at each height that the client asks for, so
- * that the client could halve the distance again and again without reaching anything.
+ * Claims a head at the largest possible height, signed by its own validators. It has a block of theirs at
+ * each height that the client asks for, so that the client could halve the distance again and again without
+ * reaching anything.
  */
 
 import { MAX_HEIGHT } from '../../../../consensus/index.ts'

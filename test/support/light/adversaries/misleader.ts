@@ -1,4 +1,7 @@
-/** Gives false hints about the heights at which the validator set changes: as many true but useless blocks as fit. */
+/**
+ * Gives false hints about the heights at which the validator set changes: as many true but useless blocks as
+ * fit.
+ */
 import { MAX_LIGHT_BLOCKS } from '../../../../network/index.ts'
 import type { LightChain } from '../chain.ts'
 import { honestAnswer, type LightPeer, sending } from '../peers.ts'

@@ -1,4 +1,7 @@
-/** Shows the other side of a fork that a quorum of validators signed. The client can notice it only by comparing the two sides. */
+/**
+ * Shows the other side of a fork that a quorum of validators signed. The client can notice it only by
+ * comparing the two sides.
+ */
 import { aLightChain, type LightChain } from '../chain.ts'
 import { honest, type LightPeer } from '../peers.ts'
 

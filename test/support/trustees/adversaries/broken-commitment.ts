@@ -29,7 +29,10 @@ export const brokenCommitment: Adversary = (corrupted) =>
       : transaction,
   )
 
-/** Creates a dealing of other coefficients. Everything in it is correct, except that the dealer did not commit to it. */
+/**
+ * Creates a dealing of other coefficients. Everything in it is correct, except that the dealer did not commit
+ * to it.
+ */
 export function otherDealing(
   corrupted: Corrupted,
   dealing: TransactionOf<'ceremonyDealing'>,

@@ -24,7 +24,13 @@ export function falseAccuser(accused: number): Adversary {
       const branch = proveShare(dealing.shares, number)
       return resigned(corrupted, {
         kind: 'ceremonyComplaint',
-        ...{ uuid, trustee, attempt, dealer: dealer.place, share, branch, complaint },
+        uuid,
+        trustee,
+        attempt,
+        dealer: dealer.place,
+        share,
+        branch,
+        complaint,
       })
     })
 }

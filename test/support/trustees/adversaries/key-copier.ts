@@ -1,6 +1,6 @@
 /**
- * Certifies another member's encryption key as its own. It learns the key before the other member's certificate is finalised, and gets its own copy
- * into a block first.
+ * Certifies another member's encryption key as its own. It learns the key before the other member's
+ * certificate is finalised, and gets its own copy into a block first.
  */
 import { assert, unwrap } from '../../../../core/base/index.ts'
 import { certificateText } from '../../../../core/election/ceremony/messages.ts'

@@ -1,4 +1,7 @@
-/** A mandatory trustee that claims another one's key: it publishes what the other one publishes, under its own name. */
+/**
+ * A mandatory trustee that claims another one's key: it publishes what the other one publishes, under its own
+ * name.
+ */
 
 import { unwrap } from '../../../../core/base/index.ts'
 import { decodeTransaction } from '../../../../core/ledger/index.ts'
@@ -7,7 +10,8 @@ import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { type Adversary, hidingMandatory, resigned, standingOf, tampering } from '../tampering.ts'
 
 /**
- * Copies the key of the mandatory trustee at the place `victim`, with or without its commitment. `told` collects the answers to the submitted keys.
+ * Copies the key of the mandatory trustee at the place `victim`, with or without its commitment. `told`
+ * collects the answers to the submitted keys.
  */
 export function mandatoryCopier(
   victim: number,

@@ -1,6 +1,6 @@
 /**
- * Waits until all others have dealt. Then it knows their coefficients and decides whether to reveal what it committed to, or something that it now
- * prefers (T17).
+ * Waits until all others have dealt. Then it knows their coefficients and decides whether to reveal what it
+ * committed to, or something that it now prefers (T17).
  */
 
 import type { ElectionWithCeremony } from '../../../../client/index.ts'

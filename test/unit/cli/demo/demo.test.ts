@@ -149,7 +149,8 @@ describe("a demo's times", () => {
 
   it('give each step of the key ceremony the time that it is expected to take, with room to spare', () => {
     for (const validators of [1, 4, 7, 32]) {
-      // A model of its own: a daemon has 150 ms of a core to do a step, and a dealing has two points a share to be checked.
+      // A model of its own: a daemon has 150 ms of a core to do a step, and a dealing has two points a share
+      // to be checked.
       const step = (150 * validators) / Math.min(2, validators)
       const dealings = (validators ** 2 * 2 * validators * cost.multiplyMs) / Math.min(2, validators)
       let left = planTimes({ ...size, validators }, cost).opensInMs

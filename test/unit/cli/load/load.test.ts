@@ -51,7 +51,10 @@ interface Stage {
   readonly chain: MadeUpChain
 }
 
-/** A peer that needs a while for an answer, and says what `judge` says of each ballot; what it takes gets into the chain. */
+/**
+ * A peer that needs a while for an answer, and says what `judge` says of each ballot; what it takes gets into
+ * the chain.
+ */
 function aTaker(
   name: string,
   { clock, chain }: Stage,

@@ -5,7 +5,10 @@ import { LIGHT_BLOCKS_MAX, LIGHT_REQUESTS_MAX } from '../../../../client/limits.
 import { encodeLightBlock, type LightRequest } from '../../../../network/index.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 
-/** A chain with another validator at each height, so that only the next block follows from one; they come again after a while. */
+/**
+ * A chain with another validator at each height, so that only the next block follows from one; they come
+ * again after a while.
+ */
 function aRestlessChain(length: number, validators = 100): LightChain {
   const sets = Array.from({ length: length + 1 }, (_, i) => ({
     from: 1 + i,
@@ -14,7 +17,9 @@ function aRestlessChain(length: number, validators = 100): LightChain {
   return aLightChain({ length, sets })
 }
 
-/** The way to the end of a chain by a peer that gives no hints; how it ended and the requests that it took. */
+/**
+ * The way to the end of a chain by a peer that gives no hints; how it ended and the requests that it took.
+ */
 async function withoutHints(
   chain: LightChain,
 ): Promise<{ readonly code: string; readonly requests: number }> {

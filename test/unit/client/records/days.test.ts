@@ -20,7 +20,10 @@ const HOUR = 3_600_000
 const DAY = 24 * HOUR
 const MIDNIGHT = Date.UTC(2025, 0, 3)
 
-/** The rows of an election that opens at noon and in which so many vote on each day, in two blocks with quiet ones around them. */
+/**
+ * The rows of an election that opens at noon and in which so many vote on each day, in two blocks with quiet
+ * ones around them.
+ */
 async function daysOf(
   votes: readonly number[],
   phase: 'open' | 'closed' = 'open',

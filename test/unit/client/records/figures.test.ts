@@ -5,12 +5,19 @@ import { auditArchive } from '../../../../core/election/index.ts'
 import type { ElectionRecord, Paper } from '../../../../core/ledger/index.ts'
 import { archiveOf, aTalliedStage, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
 
-/** The record of a tallied election, with so many paper ballots for each choice on which all registrars agree. */
+/**
+ * The record of a tallied election, with so many paper ballots for each choice on which all registrars agree.
+ */
 function withPaper(record: ElectionRecord, votes: bigint): ElectionRecord {
   const counts = (record.result ?? []).map((row) => row.map(() => votes))
   const totals = { ballots: 7, counts }
   const paper: Paper = {
-    ...{ strikesRoot: new Uint8Array(32), lists: [], named: 7, struck: 7, withdrawn: 0, leftOut: 0 },
+    strikesRoot: new Uint8Array(32),
+    lists: [],
+    named: 7,
+    struck: 7,
+    withdrawn: 0,
+    leftOut: 0,
     totals: record.draft.registrars.map((_, registrar) => ({ registrar, number: 1, totals })),
   }
   return { ...record, roll: { ...record.roll!, voters: 100, totalWeight: 100n }, paper }

@@ -1,4 +1,6 @@
-/** What the records, the figures and the reports say of an election whose ballots were shuffled on the ledger. */
+/**
+ * What the records, the figures and the reports say of an election whose ballots were shuffled on the ledger.
+ */
 import { strict as assert } from 'node:assert'
 import { foundersOf } from '../../../../apps/office/names.ts'
 import { electionText } from '../../../../apps/office/records/election-text.ts'
@@ -47,7 +49,10 @@ interface Closed {
   readonly uuid: string
 }
 
-/** An election with a list and a ranking that has just closed. Two of three trustees have to shuffle, and to decrypt. */
+/**
+ * An election with a list and a ranking that has just closed. Two of three trustees have to shuffle, and to
+ * decrypt.
+ */
 function aClosedElection(): Closed {
   const chain = aChain(aGenesis(), WITH_ALL_QUESTIONS)
   const draft = { questions: ALL_TYPES, ...thresholdTrustees(3, 2) }

@@ -10,7 +10,9 @@ import {
 } from '../../../../core/election/counting/index.ts'
 import { randomRankings } from '../../../support/counting/random-ballots.ts'
 
-/** The example of Schulze's paper (section 3.1): 45 voters, five answers, and no answer that beats all others. */
+/**
+ * The example of Schulze's paper (section 3.1): 45 voters, five answers, and no answer that beats all others.
+ */
 const SCHULZE: readonly (readonly [number, string])[] = [
   [5, 'ACBED'],
   [5, 'ADECB'],

@@ -55,7 +55,8 @@ describe('the single transferable vote', () => {
   })
 
   it('takes a total that is exactly the quota as enough, however many fractions it has', () => {
-    // Seven ballots that are worth 3/7 each, and one more, are the quota of 4. Added up as floating-point numbers, they are less.
+    // Seven ballots that are worth 3/7 each, and one more, are the quota of 4. Added up as floating-point
+    // numbers, they are less.
     assert.ok(Array.from({ length: 7 }, () => 3 / 7).reduce((sum, weight) => sum + weight, 1) < 4)
     const count = countStv(ballots(4, '7 AB', '1 B', '2 C'), { answers: 4, seats: 2 })
     assert.equal(count.quota, 4)

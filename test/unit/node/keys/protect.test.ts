@@ -16,7 +16,10 @@ const FIRST: Protection = { passphrase: 'the first passphrase', scryptN: MIN_SCR
 const SECOND: Protection = { passphrase: 'the second passphrase', scryptN: MIN_SCRYPT_N }
 const asked = (protection: Protection) => (): Promise<string> => Promise.resolve(protection.passphrase)
 
-/** Makes a home, lets `use` work on it, and checks that its keys are still there under the protection that it names. */
+/**
+ * Makes a home, lets `use` work on it, and checks that its keys are still there under the protection that it
+ * names.
+ */
 async function withHome(
   protection: Protection | undefined,
   use: (home: string) => Promise<Protection | undefined>,

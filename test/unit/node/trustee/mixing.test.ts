@@ -1,4 +1,6 @@
-/** Trustees that shuffle and decrypt the ballots of an election with rankings, with nobody at the keyboard. */
+/**
+ * Trustees that shuffle and decrypt the ballots of an election with rankings, with nobody at the keyboard.
+ */
 import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'

@@ -115,8 +115,12 @@ describe('the trustees of an exchange', () => {
     await callLast(on)
     const { tickets } = openBatch(on)
     const of = {
-      ...{ network: toHex(on.networkId), election: ELECTION, trustee: toHex(trusteeNamed('A').publicKey) },
-      ...{ kind: 'tickets' as const, voters: 1, at: new Date(0).toISOString() },
+      network: toHex(on.networkId),
+      election: ELECTION,
+      trustee: toHex(trusteeNamed('A').publicKey),
+      kind: 'tickets' as const,
+      voters: 1,
+      at: new Date(0).toISOString(),
     }
     await decryptions.recordTickets({ ...of, hash: 'that of another batch', tickets: tickets.map(toHex) })
     for (let block = 0; block < 8; block++) {

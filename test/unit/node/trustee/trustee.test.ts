@@ -1,4 +1,7 @@
-/** Trustees at work over one chain: a whole ceremony, restarts at each step, and what they make of boards that fail or lie. */
+/**
+ * Trustees at work over one chain: a whole ceremony, restarts at each step, and what they make of boards that
+ * fail or lie.
+ */
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { encodePoint } from '../../../../core/crypto/index.ts'

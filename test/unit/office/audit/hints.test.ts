@@ -22,7 +22,8 @@ describe('the hints of an archive', () => {
       writeFileSync(path, archive)
       const hints = await writeHints(path, prompter)
       assert.equal(hints, join(directory, 'election.hints'))
-      // Twelve points for each ballot: credential, signature, ciphertext, and the commitments of four branches.
+      // Twelve points for each ballot: credential, signature, ciphertext, and the commitments of four
+      // branches.
       assert.equal(readFileSync(hints!).length, 48 + 200 * 12 * 64)
       const audits = [
         await auditFile(path, { hints: hints! }, prompter as never),

@@ -1,4 +1,7 @@
-/** Letters with private credentials: what they say, that no name in them can do more than be read, and how they are forgotten. */
+/**
+ * Letters with private credentials: what they say, that no name in them can do more than be read, and how
+ * they are forgotten.
+ */
 import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -20,9 +20,15 @@ const PAGES = ['https://vote.example.org', 'https://votes.uni.example/bridge'] a
 
 function aPage(language: string, contact: string, pages: readonly string[] = PAGES): string {
   const content = {
-    ...{ language: readLanguage(language), template: unwrap(readTemplate(readLanguage(language).pageText!)) },
-    ...{ election: 'The bridge', uuid: UUID, opens: 'in May', closes: 'in June' },
-    ...{ where: '', pages: readPages(pages), contact },
+    language: readLanguage(language),
+    template: unwrap(readTemplate(readLanguage(language).pageText!)),
+    election: 'The bridge',
+    uuid: UUID,
+    opens: 'in May',
+    closes: 'in June',
+    where: '',
+    pages: readPages(pages),
+    contact,
   }
   const voter = { name: 'Ada', credential: 'L3ZAs-KRownQ-HAFQG-wxSFgx' }
   return [lettersHead(content, 1), letter(content, voter), LETTERS_END].join('')
@@ -57,7 +63,10 @@ describe("a letter that leads to a voters' page", () => {
   })
 })
 
-/** Runs `credentials letters` for the voters of a list, and gives the letters, or an empty text if there are none. */
+/**
+ * Runs `credentials letters` for the voters of a list, and gives the letters, or an empty text if there are
+ * none.
+ */
 async function withLetters(
   use: (
     run: (...args: readonly string[]) => Promise<CommandRun & { readonly page: string }>,

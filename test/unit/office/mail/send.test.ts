@@ -1,4 +1,7 @@
-/** Mailings to a real mail server that refuses some voters, is slow, or drops the connection; killed and continued. */
+/**
+ * Mailings to a real mail server that refuses some voters, is slow, or drops the connection; killed and
+ * continued.
+ */
 import { strict as assert } from 'node:assert'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -20,7 +23,10 @@ const voters = (count: number): readonly Recipient[] =>
 const never = new AbortController().signal
 const ENDS: Ends = { pause: never, stop: never }
 
-/** Calls `use` with a server and a function that makes a job for it. Each job reads the book from the disk, as a new process does. */
+/**
+ * Calls `use` with a server and a function that makes a job for it. Each job reads the book from the disk, as
+ * a new process does.
+ */
 function withServer(
   options: Parameters<typeof aMailServer>[0],
   use: (
@@ -37,8 +43,13 @@ function withServer(
       await use(
         server,
         (recipients, more) => ({
-          ...{ mailing: 'notice', book: new MailBook(path), recipients, mailTo },
-          ...{ server: server.settings, password: '', ...more },
+          mailing: 'notice',
+          book: new MailBook(path),
+          recipients,
+          mailTo,
+          server: server.settings,
+          password: '',
+          ...more,
         }),
         path,
       )

@@ -127,7 +127,10 @@ const isSame = (one: Transaction | undefined, other: Transaction): boolean =>
 
 const ceremonyOf = (chain: TestChain): Ceremony => electionCeremony(chain.state, uuid) ?? assert.fail()
 
-/** The same election as somebody tells it who has the keys of the other trustees, and one validator's: commitments are asked for. */
+/**
+ * The same election as somebody tells it who has the keys of the other trustees, and one validator's:
+ * commitments are asked for.
+ */
 function aFakeChain(honest: TestChain): TestChain {
   const chain = aCopy(honest)
   const at = anAttempt(chain.networkId, DRAFT)

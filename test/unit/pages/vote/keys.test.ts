@@ -4,8 +4,13 @@ import { type Key, openKeys } from '../../../../apps/pages/vote/enrolment/keys.t
 import { readArrival } from '../../../../apps/pages/vote/enrolment/log-in.ts'
 
 const aKey = (election: string, more: Partial<Key> = {}): Key => ({
-  ...{ election, code: `code of ${election}`, nonce: `nonce of ${election}`, entry: '{}' },
-  ...{ hidesWhoVotes: true, desks: [], receipts: [] },
+  election,
+  code: `code of ${election}`,
+  nonce: `nonce of ${election}`,
+  entry: '{}',
+  hidesWhoVotes: true,
+  desks: [],
+  receipts: [],
   ...more,
 })
 

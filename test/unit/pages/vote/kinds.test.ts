@@ -11,7 +11,11 @@ const ANSWERS = ['Green', 'Blue', 'Red']
 
 /** A question as `psephos/client` shows it: programs that do not know its kind find no possible answer. */
 const question = (more: Partial<Question>): Question => ({
-  ...{ question: 'Which colour?', answers: ANSWERS, blank: false, min: 1, max: 0 },
+  question: 'Which colour?',
+  answers: ANSWERS,
+  blank: false,
+  min: 1,
+  max: 0,
   ...more,
 })
 const numbers = (extra?: object): Question =>

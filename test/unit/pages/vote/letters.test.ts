@@ -9,7 +9,9 @@ import type { PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
 type Exchange = Parameters<typeof lettersIn>[0][number]
 
 const anExchange = (uuid: string, phase: Exchange['phase'], opensAt = 1): Exchange => ({
-  ...{ uuid, phase, opensAt },
+  uuid,
+  phase,
+  opensAt,
   closesAt: opensAt + 1,
 })
 
@@ -32,7 +34,9 @@ describe('letters of an exchange on the page', () => {
   it('are valid for the exchange in reserve if the first one was abandoned, and for nothing after that', () => {
     const first = anExchange('first', 'abandoned')
     assert.deepEqual(lettersIn([first, anExchange('reserve', 'open', 5)]), {
-      ...{ kind: 'open', opensAt: 5, closesAt: 6 },
+      kind: 'open',
+      opensAt: 5,
+      closesAt: 6,
       // The client finds the one in reserve.
       exchanges: ['first'],
     })
@@ -71,14 +75,23 @@ describe('letters of an exchange on the page', () => {
     const visit = {
       voter: async () => ({
         ballotOf: async ({ credential }: { readonly credential: string }): Promise<VoterStatus> => ({
-          ...{ election: 'the election', phase: 'frozen', height: 1, time: 1 },
-          ...{ isOnRoll: credential === 'second', isStruckOff: false },
+          election: 'the election',
+          phase: 'frozen',
+          height: 1,
+          time: 1,
+          isOnRoll: credential === 'second',
+          isStruckOff: false,
         }),
       }),
     }
     const state = { keys, visit, election: { uuid: 'the election' } } as unknown as State
     const prepared = (credential: string, cast: PreparedExchange['cast']): PreparedExchange => ({
-      ...{ exchange: 'first', election: 'the election', closesAt: 1, wasExchanged: false, credential, cast },
+      exchange: 'first',
+      election: 'the election',
+      closesAt: 1,
+      wasExchanged: false,
+      credential,
+      cast,
     })
     for (const code of ['first', 'second', 'third']) {
       const lost = prepared(code, async () => {

@@ -1,4 +1,6 @@
-/** The key of a voter who has enrolled: where it is, how to keep it in a second place, and how to remove it. */
+/**
+ * The key of a voter who has enrolled: where it is, how to keep it in a second place, and how to remove it.
+ */
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
 import type { Screen } from '../../../parts/frame.ts'

@@ -117,8 +117,8 @@ async function exchange(state: State): Promise<void> {
 }
 
 /**
- * Says why a code was not taken. It may be a stranger's, from a link, and an exchange that is not open may have
- * no roll to look it up. So a later date holds only for a code that is the one in the voter's letter.
+ * Says why a code was not taken. It may be a stranger's, from a link, and an exchange that is not open may
+ * have no roll to look it up. So a later date holds only for a code that is the one in the voter's letter.
  */
 export async function mistakeOf({ visit, election }: State, error: unknown): Promise<() => string> {
   if (codeOf(error) === 'unknown-credential') return () => visit.texts().notOnRoll

@@ -1,4 +1,7 @@
-/** The start of an election whose voters log in: whether they can enrol, whether they have, and whether they are on the roll. */
+/**
+ * The start of an election whose voters log in: whether they can enrol, whether they have, and whether they
+ * are on the roll.
+ */
 
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
@@ -48,7 +51,9 @@ export function startOf(state: State): readonly Child[] | undefined {
   }
 }
 
-/** Whether a log-in is possible now or later. A desk can still be open when the network takes no more entries. */
+/**
+ * Whether a log-in is possible now or later. A desk can still be open when the network takes no more entries.
+ */
 function mayLogIn({ desks, prepared, failure }: State): boolean {
   if (desks.kind !== 'there') return false
   if (!isOpen(desks.notice)) return Date.now() < desks.notice.opensAt
@@ -78,7 +83,9 @@ export function endOf(state: State): Child {
 const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<State['status']>): boolean =>
   isOnRoll && !isStruckOff
 
-/** A key that cannot vote must not hide the way for a letter: one desk's receipt can be all that is behind it. */
+/**
+ * A key that cannot vote must not hide the way for a letter: one desk's receipt can be all that is behind it.
+ */
 function otherCode({ visit }: State): HTMLElement {
   const begin = (): void => {
     visit.memory = emptyMemory()
@@ -188,7 +195,9 @@ function withoutKey(state: State): readonly Child[] | undefined {
     : [lead(letterOver), paragraph(letterOverHelp), paragraph(opening)]
 }
 
-/** A person has enrolled on this device, and there is no roll yet. The page does not know who reads it now. */
+/**
+ * A person has enrolled on this device, and there is no roll yet. The page does not know who reads it now.
+ */
 function enrolled(state: State, key: Key): readonly Child[] {
   const { visit, election, isVoid, exchange } = state
   const texts = state.texts()

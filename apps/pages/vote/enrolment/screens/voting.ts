@@ -1,4 +1,7 @@
-/** What voters need for an open election: the key on this device, or the code from the file or paper on which they kept it. */
+/**
+ * What voters need for an open election: the key on this device, or the code from the file or paper on which
+ * they kept it.
+ */
 
 import { element } from '../../../parts/element.ts'
 import { emptyMemory } from '../../visit.ts'

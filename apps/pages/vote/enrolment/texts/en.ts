@@ -1,4 +1,7 @@
-/** The texts for voters who log in to enrol, in English. The other languages have the same form. Names of providers and offices are never part of a sentence. */
+/**
+ * The texts for voters who log in to enrol, in English. The other languages have the same form. Names of
+ * providers and offices are never part of a sentence.
+ */
 import type { DeskFailure } from '../../../../../client/pages.ts'
 
 /** Why a log-in led to no entry: what happened, then what to do. */

@@ -1,4 +1,7 @@
-/** The texts of rankings, grades, points and lists in English. The other languages have the same form. An announcement begins with the name of an answer and a colon. */
+/**
+ * The texts of rankings, grades, points and lists in English. The other languages have the same form. An
+ * announcement begins with the name of an answer and a colon.
+ */
 export const TEXTS = {
   // ---- rankings ----
   rank: 'Choose the answers in your order, the one that you like best first. You need not rank all of them.',

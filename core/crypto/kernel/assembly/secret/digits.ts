@@ -12,7 +12,10 @@ export const HALVES_4 = memory.data<u64>([
   0x8888888888888888, 0x8888888888888888, 0x8888888888888888, 0x8888888888888888,
 ])
 
-/** Adds half of the base to each digit of a scalar below 2^253. A signed digit is then the stored one minus this half. */
+/**
+ * Adds half of the base to each digit of a scalar below 2^253. A signed digit is then the stored one minus
+ * this half.
+ */
 export function recode(scalar: usize, halves: usize): void {
   let carry: u64 = 0
   for (let i: usize = 0; i < SCALAR; i += 4) {
@@ -52,7 +55,10 @@ export function storeEntry(entry: usize, lane: usize): void {
   for (let i: usize = 0; i < 30; i++) store<u32>(entry + 4 * i, load<u32>(lane + 8 * i))
 }
 
-/** Writes the affine addend [a] of the point with table row `rowA`, and [b] of the one with `rowB`, for digits in -16..15. `out` has 16 spare bytes. */
+/**
+ * Writes the affine addend [a] of the point with table row `rowA`, and [b] of the one with `rowB`, for digits
+ * in -16..15. `out` has 16 spare bytes.
+ */
 export function chooseEntries(out: usize, rowA: usize, a: i32, rowB: usize, b: i32): void {
   const sign = i32x4.shr_s(inLanes(a, b), 31)
   const sizes = i32x4.sub(v128.xor(inLanes(a, b), sign), sign)
@@ -96,7 +102,10 @@ function chooseEntry(out: usize, row: usize, size: v128): void {
 }
 
 // ---- tables of pairs -----------------------------------------------------------------------------------------------
-/** Writes [a] of the first lane and [b] of the second from a table of the addends [1] to [8] of a pair, for digits in -8..7. */
+/**
+ * Writes [a] of the first lane and [b] of the second from a table of the addends [1] to [8] of a pair, for
+ * digits in -8..7.
+ */
 export function chooseAddend(out: usize, table: usize, a: i32, b: i32): void {
   const sign = i32x4.shr_s(inLanes(a, b), 31)
   const sizes = i32x4.sub(v128.xor(inLanes(a, b), sign), sign)

@@ -24,8 +24,8 @@ function doubleTimes(p: usize, times: i32): void {
 }
 
 /**
- * Computes the table of the point that is in both lanes of a pair. The lanes compute one half of the rows each. `scratch` has room for 208 points and field
- * elements.
+ * Computes the table of the point that is in both lanes of a pair. The lanes compute one half of the rows
+ * each. `scratch` has room for 208 points and field elements.
  */
 export function prepareFixed(table: usize, pair: usize, scratch: usize): void {
   const pairs = (ROWS / 2) * ENTRIES
@@ -50,8 +50,9 @@ export function prepareFixed(table: usize, pair: usize, scratch: usize): void {
 }
 
 /**
- * For each lane, computes the sum of `count` multiples of points with tables. `tables` has the address of the first lane's table and that of the second's
- * for each of them, and `scalars` their two scalars, which are overwritten.
+ * For each lane, computes the sum of `count` multiples of points with tables. `tables` has the address of the
+ * first lane's table and that of the second's for each of them, and `scalars` their two scalars, which are
+ * overwritten.
  */
 export function multiplyFixed(out: usize, tables: usize, scalars: usize, count: i32): void {
   for (let i = 0; i < 2 * count; i++) recode(scalars + i * SCALAR, HALVES_5)
@@ -73,8 +74,8 @@ function addDigits(out: usize, tables: usize, scalars: usize, count: i32, i: i32
 }
 
 /**
- * For each lane, computes the sum of the multiples of `count` pairs. `scalars` has two for each pair, which are overwritten. `scratch` has room for 8
- * addends for each pair.
+ * For each lane, computes the sum of the multiples of `count` pairs. `scalars` has two for each pair, which
+ * are overwritten. `scratch` has room for 8 addends for each pair.
  */
 export function multiplyGiven(out: usize, pairs: usize, scalars: usize, count: i32, scratch: usize): void {
   for (let k = 0; k < count; k++) {

@@ -2,8 +2,17 @@
  * The types of the replicated state machine. Times are block times in milliseconds since 1970; keys are
  * 32-byte Ed25519 keys.
  */
-import type { Refusal } from '../base/index.ts'
-import type { AnyBallot, AnyQuestion, BoardHead, Counts, RollEntry } from '../election/index.ts'
+import type { AnyQuestion, BoardHead, Counts } from '../election/index.ts'
+import type { Mixing } from './mixing/types.ts'
+import type { Paper, PaperAgreement } from './paper/types.ts'
+import type { Tickets } from './tickets/types.ts'
+
+export type * from './blocks/types.ts'
+export type * from './ceremony/types.ts'
+export type * from './mixing/types.ts'
+export type * from './paper/types.ts'
+export type * from './proofs/types.ts'
+export type * from './tickets/types.ts'
 
 /** The genesis file. Every node has the same bytes, and their SHA-256 is the network id. */
 export interface Genesis {
@@ -84,40 +93,6 @@ export interface ElectionDraft {
  */
 export type Phase = 'draft' | 'frozen' | 'open' | 'sorting' | 'decrypting' | 'tallied' | 'abandoned'
 
-export interface BlockHeader {
-  readonly networkId: Uint8Array
-  readonly height: number
-  readonly time: number
-  /** Id of the parent block; the network id at height 1. */
-  readonly parent: Uint8Array
-  readonly transactionsRoot: Uint8Array
-  /** Root of the state AFTER this block. */
-  readonly stateRoot: Uint8Array
-  readonly validatorsRoot: Uint8Array
-  readonly nextValidatorsRoot: Uint8Array
-  /** The protocol version of this block, from 2 on; absent in version 1. */
-  readonly version?: number
-}
-export interface Block {
-  readonly header: BlockHeader
-  /** Encoded transactions: first the others in the proposer's order, then the ballots, ascending by id. */
-  readonly transactions: readonly Uint8Array[]
-}
-export type BlockRejectionCode =
-  | 'malformed'
-  | 'wrong-network'
-  | 'wrong-height'
-  | 'wrong-version'
-  | 'wrong-parent'
-  | 'wrong-time'
-  | 'wrong-order'
-  | 'too-large'
-  | 'wrong-transactions-root'
-  | 'wrong-state-root'
-  | 'wrong-validators-root'
-  | 'rejected-transaction'
-export type BlockRejection = Refusal<BlockRejectionCode>
-
 /**
  * A roll that a registrar is publishing. Each registrar has at most one, with its newest hash. It is complete
  * when `received` equals `chunks`.
@@ -134,223 +109,6 @@ export interface RollProgress {
   readonly chunksRoot: Uint8Array
   /** Keys of the registrars that signed the roll, in order. Only a complete roll can be signed. */
   readonly signers: readonly Uint8Array[]
-}
-
-/** The step that the ceremony waits for; `done` if nothing is missing any more. */
-export type CeremonyStep = 'certificates' | 'commitments' | 'dealings' | 'keys' | 'done'
-
-/**
- * A member was silent or convicted by a complaint, or a mandatory trustee was so late (`late-...`) that no
- * time remained for the other steps.
- */
-export type CeremonyFaultKind =
-  | 'no-certificate'
-  | 'no-commitment'
-  | 'no-dealing'
-  | 'no-key'
-  | 'bad-share'
-  | 'false-complaint'
-  | 'late-commitment'
-  | 'late-key'
-
-export interface CeremonyFault {
-  readonly place: number
-  readonly attempt: number
-  readonly kind: CeremonyFaultKind
-  /** The place of the other party to a complaint. */
-  readonly other?: number
-}
-
-export interface CeremonyMember {
-  readonly place: number
-  readonly certificate?: Uint8Array
-  readonly commitment?: Uint8Array
-  readonly dealing?: {
-    /** From `encodePublicPolynomial`. */
-    readonly polynomial: Uint8Array
-    /** SSZ root of the list of the SHA-256 of the encrypted shares, in the order of the members. */
-    readonly sharesRoot: Uint8Array
-    /** Id of the transaction that contains the shares themselves. */
-    readonly transaction: Uint8Array
-  }
-  readonly key?: Uint8Array
-}
-
-export interface MandatoryPart {
-  readonly commitment?: Uint8Array
-  /** From `encodeTrusteeKey`. */
-  readonly key?: Uint8Array
-}
-
-/**
- * The ceremony that makes an election's key; immutable. The record has its root, by which the state commits
- * to it.
- */
-export interface Ceremony {
-  /** From 1. Each time the ceremony leaves out a trustee, a new attempt begins. */
-  readonly attempt: number
-  readonly step: CeremonyStep
-  /**
-   * Block time by which the step must be complete. Members whose part is missing then are left out. 0 if
-   * `step` is `done`.
-   */
-  readonly deadline: number
-  /** In the order of the draft. The Belenios index of a member is its number in this list, from 1. */
-  readonly members: readonly CeremonyMember[]
-  /** The trustees that were left out, with the reason, oldest first. */
-  readonly faults: readonly CeremonyFault[]
-  /** By place: the draft's mandatory trustees, which cannot be left out. */
-  readonly mandatory: readonly MandatoryPart[]
-}
-
-export interface PaperTotals {
-  /** Number of ballots in the box, including invalid ones. */
-  readonly ballots: number
-  /** By question and choice, as in the election's result. */
-  readonly counts: Counts
-}
-
-export interface Paper {
-  /**
-   * SSZ root of the list of the registrars that have struck off each voter, by place on the roll: bit n is
-   * registrar n of the draft.
-   */
-  readonly strikesRoot: Uint8Array
-  /** Number of lists of voters that each registrar has submitted, in the order of the draft. */
-  readonly lists: readonly number[]
-  /**
-   * `named` counts the voters that at least one registrar has struck off. `struck` counts those that enough
-   * registrars have; only these are struck off.
-   */
-  readonly named: number
-  readonly struck: number
-  /** Number of voters struck off whose ballot had counted until then. */
-  readonly withdrawn: number
-  /**
-   * Number of ballots that the closing removed from the board because their voters are struck off, including
-   * replaced ballots.
-   */
-  readonly leftOut: number
-  /** The latest totals from each registrar, in the order of the draft. */
-  readonly totals: readonly {
-    readonly registrar: number
-    readonly number: number
-    readonly totals: PaperTotals
-  }[]
-}
-
-/**
- * What a trustee did wrong while the ballots were mixed: it published nothing in its turn, or a proof that
- * does not verify.
- */
-export type MixingFaultKind = 'silent' | 'false-shuffle' | 'false-decryption'
-
-/**
- * The mixnet of an election with rankings or grades, from its opening on; see mixing.ts. Trustees have their
- * owner numbers.
- */
-export interface Mixing {
-  /**
-   * SSZ root of the list of the SHA-256 of each voter's encrypted numbers, by place on the roll; zeros for no
-   * ballot.
-   */
-  readonly numbersRoot: Uint8Array
-  /** The trustee that has to shuffle next; 0 before the closing, and once enough trustees have shuffled. */
-  readonly turn: number
-  /** Block time at which the turn ends; 0 without a turn. */
-  readonly deadline: number
-  /** The accepted shuffles, in order. */
-  readonly shuffles: readonly AcceptedShuffle[]
-  readonly faults: readonly {
-    readonly owner: number
-    readonly kind: MixingFaultKind
-    readonly times: number
-  }[]
-  /** Shuffles and decryptions of which some parts are missing, by trustee. */
-  readonly publications: readonly Publication[]
-  /**
-   * From the result on: a byte for each answer of each ballot, in the order of the last shuffle, question by
-   * question.
-   */
-  readonly votes?: Uint8Array
-}
-
-export interface AcceptedShuffle {
-  readonly owner: number
-  /** SHA-256 of the compact form. */
-  readonly hash: Uint8Array
-  /** The trustee's signature of the last part, which proves whose shuffle it is (mixing-work.ts). */
-  readonly signature: Uint8Array
-}
-
-/** The first parts of a shuffle or a decryption that is too large for one transaction. */
-export interface Publication {
-  readonly owner: number
-  /** SHA-256 of the whole. */
-  readonly hash: Uint8Array
-  readonly parts: number
-  /** SHA-256 of the digest before the last part (zeros for the first part) and of that part. */
-  readonly digest: Uint8Array
-}
-
-/** The tickets of an exchange whose voters voted on paper; see tickets.ts. */
-export interface Tickets {
-  /**
-   * SSZ root of the list of the SHA-256 of each named ticket's entry, in the order in which registrars first
-   * named them.
-   */
-  readonly entriesRoot: Uint8Array
-  /** Number of lists of tickets that each registrar has submitted, in the order of the draft. */
-  readonly lists: readonly number[]
-  /**
-   * Tickets that at least one registrar has named. Enough registrars have named those of the three other
-   * counts.
-   */
-  readonly named: number
-  /**
-   * Tickets whose credentials are not struck off yet. While there are any, the ballots of the closed election
-   * are not counted.
-   */
-  readonly waiting: number
-  /** Tickets without a ballot on the board of their exchange, so that they stand for no credential. */
-  readonly absent: number
-  /** Tickets that the trustees have opened. */
-  readonly opened: number
-  /** Number of batches so far. */
-  readonly batches: number
-  /** The batches that the trustees are opening. */
-  readonly open: readonly TicketBatch[]
-}
-
-/** Tickets of one exchange that its trustees open together; see ticket-batches.ts. */
-export interface TicketBatch {
-  /** From 1. */
-  readonly number: number
-  /** The number of the exchange among those of the election. */
-  readonly exchange: number
-  readonly tickets: readonly Uint8Array[]
-  /** For each ticket the id of its ballot on the board of the exchange. */
-  readonly ballots: readonly Uint8Array[]
-  /** Ids of the transactions in which registrars named these tickets. */
-  readonly lists: readonly Uint8Array[]
-  /** The registrars that have named any of the tickets: bit n is registrar n of the draft. */
-  readonly strikers: number
-  /** The present ciphertexts: alpha and beta of each. */
-  readonly ciphertexts: Uint8Array
-  /** The accepted shuffles, in order, with the ids of their transactions. */
-  readonly shuffles: readonly { readonly owner: number; readonly transaction: Uint8Array }[]
-  /** The partial decryptions: a factor for each ciphertext. */
-  readonly decryptions: readonly { readonly owner: number; readonly factors: Uint8Array }[]
-}
-
-/** Paper totals on which enough registrars have agreed; see paper-totals.ts. */
-export interface PaperAgreement {
-  readonly totals: PaperTotals
-  /**
-   * The number of each registrar's latest statement at that moment, or 0. Only later statements can replace
-   * the totals.
-   */
-  readonly numbers: readonly number[]
 }
 
 /** What protocol version 4 adds to a record; see safeguards.ts. */
@@ -445,46 +203,4 @@ export interface ElectionRecord {
 export interface Change {
   readonly key: Uint8Array
   readonly value: Uint8Array | undefined
-}
-
-/**
- * The inputs of an execution besides the state. Pure code cannot read ballots, so the caller first asks
- * `neededBallots` which ones to load.
- */
-export interface ExecutionInputs {
-  /**
-   * Whether this transaction was already verified, by id in hexadecimal. Execution verifies all others
-   * itself.
-   */
-  readonly isVerified: (ballotId: string) => boolean
-  /** The ballots that `neededBallots` named, by id in hexadecimal. */
-  readonly ballots: ReadonlyMap<string, AnyBallot>
-}
-
-export interface RecordProof {
-  /** SSZ of the record. */
-  readonly record: Uint8Array
-  readonly index: number
-  readonly branch: readonly Uint8Array[]
-}
-export interface ConvictionsProof {
-  /** SSZ of the list. */
-  readonly convictions: Uint8Array
-  readonly branch: readonly Uint8Array[]
-}
-export interface BoardProof {
-  readonly ballotId: Uint8Array
-  readonly position: number
-  readonly branch: readonly Uint8Array[]
-}
-/**
- * Proof of a credential's weight on the roll and of the ballot that counts for it (zeros: none; or
- * STRUCK_OFF), under the record's roots.
- */
-export interface CountingProof {
-  readonly entry: RollEntry
-  readonly place: number
-  readonly rollBranch: readonly Uint8Array[]
-  readonly ballotId: Uint8Array
-  readonly countingBranch: readonly Uint8Array[]
 }

@@ -1,0 +1,51 @@
+/** The types of blocks and their execution. */
+import type { Refusal } from '../../base/index.ts'
+import type { AnyBallot } from '../../election/index.ts'
+
+export interface BlockHeader {
+  readonly networkId: Uint8Array
+  readonly height: number
+  readonly time: number
+  /** Id of the parent block; the network id at height 1. */
+  readonly parent: Uint8Array
+  readonly transactionsRoot: Uint8Array
+  /** Root of the state AFTER this block. */
+  readonly stateRoot: Uint8Array
+  readonly validatorsRoot: Uint8Array
+  readonly nextValidatorsRoot: Uint8Array
+  /** The protocol version of this block, from 2 on; absent in version 1. */
+  readonly version?: number
+}
+export interface Block {
+  readonly header: BlockHeader
+  /** Encoded transactions: first the others in the proposer's order, then the ballots, ascending by id. */
+  readonly transactions: readonly Uint8Array[]
+}
+export type BlockRejectionCode =
+  | 'malformed'
+  | 'wrong-network'
+  | 'wrong-height'
+  | 'wrong-version'
+  | 'wrong-parent'
+  | 'wrong-time'
+  | 'wrong-order'
+  | 'too-large'
+  | 'wrong-transactions-root'
+  | 'wrong-state-root'
+  | 'wrong-validators-root'
+  | 'rejected-transaction'
+export type BlockRejection = Refusal<BlockRejectionCode>
+
+/**
+ * The inputs of an execution besides the state. Pure code cannot read ballots, so the caller first asks
+ * `neededBallots` which ones to load.
+ */
+export interface ExecutionInputs {
+  /**
+   * Whether this transaction was already verified, by id in hexadecimal. Execution verifies all others
+   * itself.
+   */
+  readonly isVerified: (ballotId: string) => boolean
+  /** The ballots that `neededBallots` named, by id in hexadecimal. */
+  readonly ballots: ReadonlyMap<string, AnyBallot>
+}

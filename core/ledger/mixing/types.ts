@@ -1,0 +1,55 @@
+/** The state of an election's mixnet. */
+
+/**
+ * What a trustee did wrong while the ballots were mixed: it published nothing in its turn, or a proof that
+ * does not verify.
+ */
+export type MixingFaultKind = 'silent' | 'false-shuffle' | 'false-decryption'
+
+/**
+ * The mixnet of an election with rankings or grades, from its opening on; see mixing.ts. Trustees have their
+ * owner numbers.
+ */
+export interface Mixing {
+  /**
+   * SSZ root of the list of the SHA-256 of each voter's encrypted numbers, by place on the roll; zeros for no
+   * ballot.
+   */
+  readonly numbersRoot: Uint8Array
+  /** The trustee that has to shuffle next; 0 before the closing, and once enough trustees have shuffled. */
+  readonly turn: number
+  /** Block time at which the turn ends; 0 without a turn. */
+  readonly deadline: number
+  /** The accepted shuffles, in order. */
+  readonly shuffles: readonly AcceptedShuffle[]
+  readonly faults: readonly {
+    readonly owner: number
+    readonly kind: MixingFaultKind
+    readonly times: number
+  }[]
+  /** Shuffles and decryptions of which some parts are missing, by trustee. */
+  readonly publications: readonly Publication[]
+  /**
+   * From the result on: a byte for each answer of each ballot, in the order of the last shuffle, question by
+   * question.
+   */
+  readonly votes?: Uint8Array
+}
+
+export interface AcceptedShuffle {
+  readonly owner: number
+  /** SHA-256 of the compact form. */
+  readonly hash: Uint8Array
+  /** The trustee's signature of the last part, which proves whose shuffle it is (mixing-work.ts). */
+  readonly signature: Uint8Array
+}
+
+/** The first parts of a shuffle or a decryption that is too large for one transaction. */
+export interface Publication {
+  readonly owner: number
+  /** SHA-256 of the whole. */
+  readonly hash: Uint8Array
+  readonly parts: number
+  /** SHA-256 of the digest before the last part (zeros for the first part) and of that part. */
+  readonly digest: Uint8Array
+}

@@ -1,0 +1,30 @@
+/** The types of Merkle proofs about the state. */
+import type { RollEntry } from '../../election/index.ts'
+
+export interface RecordProof {
+  /** SSZ of the record. */
+  readonly record: Uint8Array
+  readonly index: number
+  readonly branch: readonly Uint8Array[]
+}
+export interface ConvictionsProof {
+  /** SSZ of the list. */
+  readonly convictions: Uint8Array
+  readonly branch: readonly Uint8Array[]
+}
+export interface BoardProof {
+  readonly ballotId: Uint8Array
+  readonly position: number
+  readonly branch: readonly Uint8Array[]
+}
+/**
+ * Proof of a credential's weight on the roll and of the ballot that counts for it (zeros: none; or
+ * STRUCK_OFF), under the record's roots.
+ */
+export interface CountingProof {
+  readonly entry: RollEntry
+  readonly place: number
+  readonly rollBranch: readonly Uint8Array[]
+  readonly ballotId: Uint8Array
+  readonly countingBranch: readonly Uint8Array[]
+}

@@ -1,0 +1,51 @@
+/** The state of the tickets that registrars have struck off. */
+
+/** The tickets of an exchange whose voters voted on paper; see tickets.ts. */
+export interface Tickets {
+  /**
+   * SSZ root of the list of the SHA-256 of each named ticket's entry, in the order in which registrars first
+   * named them.
+   */
+  readonly entriesRoot: Uint8Array
+  /** Number of lists of tickets that each registrar has submitted, in the order of the draft. */
+  readonly lists: readonly number[]
+  /**
+   * Tickets that at least one registrar has named. Enough registrars have named those of the three other
+   * counts.
+   */
+  readonly named: number
+  /**
+   * Tickets whose credentials are not struck off yet. While there are any, the ballots of the closed election
+   * are not counted.
+   */
+  readonly waiting: number
+  /** Tickets without a ballot on the board of their exchange, so that they stand for no credential. */
+  readonly absent: number
+  /** Tickets that the trustees have opened. */
+  readonly opened: number
+  /** Number of batches so far. */
+  readonly batches: number
+  /** The batches that the trustees are opening. */
+  readonly open: readonly TicketBatch[]
+}
+
+/** Tickets of one exchange that its trustees open together; see ticket-batches.ts. */
+export interface TicketBatch {
+  /** From 1. */
+  readonly number: number
+  /** The number of the exchange among those of the election. */
+  readonly exchange: number
+  readonly tickets: readonly Uint8Array[]
+  /** For each ticket the id of its ballot on the board of the exchange. */
+  readonly ballots: readonly Uint8Array[]
+  /** Ids of the transactions in which registrars named these tickets. */
+  readonly lists: readonly Uint8Array[]
+  /** The registrars that have named any of the tickets: bit n is registrar n of the draft. */
+  readonly strikers: number
+  /** The present ciphertexts: alpha and beta of each. */
+  readonly ciphertexts: Uint8Array
+  /** The accepted shuffles, in order, with the ids of their transactions. */
+  readonly shuffles: readonly { readonly owner: number; readonly transaction: Uint8Array }[]
+  /** The partial decryptions: a factor for each ciphertext. */
+  readonly decryptions: readonly { readonly owner: number; readonly factors: Uint8Array }[]
+}

@@ -106,7 +106,7 @@ export function parametersFault(given: Parameters): string | undefined {
   return read.ok ? undefined : read.error.detail
 }
 
-/** Version 1 is never named, so that older releases can read the genesis file of such a network. */
+/** Reads the protocol version. A file never names version 1, so that older releases can still read it. */
 function protocolVersion(value: unknown): number {
   const version = wholeNumber(value, 'protocolVersion', [OLDEST_VERSION + 1, limits.MAX_PROTOCOL_VERSION])
   if (version > NEWEST_VERSION)

@@ -11,7 +11,7 @@ export function fault(where: string, what: string): never {
   throw new JsonFault(`${where}: ${what}`)
 }
 
-/** The value that `read` returns, or a refusal with this code and the first fault. */
+/** Runs `read` and returns its value, or a refusal with this code and the first fault. */
 export function checkedJson<T, C extends string>(code: C, read: () => T): Result<T, Refusal<C>> {
   try {
     return ok(read())

@@ -35,7 +35,7 @@ export interface Release {
   readonly versions: readonly VersionRules[]
 }
 
-/** Kinds that came with a later version than 1. */
+/** The protocol version that introduced each kind of transaction, if it is not version 1. */
 const LATER_KINDS: Readonly<Partial<Record<TransactionKind, number>>> = {
   mixingPart: 2,
   ticketStrike: 3,

@@ -25,10 +25,7 @@ export interface Genesis {
   /** Default trustees for drafts that name none. May be empty: then every draft must name its trustees. */
   readonly trustees: readonly Party[]
   readonly parameters: Parameters
-  /**
-   * The protocol version of the first block. Default: 1, the only version that files without this field can
-   * begin with.
-   */
+  /** The protocol version of the first block. Default: 1. */
   readonly protocolVersion?: number
 }
 export interface Party {
@@ -44,16 +41,14 @@ export interface GenesisValidator extends Party {
  * the name says otherwise.
  */
 export interface Parameters {
-  /** Shortest time between two blocks. */
+  /** Minimum time between two blocks. */
   readonly blockIntervalMs: number
-  /** Longest time without a block, so that block time advances. */
+  /** Maximum time without a block, so that block time advances. */
   readonly heartbeatMs: number
   readonly roundTimeoutMs: number
   readonly roundTimeoutStepMs: number
   readonly roundTimeoutCapMs: number
-  /**
-   * Smallest number of blocks between a decision of the validators and its effect. Default: NOTICE_BLOCKS.
-   */
+  /** Minimum number of blocks between a decision of the validators and its effect. Default: NOTICE_BLOCKS. */
   readonly noticeBlocks?: number
 }
 
@@ -73,8 +68,8 @@ export interface ElectionDraft {
   readonly registrars: readonly Uint8Array[]
   readonly registrarThreshold: number
   /**
-   * Each with the key that signs its transactions. A trustee's *place* is its number, from 0, in this list
-   * followed by `trustees`.
+   * Trustees that must all take part in a decryption, each with the key that signs its transactions. A
+   * trustee's *place* is its number, from 0, in this list followed by `trustees`.
    */
   readonly mandatoryTrustees: readonly Party[]
   /**
@@ -111,7 +106,7 @@ export interface RollProgress {
   readonly signers: readonly Uint8Array[]
 }
 
-/** What protocol version 4 adds to a record; see safeguards.ts. */
+/** The fields that protocol version 4 adds to a record; see safeguards.ts. */
 export interface Safeguards {
   /** Time of the block with the draft; 0 if that block had an older version. */
   readonly draftedAt: number
@@ -183,7 +178,7 @@ export interface ElectionRecord {
    * `decryption` is the hash of the decryption.
    */
   readonly decryptions: readonly { readonly owner: number; readonly decryption: Uint8Array }[]
-  /** The row of a question for numbers is empty; `mixing` has its votes. */
+  /** The counts by question and choice. The row for rankings or grades is empty; `mixing` has those votes. */
   readonly result?: Counts
   readonly reason?: string
   /** Present once a registrar has struck off a voter or stated totals of the paper ballots. */
@@ -196,10 +191,7 @@ export interface ElectionRecord {
   readonly safeguards?: Safeguards
 }
 
-/**
- * A key of the state's durable image with its new value (undefined: removed). Storage does not interpret
- * them.
- */
+/** A key of the state's durable image with its new value (undefined: removed). Storage interprets neither. */
 export interface Change {
   readonly key: Uint8Array
   readonly value: Uint8Array | undefined

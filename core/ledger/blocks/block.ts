@@ -89,12 +89,12 @@ export interface BlockRoom {
   takes(transaction: Transaction, bytes: Uint8Array): boolean
 }
 
-/** The room of the block after `state`, by the rules of its protocol version. */
+/** Returns the room of the block after `state`, by the rules of its protocol version. */
 export function roomAfter(state: State): BlockRoom {
   return blockRoom(nextRules(state)?.hasSafeguards === true ? state : undefined)
 }
 
-/** With the state before the block, the work on key ceremonies is counted in full. */
+/** Returns the room of an empty block. The work on key ceremonies counts in full only if `state` is given. */
 export function blockRoom(state?: State): BlockRoom {
   /** The number of members' keys in this block, by election. */
   const keys = new Map<string, number>()
@@ -124,8 +124,8 @@ const STRIKE_POINTS: number = limits.MAX_BLOCK_POINTS / limits.MAX_STRIKES
 const FACTOR_BYTES = 96
 
 /**
- * The cost of a transaction in checked points. Every block verifies its partial decryptions again: one for
- * two choices takes 1.5 to 2 ms.
+ * Returns the cost of a transaction in checked points. Every block verifies its partial decryptions again:
+ * one for two choices takes 1.5 to 2 ms.
  */
 function pointsOf(transaction: Transaction): number {
   if (transaction.kind === 'partialDecryption') {
@@ -150,13 +150,13 @@ function pointsOf(transaction: Transaction): number {
   return 2 * transaction.shares.length + Math.floor(transaction.polynomial.length / POINT_BYTES)
 }
 
-/** The proofs and signatures in a member's key or complaint. */
+/** Cost, in points, of the proofs and signatures in a member's key or complaint. */
 const MEMBER_POINTS = 8
 
 /**
- * The cost of a transaction that grows with its election's ceremony. A member's key and a complaint are
- * checked against one polynomial. The first key needs all polynomials, and so does the transaction that
- * freezes the election: the last key, or a signature under the roll after it.
+ * Returns the part of a transaction's cost that grows with its election's ceremony. A member's key and a
+ * complaint are checked against one polynomial. The first key needs all polynomials, and so does the
+ * transaction that freezes the election: the last key, or a signature under the roll after it.
  *
  * `state` lacks the drafts and attempts that begin in this block, but their dealings cost more than this.
  */

@@ -1,4 +1,4 @@
-/** Builds the next block: the proposer's counterpart of `execute.ts`, on the same code. */
+/** Builds the next block. The proposer runs the same code here as validators do in `execute.ts`. */
 
 import { assert, compareBytes } from '../../base/index.ts'
 import { validatorsAt } from '../governance/amendments.ts'
@@ -70,8 +70,8 @@ export function buildWholeBlock(
 
 /**
  * Offers the candidates that fit to `isAdmitted`, without duplicates and in a block's order. Rejected
- * transactions have a room of their own, so that they do not keep valid ones out. Beyond it they use the
- * block's, which limits the work.
+ * transactions count against a separate room, so that they do not keep valid ones out. When that room is
+ * full, they count against the block's room, which limits the work.
  */
 function offer(
   state: State,

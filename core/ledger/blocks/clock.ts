@@ -19,7 +19,7 @@ export interface Moment extends CeremonyMoment {
   readonly stalledMs: number
 }
 
-/** The election at this moment. Returns the same object if nothing changes. */
+/** Applies the passing of time to an election. Returns the same object if nothing changes. */
 export function atTime(election: ElectionState, moment: Moment, log: ChangeLog): ElectionState {
   const { time } = moment
   const { phase, draft } = election.record

@@ -196,7 +196,9 @@ function apply(
   return ok(undefined)
 }
 
-/** Accepts a ballot. Only the numbers of ballots matter to later transactions in the block. */
+/**
+ * Accepts a ballot. It joins the board at the end of the block, because later checks need only the counts.
+ */
 function cast(workspace: Workspace, find: Find, one: CastBallot): Checked {
   const election = find(one.ballot.uuid)
   const place = election?.roll && voterOf(election.roll, one.ballot)
@@ -304,15 +306,16 @@ export function executeWholeBlock(
 }
 
 /**
- * Ids of the ballots that these transactions would replace, or whose voters they would strike off. Execution
- * must subtract them from the tally.
+ * Returns the ids of the ballots that these transactions would replace, or whose voters they would strike
+ * off. Execution must subtract them from the tally.
  */
 export function neededBallots(state: State, transactions: readonly Transaction[]): readonly Uint8Array[] {
   const needed = new Map<string, Uint8Array>()
   const need = (election: ElectionState, place: number | undefined, ballot?: AnyBallot): void => {
     const id = place === undefined ? undefined : countingBallot(election, place)
     if (id === undefined) return
-    // A ballot that is on the board is refused. Loading for it would let a proposer waste many reads.
+    // A ballot that is already on the board will be refused, so load nothing for it. Otherwise a proposer
+    // could waste many reads.
     if (ballot === undefined || boardPosition(election, ballotId(ballot)) === undefined)
       needed.set(toHex(id), id)
   }

@@ -53,7 +53,7 @@ export function decodeReferring(bytes: Uint8Array): Result<ReferringBlock, Refus
   return ok({ id: toHex(blockId(header)), header, items })
 }
 
-/** Ids of the transactions that `find` does not return, each once. */
+/** Returns the ids of the transactions that `find` does not return, without duplicates. */
 export function missingFrom(
   { items }: ReferringBlock,
   find: (id: string) => Decoded | undefined,

@@ -1,7 +1,7 @@
 /**
- * The elections that a block acts on, for the index in a node's own database. The index maps an election's
- * uuid to the heights of its draft, ceremony, roll, signatures and decryptions. It omits ballots, because
- * there are too many and the board lists them. It also omits changes that time alone makes (opening,
+ * Finds the elections that a block acts on, for the index in a node's own database. The index maps an
+ * election's uuid to the heights of its draft, ceremony, roll, signatures and decryptions. It omits ballots,
+ * because there are too many and the board lists them. It also omits changes that time alone makes (opening,
  * closing), because they follow from the draft and the blocks' times. The index is neither signed nor sent.
  */
 import { ok, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
@@ -14,7 +14,7 @@ export function subjectOf(uuid: string): Uint8Array {
   return sha256(utf8(uuid))
 }
 
-/** The subjects of a block's transactions, without duplicates, in the order of their first transaction. */
+/** Returns the subjects of a block's transactions without duplicates, in order of first appearance. */
 export function subjectsOf(transactions: readonly Transaction[]): readonly Uint8Array[] {
   const uuids = new Set<string>()
   for (const transaction of transactions) {

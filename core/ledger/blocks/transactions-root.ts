@@ -25,8 +25,8 @@ export function transactionsRoot(transactions: readonly Uint8Array[]): Uint8Arra
 }
 
 /**
- * The roots of the transactions. Those of equal length are hashed together, because all ballots of an
- * election have the same length.
+ * Computes the roots of the transactions. Those of equal length, such as the ballots of one election, are
+ * hashed together.
  */
 function rootsOf(transactions: readonly Uint8Array[]): Uint8Array {
   const byLength = new Map<number, number[]>()
@@ -48,8 +48,8 @@ function rootsOf(transactions: readonly Uint8Array[]): Uint8Array {
 }
 
 /**
- * The roots of transactions with the same length. Each transaction is a row of nodes, and each pass replaces
- * all rows by their parents in place.
+ * Computes the roots of transactions with the same length. Each transaction is a row of nodes, and each pass
+ * replaces all rows by their parents in place.
  */
 function rootsOfRows(transactions: readonly Uint8Array[], length: number): Uint8Array {
   assert(length <= MAX_TRANSACTION_BYTES, 'a transaction has its limit')

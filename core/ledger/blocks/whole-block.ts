@@ -27,7 +27,7 @@ export function wholeBlock(
   const counted = checkCount(transactions)
   if (!counted.ok) return counted
   const encoded = transactions.map(({ bytes }) => bytes)
-  // Before any hashing, because a short message can name one large transaction thousands of times.
+  // Check the size before hashing, because a short message can name one large transaction thousands of times.
   const content = encoded.reduce((sum, { length }) => sum + length, 0)
   if (content > MAX_BLOCK_BYTES) return tooLarge(content)
   if (!equalBytes(header.transactionsRoot, transactionsRoot(encoded)))

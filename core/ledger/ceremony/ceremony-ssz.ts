@@ -8,7 +8,7 @@ import * as limits from '../limits.ts'
 import type { Ceremony, CeremonyFaultKind } from '../types.ts'
 import { STEPS } from './ceremony-time.ts'
 
-/** The index is the number in the encoding. */
+/** The kinds of fault. Each is encoded as its index, so the order never changes. */
 const FAULT_KINDS: readonly CeremonyFaultKind[] = [
   'no-certificate',
   'no-commitment',
@@ -65,5 +65,5 @@ export const encodeCeremony: ssz.Encode<Ceremony> = ceremonies.encode
 
 export const decodeCeremony: ssz.Decode<Ceremony> = ceremonies.decode
 
-/** `hash_tree_root` of the ceremony. Every block with ballots asks for it. */
+/** Computes the ceremony's `hash_tree_root`. Cached, because every block with ballots needs it. */
 export const ceremonyRoot: (ceremony: Ceremony) => Uint8Array = remembered(ceremonies.root)

@@ -40,18 +40,18 @@ export interface StepPlace {
 }
 
 /**
- * The longest time between two blocks that counts towards deadlines: a heartbeat and a dead proposer's round.
- * Any longer time is a standstill.
+ * Returns how much of the time between two blocks counts towards deadlines: a heartbeat and a dead proposer's
+ * round. Any further time is a standstill.
  */
 export function countedMs({ heartbeatMs, roundTimeoutMs }: Parameters): number {
   return heartbeatMs + roundTimeoutMs
 }
 
 /**
- * The time that an honest trustee needs for a step, in milliseconds: one round to receive the block that
- * began the step, one round to compute, a heartbeat and a dead proposer's round until the next block, and one
- * round for each further block that the members' dealings fill. The trustee's own computation costs less than
- * the validators' work on those blocks (docs/ceremony.md).
+ * Returns the time that an honest trustee needs for a step, in milliseconds: one round to receive the block
+ * that began the step, one round to compute, a heartbeat and a dead proposer's round until the next block,
+ * and one round for each further block that the members' dealings fill. The trustee's own computation costs
+ * less than the validators' work on those blocks (docs/ceremony.md).
  */
 export function leastStepMs(
   { heartbeatMs, roundTimeoutMs }: Parameters,
@@ -63,7 +63,7 @@ export function leastStepMs(
   return heartbeatMs + (2 + blocks) * roundTimeoutMs
 }
 
-/** The block time at which a step ends that begins at this moment. */
+/** Returns the deadline, in block time, of a step that begins at this moment. */
 export function deadlineOf(draft: ElectionDraft, place: StepPlace, { time, bounds }: CeremonyMoment): number {
   const { trusteeThreshold, opensAt } = draft
   const { attempt, step, size } = place
@@ -78,7 +78,7 @@ export function deadlineOf(draft: ElectionDraft, place: StepPlace, { time, bound
   return most < least ? opensAt : time + Math.min(most, Math.max(least, share))
 }
 
-/** The number of steps after a step in its attempt. Without members, a ceremony ends with the dealings. */
+/** Counts the steps that follow a step in its attempt. Without members, a ceremony ends with the dealings. */
 export function stepsAfter({ step, size }: Pick<StepPlace, 'step' | 'size'>): number {
   const last = size === 0 ? 'dealings' : 'keys'
   return Math.max(0, STEPS.indexOf(last) - STEPS.indexOf(step))

@@ -57,12 +57,12 @@ import {
   stepsAfter,
 } from './ceremony-time.ts'
 
-/** What a step expects from a member, and the fault of a member that is silent. */
+/** The part that a step expects from each member, and the fault of a member that stays silent. */
 interface StepRules {
   readonly part: 'certificate' | 'commitment' | 'dealing' | 'key'
   readonly silence: CeremonyFaultKind
   /**
-   * What the step expects from mandatory trustees, and the fault of one that is too late for the next steps.
+   * The part that the step expects from mandatory trustees. `delay` is the fault of publishing it too late.
    */
   readonly mandatory?: keyof MandatoryPart
   readonly delay?: CeremonyFaultKind
@@ -111,10 +111,7 @@ function attemptOf(
   }
 }
 
-/**
- * The number of a place among the members, from 0; undefined for mandatory trustees and for trustees that
- * were left out.
- */
+/** Returns a trustee's number among the members, from 0; undefined if it is mandatory or was left out. */
 export function memberNumber({ members }: Ceremony, place: number): number | undefined {
   const number = members.findIndex((member) => member.place === place)
   return number < 0 ? undefined : number
@@ -135,9 +132,7 @@ export function awaitedPlaces({ step, members, mandatory }: Ceremony): readonly 
   ]
 }
 
-/**
- * The ceremony with a trustee's publication in the present step. The last missing part begins the next step.
- */
+/** Adds a trustee's publication to the present step. The last missing part begins the next step. */
 export function withPart(
   draft: ElectionDraft,
   ceremony: Ceremony,
@@ -157,8 +152,8 @@ export function withPart(
 }
 
 /**
- * The ceremony at a block's time; the same object if nothing changes. `stalledMs` is the time since the last
- * block that does not count.
+ * Applies the ceremony's deadline at a block's time; keeps the same object if nothing changes. `stalledMs` is
+ * the length of a standstill since the last block, which extends the deadline.
  */
 export function atDeadline(
   draft: ElectionDraft,
@@ -236,7 +231,7 @@ export function faultText(draft: ElectionDraft, { place, kind, other }: Ceremony
 }
 
 /**
- * The places of the trustees that an election waits for now; empty while it waits for time, voters or
+ * Returns the places of the trustees that an election waits for now; empty while it waits for time, voters or
  * registrars.
  */
 export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): readonly number[] {
@@ -257,7 +252,7 @@ export function stepText({ step, members }: Ceremony): string {
   return `step ${steps.indexOf(step) + 1} of ${steps.length} (${step})`
 }
 
-/** The number of trustees that a sentence names; it only counts the rest. */
+/** Maximum number of trustees that a message lists by name. */
 const NAMED = 4
 
 export function missingTrusteeParts(draft: ElectionDraft, ceremony: Ceremony): readonly string[] {
@@ -275,8 +270,8 @@ export function missingTrusteeParts(draft: ElectionDraft, ceremony: Ceremony): r
 const COMMITMENT_DOMAIN = utf8('psephos/ceremony-commitment/1')
 
 /**
- * The hash by which a trustee commits to points before it reveals them. It covers the trustee's key, so that
- * no other trustee can copy it.
+ * Computes the hash by which a trustee commits to points before it reveals them. It covers the trustee's key,
+ * so that no other trustee can copy it.
  */
 export function commitmentTo(
   {
@@ -300,14 +295,14 @@ function sharesList(shares: readonly Uint8Array[]): ListTree {
 }
 
 /**
- * The commitment to a dealing's encrypted shares that the state keeps: the SSZ root of the list of their
- * SHA-256, at most 256 of them.
+ * Computes the state's commitment to a dealing: the SSZ root of the SHA-256 hashes of at most 256 encrypted
+ * shares.
  */
 export function sharesRoot(shares: readonly Uint8Array[]): Uint8Array {
   return listRoot(sharesList(shares))
 }
 
-/** The branch from a member's share to {@link sharesRoot}. `number` is the member's, from 0. */
+/** Returns the Merkle branch from a member's share to {@link sharesRoot}. Members are numbered from 0. */
 export function proveShare(shares: readonly Uint8Array[], number: number): readonly Uint8Array[] {
   return listBranch(sharesList(shares), number)
 }

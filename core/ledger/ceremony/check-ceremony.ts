@@ -13,7 +13,7 @@ import { memberNumber } from './ceremony.ts'
 
 export type CeremonyTransaction = Extract<Transaction, { readonly kind: 'trusteeKey' | `ceremony${string}` }>
 
-/** The step of each kind, and the part that its author must not have published yet, with its name. */
+/** For each kind of transaction: its step, the part that it publishes, and that part's name in refusals. */
 const STEP_OF: Readonly<
   Record<CeremonyTransaction['kind'], readonly [CeremonyStep, keyof Omit<CeremonyMember, 'place'>, string]>
 > = {
@@ -25,9 +25,7 @@ const STEP_OF: Readonly<
   ceremonyComplaint: ['keys', 'key', 'key share, and with it accepted all shares,'],
 }
 
-/**
- * The number of a ceremony transaction's author among the members, from 0. The transaction must be checked.
- */
+/** Returns the member number, from 0, of the author of a checked ceremony transaction. */
 export function authorNumber({ record, ceremony }: ElectionState, trustee: Uint8Array): number | undefined {
   const place = trusteePlace(record.draft, trustee)
   return place === undefined ? undefined : memberNumber(ceremony, place)
@@ -61,7 +59,7 @@ export function checkCeremonyStep(election: ElectionState, transaction: Ceremony
   return transaction.kind === 'ceremonyComplaint' ? checkAccused(election, transaction, place) : ok(undefined)
 }
 
-/** Mandatory trustees commit to a key and reveal it; the others do everything else. */
+/** Whether the trustee may send this kind. Mandatory trustees only commit to a key and reveal it. */
 function mayDo({ kind }: CeremonyTransaction, isMandatory: boolean): boolean {
   return isMandatory ? kind === 'ceremonyCommitment' || kind === 'trusteeKey' : kind !== 'trusteeKey'
 }

@@ -47,8 +47,7 @@ export interface MandatoryPart {
 }
 
 /**
- * The ceremony that makes an election's key; immutable. The record has its root, by which the state commits
- * to it.
+ * The immutable state of the ceremony that makes an election's key. The election's record contains its root.
  */
 export interface Ceremony {
   /** From 1. Each time the ceremony leaves out a trustee, a new attempt begins. */

@@ -111,7 +111,7 @@ const products = new WeakMap<
   { readonly dealings: readonly unknown[]; readonly points: readonly Point[] }
 >()
 
-/** The product of all members' coefficients for each power, from which the public key shares follow. */
+/** Multiplies all members' coefficients, power by power. The public key shares follow from the products. */
 function productOf({ members }: Ceremony): readonly Point[] {
   const dealings = members.map(({ dealing }) => dealing)
   const [first] = dealings
@@ -140,7 +140,7 @@ function verdictOn(
   return belenios.judgeComplaint(at, encrypted.value, proof.value)
 }
 
-/** The fault that a verified complaint proves (T18). */
+/** Returns the fault that a verified complaint proves (T18). */
 export function convictedBy(
   election: ElectionState,
   transaction: TransactionOf<'ceremonyComplaint'>,

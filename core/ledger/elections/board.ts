@@ -19,20 +19,20 @@ import { resultOf } from './result.ts'
 import { sortedBallots } from './sorting.ts'
 import { trusteesOf } from './trustees.ts'
 
-/** The timestamp of an archive's header: the opening time in whole seconds since 1970. */
+/** Returns the timestamp of an archive's header: the opening time in whole seconds since 1970. */
 export function archiveTimestamp(record: ElectionRecord): number {
   return Math.floor(record.draft.opensAt / 1000)
 }
 
-/** Ids of all ballots in board order, including those of voters struck off. */
+/** Returns the ids of all ballots in board order, including those of voters struck off. */
 export function boardIds(state: State, uuid: string): Iterable<Uint8Array> {
   const election = findElection(state, uuid)
   return election === undefined ? [] : valuesOf(election.ballots)
 }
 
 /**
- * The ballots that a closed board lacks because their voters are struck off, at positions `from` to `to` - 1
- * in the list of all ballots.
+ * Yields the ballots that the closing removed because their voters are struck off. Searches positions `from`
+ * to `to` - 1 of the list of all ballots.
  */
 export function* leftOutBallots(
   state: State,
@@ -53,8 +53,8 @@ export function ballotsRootOf(ids: Pick<readonly Uint8Array[], 'length' | 'at'>)
 }
 
 /**
- * The whole board of an election as archive entries; empty before the election opens. `ballot` returns a
- * ballot by its id.
+ * Yields the whole board of an election as archive entries; nothing before the election opens. `ballot`
+ * returns a ballot by its id.
  */
 export async function* boardEntries(
   state: State,
@@ -73,8 +73,8 @@ export async function* boardEntries(
 }
 
 /**
- * Streams the same board to slow readers. `text` returns the JSON whose hash is a ballot's id; the roll comes
- * in pieces.
+ * Streams the entries of {@link boardEntries} to slow readers. `text` returns the JSON whose hash is a
+ * ballot's id; the roll comes in pieces.
  */
 export function boardStream(
   state: State,
@@ -118,7 +118,7 @@ async function* entriesOf(
   )
 }
 
-/** The ballots on the Belenios board. A closed board lacks those of voters who are struck off. */
+/** Yields the ballots on the Belenios board. A closed board omits those of voters who are struck off. */
 function* keptBallots(found: ElectionState): Iterable<Uint8Array> {
   const { record, ballots, voters } = found
   const isOpen = record.phase === 'open'
@@ -190,7 +190,7 @@ function* tallyEntries(election: ElectionState, chain: EventChain): Iterable<bel
   yield chain.event('Result', belenios.payloadHash(result))
 }
 
-/** A trustee's shuffle or decryption, with the payload that names the trustee. */
+/** Yields the entries of a trustee's shuffle or decryption, with the payload that names the trustee. */
 function* ownedEntries(
   type: belenios.EventType,
   owner: number,

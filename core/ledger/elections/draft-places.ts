@@ -12,7 +12,9 @@ import { placesOf } from './used-places.ts'
 
 const DAY_MS = 86_400_000
 
-/** Says why an administrator has no places for this draft in a block at `time`; undefined if it has. */
+/**
+ * Says why an administrator lacks the places for this draft in a block at `time`; undefined if it has enough.
+ */
 export function faultOfPlaces(
   state: State,
   administrator: Uint8Array,

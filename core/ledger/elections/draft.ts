@@ -123,7 +123,7 @@ function faultOfQuestions(questions: readonly AnyQuestion[]): string | undefined
     : undefined
 }
 
-/** Faults that the election itself can have, but that voters could not answer or read. */
+/** Finds faults that Belenios allows, but that would keep voters from reading or answering a question. */
 function faultOfQuestion(question: AnyQuestion, place: string): string | undefined {
   const answers = question.answers.flat()
   const most = isNumbers(question) ? limits.MAX_NUMBERS : limits.MAX_ANSWERS
@@ -146,8 +146,8 @@ function faultOfQuestion(question: AnyQuestion, place: string): string | undefin
 }
 
 /**
- * The most bytes that a ballot can have. With lists, rankings or grades it is JSON, which takes 550 bytes for
- * a ciphertext with its proofs.
+ * Returns an upper bound on the size of a ballot with lists, rankings or grades, and 0 for other ballots.
+ * Such a ballot is JSON, which takes 550 bytes for a ciphertext with its proofs.
  */
 function ballotBytes(questions: readonly AnyQuestion[]): number {
   if (!questions.some((question) => isLists(question) || isNumbers(question))) return 0

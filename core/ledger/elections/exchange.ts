@@ -12,8 +12,8 @@ import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../types.ts
 import { structureFault, trusteesOf } from './trustees.ts'
 
 /**
- * The Belenios election of a record, from the end of the key ceremony on. Undefined before that, and if the
- * keys are useless together.
+ * Returns the Belenios election of a record once the key ceremony has ended. Undefined before that, or if the
+ * trustees' keys cannot be combined.
  */
 export function preparedElection(record: ElectionRecord, ceremony: Ceremony): AnyElection | undefined {
   const { draft, phase } = record
@@ -25,7 +25,7 @@ export function preparedElection(record: ElectionRecord, ceremony: Ceremony): An
 type Drafted = Pick<ElectionRecord, 'draft' | 'administrator' | 'safeguards'>
 
 /**
- * Returns the exchanges that count for an election, each with what its question states. `numbered` has the
+ * Returns the exchanges that count for an election, each with the terms in its question. `numbered` has the
  * elections with the uuids of its exchanges, in the order of their numbers.
  *
  * The administrator can draft further exchanges at any time, so lower numbers decide: the first exchange of a
@@ -38,7 +38,8 @@ export function countingExchanges<T extends { readonly record: Drafted }>(
 ): readonly (Exchange & { readonly found: T })[] {
   const counting: (Exchange & { readonly found: T })[] = []
   for (const found of numbered.slice(0, MAX_EXCHANGES)) {
-    // A later draft must not fill a gap, behind which the administrator has hidden further exchanges.
+    // Stop here. Otherwise the administrator could hide exchanges behind a gap in the numbers, and fill the
+    // gap later.
     if (isDraftedAfter(found.record, election)) break
     const stated = exchangeIn(found.record.draft.questions)
     if (stated === undefined || exchangeFault(found.record, election) !== undefined) continue
@@ -60,8 +61,8 @@ export function isLastCounting(
 type Found = Exchange & { readonly found: { readonly record: Drafted } }
 
 /**
- * Whether an exchange is open as long as the others of its kind. A short one would keep the voters of its
- * weight out.
+ * Whether an exchange has the same times as the others of its kind. A shorter one would exclude the voters of
+ * its weight.
  */
 function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]): boolean {
   const { opensAt, closesAt } = found.record.draft
@@ -70,8 +71,8 @@ function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]):
 }
 
 /**
- * False for a reserve whose times keep its voters out. Earlier releases drafted reserves of any length, so
- * those from before protocol version 4 pass.
+ * Whether a reserve's times allow its voters to use it. Earlier releases drafted reserves of any length, so
+ * those from before protocol version 4 always pass.
  */
 function isUsableReserve(exchange: Found, earlier: readonly Found[]): boolean {
   const { record } = exchange.found
@@ -99,9 +100,9 @@ function isVacant(exchange: Exchange, earlier: readonly Exchange[]): boolean {
 
 /**
  * Says why an election cannot be an exchange for another one; undefined if it can. Any administrator can
- * draft an election that names another one. So the administrator, the trustees, who could link voters to
- * credentials, and the registrars, who could add voters, must be the same. {@link countingExchanges} also
- * compares exchanges with each other.
+ * draft an election that names another one. So both must have the same administrator, trustees and
+ * registrars: other trustees could link voters to credentials, and other registrars could add voters.
+ * {@link countingExchanges} also compares exchanges with each other.
  */
 export function exchangeFault(exchange: Drafted, election: Drafted): string | undefined {
   const fault = exchangeFaultInVersion3(exchange, election)
@@ -121,14 +122,14 @@ export function exchangeFaultInVersion3(exchange: Drafted, election: Drafted): s
   return own.closesAt < other.opensAt ? undefined : 'it closes after the election has opened'
 }
 
-/**
- * Whether one election was drafted in a later block than another. Such a draft has no effect on the other.
- */
+/** Whether `one` was drafted in a later block than `other`. If so, it has no effect on `other`. */
 export function isDraftedAfter(one: Drafted, other: Drafted): boolean {
   return draftedAt(one) > draftedAt(other)
 }
 
-/** Before protocol version 4 a record has no such time, which counts as the earliest. */
+/**
+ * Returns the time of the draft; 0 for drafts from before protocol version 4, which count as the earliest.
+ */
 function draftedAt({ safeguards }: Drafted): number {
   return safeguards?.draftedAt ?? 0
 }

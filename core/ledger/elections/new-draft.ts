@@ -15,7 +15,7 @@ import { faultOfPlaces } from './draft-places.ts'
 import { electorateUuid, isPollId } from './poll.ts'
 import { allTrustees } from './trustees.ts'
 
-// The pool checks a waiting draft again and again, and these verdicts do not depend on the state.
+// Cached, because the pool checks a waiting draft repeatedly and these verdicts do not depend on the state.
 const depthOf = remembered(checkExtraDepth)
 const formOf = remembered(checkDraftForm)
 const olderFormOf = remembered(checkDraft)
@@ -66,15 +66,19 @@ function faultOfClosing({ closesAt }: ElectionDraft): string | undefined {
   return closesAt > limits.MAX_CLOSING_MS ? 'closesAt must be before the year 10000' : undefined
 }
 
-/** Refuses the question of an exchange beside others. Terms and results would leave out its answer. */
+/**
+ * Refuses a draft that has an exchange's question beside other questions. Terms and results would omit its
+ * answer.
+ */
 function faultOfQuestions({ questions }: ElectionDraft): string | undefined {
   const isMixed = questions.length > 1 && questions.some((one) => exchangeIn([one]) !== undefined)
   return isMixed ? 'the question of an exchange must be the only question' : undefined
 }
 
 /**
- * Refuses a draft that would make lists take another election for its exchange, and so hide it. This looks at
- * the same elections as `exchangesAmong`. Those of other administrators cannot keep a draft out.
+ * Refuses a draft if an unrelated election has the uuid of one of its exchanges, because lists would then
+ * hide that election. Checks the same elections as `exchangesAmong`, but ignores those of other
+ * administrators, so that they cannot block a draft.
  */
 function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find: Find): string | undefined {
   for (const uuid of exchangeUuidsWhile(draft.uuid, (one) => find(one) !== undefined)) {
@@ -122,8 +126,8 @@ function faultOfNames(draft: ElectionDraft, genesis: Genesis): string | undefine
 }
 
 /**
- * Drops spaces and the case of ASCII letters. Unicode's tables differ between releases of Node.js, so the
- * ledger cannot use them. Clients tell outside trustees by their keys, whatever their names look like.
+ * Removes spaces and lowers the case of ASCII letters. Unicode's tables differ between releases of Node.js,
+ * so the ledger cannot use them. Clients recognise outside trustees by their keys, not by their names.
  */
 function comparable(name: string): string {
   return name.replaceAll(' ', '').replace(/[A-Z]/g, (letter) => letter.toLowerCase())

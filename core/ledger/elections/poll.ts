@@ -1,6 +1,6 @@
 /**
- * Polls over several electorates, which all answer the same questions. The results add up to that of the
- * poll.
+ * Polls over several electorates, which all answer the same questions. The poll's result is the sum of their
+ * results.
  *
  * Each electorate is an ordinary election with its own roll, key and result. Its uuid begins with the poll's
  * id and ends with its number. The id is a hash over everything that the electorates have in common (network,
@@ -98,15 +98,17 @@ export function isPollId(text: string): boolean {
 }
 
 /**
- * Whether the election that has a poll's id as its uuid keeps that id. It does if it was drafted before the
- * poll was whole, so no later draft changes what an id means. The numbers are places in the network's list of
- * elections; `election` is undefined if there is none.
+ * Whether an id belongs to an ordinary election instead of a poll. It does if the election was drafted before
+ * the poll's last electorate, so a later draft never changes what an id means. The arguments are indices in
+ * the network's list of elections; `election` is undefined if no election has that uuid.
  */
 export function isIdTaken(election: number | undefined, electorates: readonly number[]): boolean {
   return election !== undefined && electorates.some((place) => election < place)
 }
 
-/** Whether these records, by number, give the id. Then no further election is part of that poll. */
+/**
+ * Whether these records, in the order of their numbers, hash to the poll's id. If so, the poll is complete.
+ */
 export function givesPollId(networkId: Uint8Array, id: string, records: readonly ElectionRecord[]): boolean {
   const [first] = records
   const names = records.map(({ draft }) => draft.name)
@@ -114,8 +116,8 @@ export function givesPollId(networkId: Uint8Array, id: string, records: readonly
 }
 
 /**
- * Verifies that these records, by number, are a whole poll. Ignores further ones, because anyone can draft an
- * election with a matching uuid.
+ * Verifies that these records, in the order of their numbers, are a whole poll. Ignores extra records,
+ * because anyone can draft an election with a matching uuid.
  */
 export function verifyPoll(
   networkId: Uint8Array,
@@ -158,7 +160,9 @@ function isCommon(draft: Common, other: Common): boolean {
   )
 }
 
-/** The names are hashed as JSON, so that two different lists never have the same text. */
+/**
+ * Computes a poll's id. The names are hashed as JSON, so that two different lists never have the same text.
+ */
 function pollId(
   networkId: Uint8Array,
   administrator: Uint8Array,

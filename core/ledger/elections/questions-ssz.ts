@@ -1,7 +1,7 @@
 /**
- * The SSZ form of a draft's questions. Those of protocol version 1 were all homomorphic, and keep their
- * bytes. A question of another type is its Belenios JSON, in pieces in the place of the answers. It says min
- * 1 and max 0, which no homomorphic question can.
+ * The SSZ form of a draft's questions. Homomorphic questions, the only type in protocol version 1, keep their
+ * bytes. Any other question is stored as its Belenios JSON, split across the `answers` field. It is marked by
+ * min 1 and max 0, which no homomorphic question can have.
  */
 import { equalBytes, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -16,7 +16,7 @@ import {
 import * as limits from '../limits.ts'
 
 const TEXT = ssz.textUpTo(limits.MAX_TEXT_BYTES)
-/** UTF-16 units of a piece. Each takes at most three bytes of UTF-8. */
+/** Maximum UTF-16 units in a piece. Each unit takes at most three bytes of UTF-8. */
 const PIECE_LENGTH: number = Math.floor(limits.MAX_TEXT_BYTES / 3)
 
 const WRITTEN: ssz.Schema<Question> = ssz.container({
@@ -53,7 +53,7 @@ function piecesOf(text: string): readonly string[] {
   const pieces: string[] = []
   for (let from = 0; from < text.length; ) {
     const end = from + PIECE_LENGTH
-    // A character beyond the basic plane has two units, which stay together.
+    // Do not split a surrogate pair.
     const isCut = /[\ud800-\udbff]/.test(text.charAt(end - 1))
     const to = isCut ? end - 1 : end
     pieces.push(text.slice(from, to))

@@ -1,7 +1,4 @@
-/**
- * The result in a record. Votes that are added up stand apart from those that a counting method needs one by
- * one.
- */
+/** How a record stores a result: counts in one field, and the individual rankings and grades in another. */
 import { type AnyResult, isNumbers } from '../../election/any/index.ts'
 import type { Counts } from '../../election/index.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -13,8 +10,8 @@ export function splitResult(result: AnyResult): { readonly counts: Counts; reado
 }
 
 /**
- * The result as Belenios has it: counts, or for each ballot the numbers that it gave to the answers.
- * Undefined if there is none yet.
+ * Returns the result in Belenios' form: counts, or each ballot's numbers for the answers. Undefined if there
+ * is no result yet.
  */
 export function resultOf({
   draft,

@@ -1,11 +1,11 @@
 /**
  * The part of an election's record that protocol version 4 adds, so that one cheating party cannot change or
  * stop the election: steps (steps.ts), proofs of decryption factors, agreed paper totals (paper-totals.ts),
- * and what the limits on drafts and ballots count (new-draft.ts, ballot-rate.ts).
+ * and the counters for the limits on drafts and ballots (new-draft.ts, ballot-rate.ts).
  *
- * An election gets it with its draft. An election that is under way gets it in the first block of version 4,
- * and one that has ended gets it with its next statement of paper totals. So the record alone tells which
- * rules apply.
+ * A new election gets its safeguards with its draft. A running election gets them in the first block of
+ * version 4, and an ended one with its next statement of paper totals. So the record alone tells which rules
+ * apply.
  */
 
 import { agreementOf } from '../paper/paper-totals.ts'

@@ -32,7 +32,7 @@ export function closed(open: ElectionState, moment: CeremonyMoment): ElectionSta
 }
 
 /**
- * The number of ballots sorted so far: those on the new board, whose Setup event has height 0, plus those
+ * Counts the ballots sorted so far: those on the new board, whose Setup event has height 0, plus those
  * left out.
  */
 export function sortedBallots({ phase, ballots, board, paper }: ElectionRecord): number {

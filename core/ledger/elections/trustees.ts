@@ -59,7 +59,10 @@ export function polynomialOf({ dealing }: CeremonyMember): belenios.PublicPolyno
 
 const structures = new WeakMap<Ceremony, readonly belenios.TrusteeKind[]>()
 
-/** The Belenios structure of the trustees, who must be ready. Asserts that every part is readable. */
+/**
+ * Builds the Belenios structure of the trustees after the ceremony has ended. Asserts that every part is
+ * readable.
+ */
 export function trusteesOf(draft: ElectionDraft, ceremony: Ceremony): readonly belenios.TrusteeKind[] {
   const known = structures.get(ceremony)
   if (known !== undefined) return known
@@ -87,8 +90,8 @@ function thresholdItem({ trusteeThreshold }: ElectionDraft, { members }: Ceremon
 }
 
 /**
- * Why the trustees' keys are useless together although each is valid. Only colluding trustees can cause this.
- * The trustees must be ready.
+ * Says why the trustees' keys cannot be combined although each is valid; undefined if they can. Only
+ * colluding trustees can cause this. The ceremony must have ended.
  */
 export function structureFault(draft: ElectionDraft, ceremony: Ceremony): string | undefined {
   const trustees = trusteesOf(draft, ceremony)
@@ -114,8 +117,8 @@ export function verificationKeyOf(draft: ElectionDraft, ceremony: Ceremony, owne
 }
 
 /**
- * The trustees that have done something, such as decrypted, which all mandatory trustees and a threshold of
- * the others have to do.
+ * The trustees that have contributed to a task, such as a decryption, that needs all mandatory trustees and a
+ * threshold of the others.
  */
 interface GivenParts {
   readonly draft: ElectionDraft
@@ -143,7 +146,7 @@ export function missingDecryptions(
   }
 }
 
-/** The owner numbers whose partial decryptions are still useful, ascending. */
+/** Returns the owner numbers of the trustees whose partial decryptions are still needed, ascending. */
 export function neededOwners(record: GivenParts, ceremony: Ceremony): readonly number[] {
   const { mandatory, members } = missingDecryptions(record, ceremony)
   return [...mandatory, ...members].flatMap((place) => ownerOf(record.draft, ceremony, place) ?? [])

@@ -7,10 +7,7 @@ import { draftCodec } from '../state/record.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { allTrustees } from './trustees.ts'
 
-/**
- * Counts the places of an election: one for an ordinary one, and more for a large draft, tally or key
- * ceremony.
- */
+/** Counts the places of an election: usually one, and more for a large draft, tally or key ceremony. */
 export const placesOf: (draft: ElectionDraft) => number = remembered((draft) => {
   const bytes = draftCodec.encode(draft).length
   const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)

@@ -45,7 +45,7 @@ export function withDecided(state: State, measure: Amending, log: ChangeLog): St
   )
 }
 
-/** The state at the beginning of its next block, without the amendments that were not accepted in time. */
+/** Drops the amendments that were not accepted in time for the next block. */
 export function withoutLapsed(state: State, log: ChangeLog): State {
   const list = state.inside.amendments
   const height = state.head.height + 1

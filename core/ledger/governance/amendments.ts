@@ -12,7 +12,7 @@ import type { Genesis, GenesisValidator, Party } from '../types.ts'
 import { type Amending, MEASURE, type Office, type OfficeChange } from './measure.ts'
 
 /**
- * Blocks from the one that settles a change to the first height where it can hold: a header already names the
+ * A change takes effect at least this many blocks after it is settled, because a header already names the
  * validators of the next height.
  */
 export const SETTLED_AHEAD = 2
@@ -22,8 +22,7 @@ export interface Amendment {
   readonly measure: Amending
   readonly decided: number
   /**
-   * False until the validator that the measure seats has accepted. True from the start if the measure seats
-   * no validator.
+   * Whether the new validator has accepted its seat. True from the start if the measure adds no validator.
    */
   readonly isAccepted: boolean
 }
@@ -62,7 +61,10 @@ export async function amendmentsIn(
   return ok([])
 }
 
-/** SSZ root of the amendments. It is zeros while there are none, as if the state had no such field. */
+/**
+ * Computes the SSZ root of the amendments. It is zeros while there are none, as if the state had no such
+ * field.
+ */
 export const amendmentsRoot: (list: readonly Amendment[]) => Uint8Array = remembered((list) =>
   list.length === 0 ? ZERO_ROOT : amendments.root(list),
 )
@@ -74,12 +76,12 @@ export interface Amended {
   readonly inside: { readonly amendments: readonly Amendment[] }
 }
 
-/** The amended genesis files of a list, by the number of its amendments in force. A cache only. */
+/** Caches the amended genesis files of a list of amendments, by the number of amendments in force. */
 const filesOf = remembered((_: readonly Amendment[]) => new Map<number, Genesis>())
 
 /**
- * The amended genesis file at a height. It is final for heights from 1 to two above the state's head; for
- * later heights it has the decisions made so far.
+ * Returns the amended genesis file at a height. It is final for heights from 1 to two above the state's head;
+ * for later heights it has the decisions made so far.
  */
 export function genesisAt({ genesis, inside }: Amended, height: number): Genesis {
   return amendedAt(genesis, inside.amendments, height)
@@ -140,7 +142,7 @@ export function hasBeenValidator({ genesis, inside }: Amended, key: Uint8Array):
   )
 }
 
-/** Keys of the validators that a measure seats. */
+/** Returns the keys of the validators that a measure adds. */
 export function newcomers(measure: Amending): readonly Uint8Array[] {
   if (measure.kind !== 'offices') return []
   return measure.changes.flatMap(({ office, joining }) =>
@@ -152,7 +154,7 @@ export function changesValidators(measure: Amending): boolean {
   return measure.kind === 'offices' && measure.changes.some(({ office }) => office === 'validator')
 }
 
-/** The amendment in which a key has not accepted its seat yet. */
+/** Finds the amendment that offers this key a seat which it has not accepted yet. */
 export function awaitedSeat({ inside }: Amended, key: Uint8Array): Amendment | undefined {
   return inside.amendments.find(
     ({ measure, isAccepted }) =>
@@ -161,24 +163,24 @@ export function awaitedSeat({ inside }: Amended, key: Uint8Array): Amendment | u
 }
 
 /**
- * Public keys, in order, of the validators that decide on a height. Valid from height 1 to two above the
- * state's head.
+ * Returns the public keys, in order, of the validators that decide on a height. Valid from height 1 to two
+ * above the state's head.
  */
 export function validatorsAt(state: Amended, height: number): readonly Uint8Array[] {
   return validatorKeysOf(genesisAt(state, height))
 }
 
 /**
- * Public keys, in order, of the validators in a genesis file, amended or not. A set stays the same object
- * while it is in force.
+ * Returns the public keys, in order, of the validators in a genesis file, amended or not. A set stays the
+ * same object while it is in force.
  */
 export const validatorKeysOf: (genesis: Genesis) => readonly Uint8Array[] = remembered(({ validators }) =>
   validators.map(({ publicKey }) => publicKey),
 )
 
 /**
- * Heights from `from` to `to`, both included, whose header announces another set of validators. Ascending;
- * only the first `most` of them.
+ * Lists the heights from `from` to `to`, both included, whose header announces a new validator set. Returns
+ * at most the first `most`, ascending.
  */
 export function setEnds(
   { inside }: Pick<Amended, 'inside'>,

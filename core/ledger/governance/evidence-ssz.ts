@@ -12,7 +12,10 @@ import * as ssz from '../../base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../../crypto/index.ts'
 import * as limits from '../limits.ts'
 
-/** The position of a statement in the agreement. An honest validator signs one statement a slot. */
+/**
+ * The position of a statement in the agreement. An honest validator signs at most one statement for each
+ * slot.
+ */
 export interface StatementSlot {
   readonly kind: 'proposal' | 'prepare' | 'commit' | 'roundChange'
   readonly height: number
@@ -98,7 +101,7 @@ export const encodeEquivocation: ssz.Encode<Equivocation> = equivocations.encode
  */
 export const decodeEquivocation: ssz.Decode<Equivocation> = equivocations.decode
 
-/** The bytes that the two signatures must cover in this network, 114 each. */
+/** Returns the bytes that the two signatures must cover in this network, 114 each. */
 export function signedStatements(
   networkId: Uint8Array,
   { slot, first, second }: Equivocation,

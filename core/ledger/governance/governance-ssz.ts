@@ -56,14 +56,14 @@ const governances: ssz.Codec<Governance> = ssz.codecOf(
 export const encodeGovernance: ssz.Encode<Governance> = governances.encode
 export const decodeGovernance: ssz.Decode<Governance> = governances.decode
 
-/** Governance of a network that begins with this protocol version. */
+/** Returns the initial governance of a network that begins with this protocol version. */
 export function governanceFrom(version = 1): Governance {
   return { decisions: 0, version, motions: [] }
 }
 
 /**
- * SSZ root of governance. It is zeros in version 1 while there is no decision and no open motion, as if the
- * state had no such field.
+ * Computes the SSZ root of governance. It is zeros in version 1 while there is no decision and no open
+ * motion, as if the state had no such field.
  */
 export const governanceRoot: (governance: Governance) => Uint8Array = remembered((governance) => {
   const { decisions, version, upgrade, motions } = governance

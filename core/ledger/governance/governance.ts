@@ -37,7 +37,9 @@ export function governance(state: State): Governance {
   return state.inside.governance
 }
 
-/** The protocol version of a block at or above the state's head, according to the decisions so far. */
+/**
+ * Returns the protocol version of a block at or above the state's head, according to the decisions so far.
+ */
 export function protocolVersionAt(state: State, height: number): number {
   return versionAt(governance(state), height)
 }
@@ -46,12 +48,12 @@ function versionAt({ version, upgrade }: Governance, height: number): number {
   return upgrade !== undefined && height >= upgrade.from ? upgrade.version : version
 }
 
-/** The rules of the next block; undefined if this release does not know its version. */
+/** Returns the rules of the next block; undefined if this release does not know its version. */
 export function nextRules(state: State): VersionRules | undefined {
   return rulesOf(state.release, protocolVersionAt(state, state.head.height + 1))
 }
 
-/** The last height at which a block can decide a measure. */
+/** Returns the last height at which a block can decide a measure. */
 export function lastChance(genesis: Pick<Genesis, 'parameters'>, { from }: Measure): number {
   return from - noticeBlocks(genesis)
 }
@@ -129,9 +131,7 @@ function checkMeasure(state: State, measure: Measure): Checked {
   return checkContent(state, governance(state), measure)
 }
 
-/**
- * The state at the beginning of its next block: puts a decided version into force and drops expired motions.
- */
+/** Begins the next block: puts a decided version into force and drops expired motions. */
 export function beginGovernance(before: State, log: ChangeLog): State {
   const state = withoutLapsed(before, log)
   const { upgrade, ...rest } = governance(state)

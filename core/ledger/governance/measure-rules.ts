@@ -115,7 +115,7 @@ function changeFault(
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them
 const UNREADABLE = /[\u0000-\u001f\u007f-\u009f\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff0-\uffff]/
 
-/** Whether a name has none of these characters. */
+/** Whether a name is free of control characters, invisible characters and changes of direction. */
 export function isReadableName(name: string): boolean {
   return !UNREADABLE.test(name)
 }

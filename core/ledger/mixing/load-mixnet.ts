@@ -1,6 +1,6 @@
 /**
- * Rebuilds the ciphertexts for rankings and grades, and what a mixnet has published, from the durable image.
- * The record has their hashes.
+ * Rebuilds an election's mixnet and its ciphertexts for rankings and grades from the durable image. The
+ * record has only their hashes.
  */
 import { equalBytes } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
@@ -13,7 +13,7 @@ import { listFrom } from '../state/list-tree.ts'
 import { nextDigest } from './mixing.ts'
 import { castRows, mixedQuestions } from './mixnet.ts'
 
-/** The root of the hashes is compared with the record's, like all roots. */
+/** Loads the voters' encrypted rankings and grades. The caller compares their root with the record's. */
 export function loadNumbers(
   roll: Roll | undefined,
   { numbers }: ElectionParts,
@@ -27,7 +27,7 @@ export function loadNumbers(
   return { numbers, numbersHashes }
 }
 
-/** The election with its mixnet, if its ballots are being mixed or were. */
+/** Adds the mixnet to a loaded election, if the mixing of its ballots has begun. */
 export function withMixnet(election: ElectionState, { mixed, parts }: ElectionParts): ElectionState {
   const { record, tally } = election
   const { mixing, phase, draft, decryptions, voted } = record

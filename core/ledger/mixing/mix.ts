@@ -1,6 +1,6 @@
 /**
- * The work of a trustee in a mixnet that takes seconds: shuffles, decryptions, and checks of others'
- * shuffles. Nodes do it on threads.
+ * A trustee's slow work in a mixnet: shuffles, decryptions, and checks of other trustees' shuffles. Nodes run
+ * it on threads.
  */
 import { assert, bigEndian, concat } from '../../base/index.ts'
 import type { Random } from '../../crypto/index.ts'
@@ -16,24 +16,24 @@ import { createTicketDecryption, createTicketShuffle, ticketBytes } from '../tic
 import type { MixedRows } from './mixing-work.ts'
 import { mixedTally } from './mixnet.ts'
 
-/** `election` is its JSON, `rows` are the present ciphertexts. */
+/** A job for {@link mix}. `election` is the election's JSON, and `rows` are the present ciphertexts. */
 export type MixJob = { readonly election: string; readonly rows: MixedRows } & (
   | { readonly kind: 'shuffle' }
   /**
-   * `tally` has the sums of the other questions, `key` is the trustee's private key, big-endian. It is wiped
-   * afterwards.
+   * `tally` has the sums of the other questions, `key` is the trustee's private key, big-endian. The key is
+   * wiped afterwards.
    */
   | { readonly kind: 'decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }
-  /** The same, followed by the proof of the factors, which protocol version 4 requires. */
+  /** A decryption followed by the proof of its factors, which protocol version 4 requires. */
   | { readonly kind: 'proved-decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }
   /** Verifies the JSON of a shuffle. */
   | { readonly kind: 'check'; readonly shuffle: string }
-  /** The same for a batch of tickets (ticket-batches.ts), which is the only row. */
+  /** A shuffle or decryption of a batch of tickets (ticket-batches.ts), which is the only row. */
   | { readonly kind: 'ticket-shuffle' }
   | { readonly kind: 'ticket-decryption'; readonly key: Uint8Array }
 )
 
-/** Returns the compact form of a shuffle or decryption. It is empty if a shuffle to check is false. */
+/** Returns the compact form of a shuffle or decryption. Returns no bytes if a checked shuffle is invalid. */
 export function mix(job: MixJob, random: Random): Uint8Array {
   const { rows } = job
   const election = parseAnyElection(job.election)

@@ -1,7 +1,4 @@
-/**
- * What a trustee needs for its part in a mixnet: the ciphertexts, and a way to publish large shuffles and
- * decryptions.
- */
+/** Gives a trustee the ciphertexts of a mixnet, and splits its shuffles and decryptions into transactions. */
 import { sha256 } from '../../crypto/index.ts'
 import { type EncryptedTally, FACTOR_PROOF_BYTES } from '../../election/index.ts'
 import { allTrustees, placeOfOwner } from '../elections/trustees.ts'
@@ -19,21 +16,21 @@ import { presentRows } from './mixnet.ts'
 /** The ciphertexts of a mixnet: a row for each question for rankings or grades. */
 export type MixedRows = Mixnet['rows']
 
-/** The ciphertexts that are shuffled or decrypted next. Undefined if no ballots are mixed. */
+/** Returns the ciphertexts to shuffle or decrypt next. Undefined if no ballots are mixed. */
 export function rowsToShuffle(state: State, uuid: string): MixedRows | undefined {
   const mixnet = findElection(state, uuid)?.mixnet
   return mixnet && presentRows(mixnet)
 }
 
-/** The tally to decrypt once the shuffles have ended. Undefined if no ballots are mixed. */
+/** Returns the tally to decrypt once the shuffles have ended. Undefined if no ballots are mixed. */
 export function mixedTallyOf(state: State, uuid: string): EncryptedTally | undefined {
   const election = findElection(state, uuid)
   return election?.mixnet && tallyToDecrypt(election)
 }
 
 /**
- * Whether the trustee signed this shuffle, as the record says. An archive alone does not prove whose shuffle
- * it is.
+ * Whether the trustee that the record names has signed this shuffle. An archive alone does not prove the
+ * author.
  */
 export function isTrusteesShuffle(
   networkId: Uint8Array,

@@ -1,14 +1,14 @@
 /**
  * The mixnet of an election with rankings or grades (Belenios specification 4.19). After the closing, the
  * trustees shuffle the ballots one after the other. Every validator verifies each shuffle. Only then is every
- * ballot decrypted, and nobody knows whose it is.
+ * ballot decrypted, when it can no longer be linked to its voter.
  *
  *  - The trustees take turns: first the one with the fewest faults, then the one with the lowest number. A
  *    trustee that publishes nothing until the end of its turn, in block time, or publishes a false shuffle is
- *    passed over by name. It gets another turn only if there is nobody else.
- *  - The shuffles end when those who shuffled could also decrypt together. The votes can be linked to voters
- *    only if all of them collude, and then they could have decrypted the ballots anyway. So the mixnet adds
- *    no weaker place.
+ *    passed over by name. It gets another turn only if no other trustee can take it.
+ *  - The shuffles end when the trustees that have shuffled could also decrypt together. The votes can be
+ *    linked to voters only if all of them collude, and then they could have decrypted the ballots anyway. So
+ *    the mixnet needs no more trust than the decryption.
  *  - A shuffle or decryption can be larger than a transaction. Its parts come in order. A trustee that begins
  *    anew with a first part replaces its earlier parts.
  *
@@ -75,7 +75,7 @@ function mixedOf(election: ElectionState): Mixed {
   return { election, mixing: record.mixing, mixnet }
 }
 
-/** The mixnet's record when the election opens; undefined if no question needs a mixnet. */
+/** Returns the initial record of an election's mixnet; undefined if no question needs a mixnet. */
 export function newMixing(election: ElectionState): Mixing | undefined {
   return mixedQuestions(election.record.draft) === 0
     ? undefined
@@ -114,7 +114,10 @@ function turnMs({ record }: ElectionState, { bounds }: CeremonyMoment): number {
   return mixingTurnMs(mixedQuestions(record.draft), record.voted, bounds)
 }
 
-/** The time that an honest trustee needs to check the ballots, to shuffle them, and to publish all parts. */
+/**
+ * Returns the time that an honest trustee needs to check the ballots, to shuffle them, and to publish all
+ * parts.
+ */
 export function mixingTurnMs(
   questions: number,
   ballots: number,
@@ -161,8 +164,8 @@ export const NO_FACTOR_PROOF =
   'the decryption has no proof of its factors; the trustee needs a newer release of psephos'
 
 /**
- * Checks that this part comes next. The author's signature is verified later, and the whole when all parts
- * are there.
+ * Checks that this part comes next. Its signature is verified later, and the proofs when all parts have
+ * arrived.
  */
 export function checkMixingPart(election: ElectionState, part: Part): Checked {
   const { trustee, hash, index } = part
@@ -198,7 +201,8 @@ function checkContent(election: ElectionState, { index, content, factorProof }: 
   const { mixing, safeguards } = election.record
   const left = wholeBytes(election) - index * MAX_MIXING_PART_BYTES
   const expected = Math.min(MAX_MIXING_PART_BYTES, left)
-  // Not `malformed`: the length depends on the state, and a peer at another height may expect another one.
+  // The code is not `malformed`, because the length depends on the state: a peer at another height may expect
+  // another.
   if (content.length !== expected)
     return refuse('wrong-step', `part ${index + 1} has ${content.length} bytes, not ${expected}`)
   const needsProof = safeguards !== undefined && mixing?.turn === 0 && expected === left
@@ -209,7 +213,7 @@ function checkContent(election: ElectionState, { index, content, factorProof }: 
   )
 }
 
-/** Length of the shuffle or decryption that the election waits for. */
+/** Returns the length of the shuffle or decryption that the election waits for. */
 function wholeBytes(election: ElectionState): number {
   const { record, tally } = election
   const rows = mixedQuestions(record.draft)
@@ -260,7 +264,7 @@ export function applyMixingPart(
   return withShuffle(noted, shuffle, { whole, signature }, moment, log)
 }
 
-/** The commitment to a further part, after that to the ones before. */
+/** Extends the digest of a publication's earlier parts by one more part. */
 export function nextDigest(before: Uint8Array | undefined, part: Uint8Array): Uint8Array {
   return sha256(concat(before ?? ZERO_ROOT, sha256(part)))
 }
@@ -314,10 +318,10 @@ function withShuffle(
   )
 }
 
-/** Cache by the shuffles, because decoding the points takes longer than all else. */
+/** Caches tallies by their shuffles, because decoding the points is the slowest step. */
 const tallies = new WeakMap<Mixnet['shuffles'], EncryptedTally>()
 
-/** The tally that the trustees decrypt: the sums, and the ciphertexts of the last shuffle. */
+/** Returns the tally that the trustees decrypt: the sums, and the ciphertexts of the last shuffle. */
 export function tallyToDecrypt({ record, tally, mixnet }: ElectionState): EncryptedTally {
   assert(tally !== undefined && mixnet !== undefined, 'an election whose ballots are mixed has a tally')
   const known = tallies.get(mixnet.shuffles)

@@ -1,7 +1,7 @@
 /**
- * The ciphertexts of questions for rankings and grades (`NonHomomorphic`). Those of each ballot stay apart
- * until the closing; then the trustees shuffle them (mixing.ts). The record has only their hashes, because
- * there may be megabytes of them.
+ * The ciphertexts of questions for rankings and grades (`NonHomomorphic`). They are not added up: each
+ * ballot's are kept until the closing, and then the trustees shuffle them (mixing.ts). The record has only
+ * their hashes, because they can take megabytes.
  */
 import { assert, concatAll } from '../../base/index.ts'
 import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
@@ -20,14 +20,13 @@ import type { ElectionDraft } from '../types.ts'
 
 const CIPHERTEXT_BYTES: number = 2 * POINT_BYTES
 
-/** Number of questions for rankings and grades. */
+/** Counts the questions for rankings and grades. */
 export function mixedQuestions({ questions }: Pick<ElectionDraft, 'questions'>): number {
   return questions.filter(isNumbers).length
 }
 
 /**
- * Keeps the encrypted numbers of a block's ballots, by the voter's place on the roll, in place of those of
- * earlier ballots.
+ * Stores the encrypted numbers of a block's ballots by the voter's place on the roll, replacing earlier ones.
  */
 export function withBallotNumbers(
   election: ElectionState,
@@ -35,7 +34,7 @@ export function withBallotNumbers(
   log: ChangeLog,
 ): ElectionState {
   if (election.record.mixing === undefined) return election
-  // Copied once a block: a copy for each ballot takes half a minute for 10,000 of them.
+  // Copy once for each block. Copying for each ballot takes half a minute for 10,000 ballots.
   const numbers = new Map(election.numbers)
   const hashes: (readonly [number, Uint8Array])[] = []
   for (const [place, { ballot }] of cast) {
@@ -52,7 +51,10 @@ export function withBallotNumbers(
   return { ...election, numbers, numbersHashes: withValues(election.numbersHashes, hashes) }
 }
 
-/** The rows of the tally: the numbers of all ballots that count, in the order that Belenios demands. */
+/**
+ * Returns the encrypted numbers of all counting ballots: a row for each question, sorted as Belenios
+ * requires.
+ */
 export function castRows(election: ElectionState): Mixnet['rows'] {
   const { numbers, record } = election
   const cast = [...numbers].flatMap(([place, bytes]) => (isStruckOff(election, place) ? [] : [bytes]))
@@ -66,7 +68,7 @@ export function castRows(election: ElectionState): Mixnet['rows'] {
   })
 }
 
-/** The tally with these rows of ciphertexts in place of the empty ones. */
+/** Fills the tally's empty rows with these rows of ciphertexts. */
 export function mixedTally(
   questions: readonly AnyQuestion[],
   tally: EncryptedTally,
@@ -79,7 +81,7 @@ export function mixedTally(
   return mixed
 }
 
-/** The JSON of the tally when the ballots are complete. */
+/** Returns the JSON of the tally at the closing, before any shuffle. */
 export function castTallyJson(election: ElectionState): string {
   const { record, tally, mixnet } = election
   assert(tally !== undefined, 'an open election has a tally')
@@ -91,7 +93,7 @@ export function castTallyJson(election: ElectionState): string {
   )
 }
 
-/** The ciphertexts that come next: those of the last shuffle, or of the ballots. */
+/** Returns the ciphertexts of the last shuffle, or those of the ballots before the first shuffle. */
 export function presentRows({ rows, shuffles }: Mixnet): Mixnet['rows'] {
   return shuffles.at(-1)?.ciphertexts ?? rows
 }

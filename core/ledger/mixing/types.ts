@@ -1,14 +1,11 @@
 /** The state of an election's mixnet. */
 
-/**
- * What a trustee did wrong while the ballots were mixed: it published nothing in its turn, or a proof that
- * does not verify.
- */
+/** A trustee's fault in the mixnet: it published nothing in its turn, or a proof that does not verify. */
 export type MixingFaultKind = 'silent' | 'false-shuffle' | 'false-decryption'
 
 /**
- * The mixnet of an election with rankings or grades, from its opening on; see mixing.ts. Trustees have their
- * owner numbers.
+ * The mixnet of an election with rankings or grades, from its opening on; see mixing.ts. Trustees are named
+ * by their owner numbers.
  */
 export interface Mixing {
   /**
@@ -27,11 +24,11 @@ export interface Mixing {
     readonly kind: MixingFaultKind
     readonly times: number
   }[]
-  /** Shuffles and decryptions of which some parts are missing, by trustee. */
+  /** Incomplete shuffles and decryptions, by trustee. */
   readonly publications: readonly Publication[]
   /**
-   * From the result on: a byte for each answer of each ballot, in the order of the last shuffle, question by
-   * question.
+   * The decrypted votes, once there is a result: a byte for each answer of each ballot, question by question,
+   * in the order of the last shuffle.
    */
   readonly votes?: Uint8Array
 }
@@ -47,9 +44,9 @@ export interface AcceptedShuffle {
 /** The first parts of a shuffle or a decryption that is too large for one transaction. */
 export interface Publication {
   readonly owner: number
-  /** SHA-256 of the whole. */
+  /** SHA-256 of the whole shuffle or decryption. */
   readonly hash: Uint8Array
   readonly parts: number
-  /** SHA-256 of the digest before the last part (zeros for the first part) and of that part. */
+  /** Hash chain over the parts so far; see `nextDigest` in mixing.ts. */
   readonly digest: Uint8Array
 }

@@ -1,10 +1,10 @@
 /**
- * The totals of the paper ballots, which registrars state after the closing. They are the result on paper
- * once as many registrars agree as must sign the roll. Nothing else in the election depends on them.
+ * The totals of the paper ballots, which registrars state after the closing. They become the result on paper
+ * once `registrarThreshold` registrars agree. Nothing else in the election depends on them.
  *
  * From protocol version 4 on, agreed totals stand until as many registrars agree on others. Only statements
- * made since the last agreement count for that. Otherwise one registrar could change the result by joining an
- * old mistake of another.
+ * made since the last agreement count for that. Otherwise one registrar could change the result by repeating
+ * another registrar's old mistake.
  */
 import { ok, refuse } from '../../base/index.ts'
 import { type AnyQuestion, choiceCount, isLists, isNumbers } from '../../election/index.ts'
@@ -15,8 +15,8 @@ import type { ElectionRecord, Paper, PaperAgreement, PaperTotals } from '../type
 import { numberOf, paperOf } from './paper.ts'
 
 /**
- * Checks a statement without its signature and the phase. With `hasLimits`, the totals must not exceed the
- * roll, and the statements of a registrar are limited.
+ * Checks a statement, except for its signature and the phase. With `hasLimits`, the totals must not exceed
+ * the roll, and a registrar can make only a limited number of statements.
  */
 export function checkPaperTotals(
   { record }: ElectionState,
@@ -39,7 +39,7 @@ function votesOf(question: AnyQuestion): bigint {
   return BigInt(isLists(question) ? choiceCount(question) : Math.max(1, question.max))
 }
 
-/** Whether voters with so many votes altogether cannot give these counts. */
+/** Whether these counts are more than voters with a total weight of `votes` can give. */
 function exceeds(row: readonly bigint[], question: AnyQuestion, votes: bigint): boolean {
   const sum = row.reduce((before, count) => before + count, 0n)
   return row.some((count) => count > votes) || sum > votes * votesOf(question)
@@ -97,7 +97,8 @@ export function applyPaperTotals(
 }
 
 /**
- * Returns the registrars' latest statements that can still count towards other totals than the agreed ones.
+ * Returns the registrars' latest statements made since the last agreement. Only these count towards a new
+ * one.
  */
 export function unspentStatements({ paper, safeguards }: ElectionRecord): Paper['totals'] {
   const spent = safeguards?.agreement?.numbers ?? []
@@ -105,15 +106,15 @@ export function unspentStatements({ paper, safeguards }: ElectionRecord): Paper[
 }
 
 /**
- * Returns the result on paper; undefined if too few registrars have agreed on totals that the roll can give.
+ * Returns the result on paper; undefined until enough registrars agree on totals that do not exceed the roll.
  */
 export function agreedTotals(record: ElectionRecord): PaperTotals | undefined {
   return record.safeguards === undefined ? agreementOf(record)?.totals : record.safeguards.agreement?.totals
 }
 
 /**
- * Returns the agreement by the rule of older versions: the only totals on which enough latest statements
- * agree.
+ * Returns the agreement by the rule before version 4: enough latest statements agree on exactly one set of
+ * totals.
  */
 export function agreementOf(record: ElectionRecord): PaperAgreement | undefined {
   const all = (record.paper?.totals ?? []).map(({ totals }) => totals)

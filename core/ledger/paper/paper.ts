@@ -5,9 +5,9 @@
  * Each registrar submits its own lists of voters, in any order. A voter is struck off when as many registrars
  * have named the voter as must sign the roll. No entry can be taken back.
  *
- * In the list of counting ballots, such a voter has the value {@link STRUCK_OFF}, so every proof of which
- * ballot counts also proves that. A ballot that had counted is subtracted from the tally at once, and never
- * decrypted on its own. sorting.ts removes it from the board.
+ * In the list of counting ballots, such a voter has the value {@link STRUCK_OFF}, so the usual proof of the
+ * counting ballot also shows the strike. A ballot that had counted is subtracted from the tally at once, and
+ * never decrypted on its own. sorting.ts removes it from the board.
  */
 import { equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
@@ -33,7 +33,7 @@ export function paperOf({ draft, paper }: ElectionRecord): Paper {
   return paper ?? { strikesRoot: ZERO_ROOT, lists: draft.registrars.map(() => 0), ...none }
 }
 
-/** The number of a registrar in the draft. */
+/** Returns a registrar's index in the draft. */
 export function numberOf({ registrars }: ElectionDraft, registrar: Uint8Array): number {
   return registrars.findIndex((key) => equalBytes(key, registrar))
 }
@@ -94,8 +94,8 @@ export function applyRollStrike(
 }
 
 /**
- * Notes that these registrars (bit n is registrar n of the draft) have struck off voters. Those whom enough
- * have struck off lose their ballot. Skips credentials that are not on the roll.
+ * Notes that these registrars (bit n is registrar n of the draft) have struck off voters. A voter's ballot is
+ * withdrawn once enough registrars have done so. Skips credentials that are not on the roll.
  */
 export function struckOff(
   election: ElectionState,

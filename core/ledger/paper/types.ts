@@ -17,8 +17,8 @@ export interface Paper {
   /** Number of lists of voters that each registrar has submitted, in the order of the draft. */
   readonly lists: readonly number[]
   /**
-   * `named` counts the voters that at least one registrar has struck off. `struck` counts those that enough
-   * registrars have; only these are struck off.
+   * `named` counts the voters that at least one registrar has listed. `struck` counts those that enough
+   * registrars have listed; only these are struck off.
    */
   readonly named: number
   readonly struck: number

@@ -33,8 +33,8 @@ export interface ProvedEntry extends RollEntry {
 }
 
 /**
- * Proof that a roll lacks a credential: its neighbours among the ascending entries. One is missing at either
- * end, both if there is no roll.
+ * Proof that a roll lacks a credential: its neighbours among the ascending entries. At either end of the roll
+ * there is only one neighbour, and without a roll there is none.
  */
 export interface NotOnRollProof {
   readonly place: number

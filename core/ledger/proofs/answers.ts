@@ -139,7 +139,7 @@ export interface BallotQuestion {
   readonly credential?: Uint8Array
 }
 
-/** For the ballot and the credential in the question: the proof of its place, or of its absence. */
+/** Proves the presence or absence of the ballot and of the credential in a {@link BallotQuestion}. */
 export interface BallotProof extends SummaryProof {
   readonly onBoard?: BoardProof
   readonly notOnBoard?: AbsenceProof
@@ -147,7 +147,7 @@ export interface BallotProof extends SummaryProof {
   readonly notOnRoll?: NotOnRollProof
 }
 
-/** The proved standing of a ballot and a credential in an existing election. */
+/** The proved status of a ballot and a credential in an existing election. */
 export interface BallotStanding {
   readonly election: Outline<BallotField>
   /** Undefined if the board is proved not to have the ballot, or if the question named no ballot. */

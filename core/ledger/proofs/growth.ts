@@ -23,10 +23,7 @@ export interface GrowthProof {
   readonly branch: readonly Uint8Array[]
 }
 
-/**
- * Proves whether the board extends its state at `ballots` ballots; undefined if it is not longer, because
- * that needs no proof.
- */
+/** Proves that the board extends its first `ballots` ballots; undefined if it is no longer than that. */
 export function proveExtends(state: State, uuid: string, ballots: number): GrowthProof | undefined {
   const board = findElection(state, uuid)?.ballots
   if (board === undefined || !Number.isSafeInteger(ballots) || ballots < 0 || ballots >= board.length)

@@ -3,8 +3,8 @@
  * list. So a peer cannot leave out an election, and clients can read the list in pieces. The empty set of
  * uuids proves that there are none.
  *
- * The state does not commit to the set of live elections. So a peer proves each one that it names, but not
- * that it has named all.
+ * The state does not commit to the set of live elections. So a peer can prove each live election that it
+ * lists, but not that the list is complete.
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { ELECTIONS_DEPTH } from '../limits.ts'
@@ -25,16 +25,15 @@ export interface Listed {
 }
 
 /**
- * Added to a place, it asks only for the live elections from there on. Earlier releases refuse such a place.
+ * A client adds this to a place to ask only for the live elections from there on. Earlier releases refuse
+ * such a place.
  */
 export const LIVE_FROM: number = 2 ** 32
 
 /** The root of a key is the key itself, so every outline has the administrator among its roots. */
 const ADMINISTRATOR_FIELD = Object.keys(RECORD_FIELDS).indexOf('administrator')
 
-/**
- * The elections that are neither tallied nor abandoned. The cost does not depend on the number of the others.
- */
+/** Returns the elections that are neither tallied nor abandoned, without visiting the others. */
 export function liveElections({ inside: { elections, live } }: State): readonly ElectionRecord[] {
   return live.map((place) => elementAt(elections, place).record)
 }
@@ -54,8 +53,8 @@ export function* proveListing(state: State, from: number): Generator<SummaryProo
 }
 
 /**
- * The live elections are followed by the last one of the list, live or not, which marks the end of the
- * answer.
+ * Yields the places to list. A list of live elections always ends with the network's last election, which
+ * marks the end of the answer.
  */
 function* placesFrom({ inside: { elections, live } }: State, from: number): Generator<number> {
   const last = elections.length - 1

@@ -20,8 +20,8 @@ export function hashPair(left: Uint8Array, right: Uint8Array): Uint8Array {
 }
 
 /**
- * The nodes above `nodes`, which are `level` levels above the leaves. A missing last neighbour counts as the
- * root of a tree of zeros.
+ * Computes the parents of `nodes`, which are `level` levels above the leaves. A missing last neighbour counts
+ * as the root of a tree of zeros.
  */
 export function parents(nodes: Uint8Array, level: number): Uint8Array {
   const count = nodes.length / ROOT_BYTES
@@ -31,7 +31,7 @@ export function parents(nodes: Uint8Array, level: number): Uint8Array {
   return above
 }
 
-/** The chunk that SSZ mixes into the root of a list: its length as 32 little-endian bytes. */
+/** Returns the chunk that SSZ mixes into the root of a list: its length as 32 little-endian bytes. */
 export function lengthChunk(length: number): Uint8Array {
   const chunk = new Uint8Array(ROOT_BYTES)
   new DataView(chunk.buffer).setBigUint64(0, BigInt(length), true)
@@ -39,7 +39,7 @@ export function lengthChunk(length: number): Uint8Array {
 }
 
 /**
- * The root above a leaf, computed with its siblings, the lowest one first. Bit k of `index` is set if the
+ * Computes the root from a leaf and its siblings, lowest first. Bit k of `index` is set if the
  * node at level k is a right child.
  */
 export function rootOfBranch(leaf: Uint8Array, index: number, branch: readonly Uint8Array[]): Uint8Array {

@@ -132,8 +132,8 @@ export function verifyOutline<F extends OutlineField>(
 }
 
 /**
- * Whether these can be the roots of a record's fields. The last fields may be absent. A last root of zeros
- * would mean the same, so it is refused.
+ * Whether these can be the roots of a record's fields. Absent last fields must be left out, so a last
+ * optional root of zeros is refused.
  */
 function isRecord(roots: readonly Uint8Array[]): boolean {
   const { length } = roots

@@ -107,7 +107,7 @@ export function verifyValidators(
  */
 export interface GovernanceProof {
   readonly keys: readonly Uint8Array[]
-  /** SSZ, as are the amendments. */
+  /** Governance and amendments are both encoded in SSZ. */
   readonly governance: Uint8Array
   readonly amendments: Uint8Array
   readonly branch: readonly Uint8Array[]
@@ -218,10 +218,7 @@ export function verifyCounting(
   )
 }
 
-/**
- * Reads a verified proof: the ballot that counts, if there is one, and whether the voter is struck off, so
- * that none ever will.
- */
+/** Reads a verified proof: which ballot counts, if any, and whether the voter is struck off. */
 export function countingIn({ ballotId }: Pick<CountingProof, 'ballotId'>): {
   readonly ballotId?: Uint8Array
   readonly isStruckOff: boolean

@@ -3,7 +3,7 @@
  * processor's cache, so it answers much sooner than the long lists of an election do.
  */
 
-/** A new version copies only the parts that change. */
+/** Size of one part of the set. A new version of the set copies only the parts that change. */
 const PART_BYTES = 512
 const PART_PLACES: number = 8 * PART_BYTES
 

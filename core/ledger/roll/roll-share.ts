@@ -1,6 +1,6 @@
 /**
- * A registrar's share of the network, from protocol version 4 on. Every node keeps a roll in memory from its
- * first chunk on, before any other registrar has signed it.
+ * Limits a registrar's pending rolls, from protocol version 4 on. The reason is that every node keeps a roll
+ * in memory from its first chunk on, before any other registrar has signed it.
  */
 import { ok, refuse, remembered, toHex } from '../../base/index.ts'
 import { CHUNK_ENTRIES, MAX_PENDING_CHUNKS } from '../limits.ts'

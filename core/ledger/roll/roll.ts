@@ -28,8 +28,8 @@ const GROUP_DEPTH = 4
 const GROUP_ENTRIES: number = 2 ** GROUP_DEPTH
 const GROUPS: number = CHUNK_ENTRIES / GROUP_ENTRIES
 /**
- * Average number of entries among which a search begins. Each step of a search through the whole roll would
- * wait for the memory.
+ * Average number of entries in a section. A search covers only one section, because a search of the whole
+ * roll would miss the processor's cache at each step.
  */
 const SECTION_ENTRIES = 4
 
@@ -53,8 +53,8 @@ export interface Roll {
   readonly tops: readonly Uint8Array[]
   readonly root: Uint8Array
   /**
-   * By {@link sectionOf}: the first place in this or a later section. The last element is the number of
-   * voters.
+   * The first place of each section ({@link sectionOf}), followed by the number of voters. An empty section
+   * has the same place as the next one.
    */
   readonly sections: Uint32Array
 }
@@ -79,7 +79,7 @@ export function weightIn(bytes: Uint8Array, place: number): bigint {
   return view.getBigUint64(0, true)
 }
 
-/** Belenios' list of flat entries, without its brackets. */
+/** Writes flat entries as Belenios' list of credentials, without the brackets. */
 export function linesOf(bytes: Uint8Array, isWeighted: boolean): string {
   const entries = Array.from({ length: bytes.length / ENTRY_BYTES }, (_, place) => entryAt(bytes, place))
   return publicCredentialsJson(entries, isWeighted).slice(1, -1)
@@ -91,7 +91,7 @@ export function linesOf(bytes: Uint8Array, isWeighted: boolean): string {
  */
 const TEXT_ENTRIES = 1024
 
-/** Belenios' list of a whole roll in pieces, so that the whole text need not be in memory. */
+/** Yields Belenios' list of a whole roll in pieces, so that the whole text need not be in memory. */
 export function* rollTexts({ chunks }: Roll, isWeighted: boolean): Iterable<string> {
   let before = '['
   for (const { bytes } of chunks)
@@ -102,7 +102,7 @@ export function* rollTexts({ chunks }: Roll, isWeighted: boolean): Iterable<stri
   yield ']'
 }
 
-/** Length of that text in characters, which are all ASCII. */
+/** Returns the length of the text that {@link rollTexts} yields. All its characters are ASCII. */
 export function rollTextLength({ voters, chunks }: Roll, isWeighted: boolean): number {
   const digits = 2 * CREDENTIAL_BYTES
   const separators = voters + 1
@@ -133,7 +133,7 @@ export function placeOf(roll: Roll, credential: Uint8Array): number | undefined 
   return place < roll.voters && compareAt(roll, place, credential) === 0 ? place : undefined
 }
 
-/** The place of a ballot's voter; undefined if the credential is not on the roll. */
+/** Returns the place of a ballot's voter; undefined if the credential is not on the roll. */
 export function voterOf(roll: Roll, ballot: AnyBallot): number | undefined {
   return isEncoded(ballot) ? ballot.placeOn(roll, placeOf) : placeOf(roll, ballot.credential)
 }
@@ -147,8 +147,8 @@ function compareAt(roll: Roll, place: number, credential: Uint8Array): number {
 }
 
 /**
- * The first place whose credential does not sort before this one (32 bytes). If there is none, the number of
- * voters.
+ * Finds the first place whose credential does not sort before this one; the number of voters if there is
+ * none.
  */
 export function placeFor(roll: Roll, credential: Uint8Array): number {
   const section = sectionOf(credential, 0, roll.sections.length - 1)
@@ -163,7 +163,7 @@ export function placeFor(roll: Roll, credential: Uint8Array): number {
 }
 
 /**
- * Divides all possible credentials into `count` sections of equal width, by the three bytes that sort first.
+ * Returns a credential's section. The `count` sections have equal width, by the three bytes that sort first.
  */
 function sectionOf(bytes: Uint8Array, at: number, count: number): number {
   const last = at + CREDENTIAL_BYTES - 1
@@ -216,8 +216,8 @@ function sumOfWeights(bytes: Uint8Array): bigint {
 }
 
 /**
- * `hash_tree_root` of each entry, which is the hash of the credential and of the weight's chunk. Zeros fill
- * the rest, up to `length` roots.
+ * Computes the `hash_tree_root` of each entry, which is the hash of the credential and of the weight's chunk.
+ * Zeros fill the rest, up to `length` roots.
  */
 function entryRoots(bytes: Uint8Array, length: number): Uint8Array {
   const voters = bytes.length / ENTRY_BYTES

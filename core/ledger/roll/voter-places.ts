@@ -1,5 +1,5 @@
 /**
- * The voters behind the ballots on a board: each voter's place on the roll, by the ballot's position. Eight
+ * Maps each position on a board to the voter's place on the roll. Eight
  * places of four bytes share one value of a persistent list, so a ballot takes little more than four bytes.
  * This list is not hashed, because it follows from the ballots.
  */
@@ -11,10 +11,7 @@ const PLACES = 8
 const PLACES_DEPTH = 3
 const PLACE_BYTES: number = ROOT_BYTES / PLACES
 
-/**
- * Values are written here and copied, because a view of a new array would move that array to separate memory,
- * which is slow.
- */
+/** Scratch space for a value. Making a view of each new array would move it off the heap, which is slow. */
 const VALUE: Uint8Array = new Uint8Array(ROOT_BYTES)
 const VALUE_VIEW: DataView = new DataView(VALUE.buffer)
 

@@ -34,14 +34,14 @@ import {
 /** The value in the list of counting ballots for a voter who is struck off. No ballot has this id. */
 export const STRUCK_OFF: Uint8Array = new Uint8Array(32).fill(255)
 
-/** What a mixnet has published, apart from the hashes in the record. */
+/** The contents of a mixnet, of which the record has only hashes. */
 export interface Mixnet {
   /** The ciphertexts at the closing: a row for each question for numbers. */
   readonly rows: readonly (readonly belenios.EncodedCiphertext[])[]
   readonly shuffles: readonly Shuffle[]
   /** The first parts of a shuffle or decryption, by the trustee's owner number. */
   readonly parts: ReadonlyMap<number, readonly Uint8Array[]>
-  /** In the order of the record's. */
+  /** In the same order as the record's `decryptions`. */
   readonly decryptions: readonly belenios.PartialDecryption[]
 }
 
@@ -79,7 +79,7 @@ export interface ElectionState {
    * question asks for them.
    */
   readonly numbers: ReadonlyMap<number, Uint8Array>
-  /** The SHA-256 of each of them, by place. */
+  /** The SHA-256 of each entry of `numbers`, by place. */
   readonly numbersHashes: ListTree
   /** From the closing on, if the ballots are mixed. */
   readonly mixnet?: Mixnet
@@ -159,7 +159,7 @@ export function electionWith(draft: ElectionDraft, publicKey: Point): belenios.A
   )
 }
 
-/** The head of a frozen election's board after its first event, Setup. */
+/** Computes the head of a frozen election's board after its first event, Setup. */
 export function setupHead({ record, ceremony, election }: ElectionState): belenios.BoardHead {
   assert(election !== undefined && record.roll !== undefined, 'a frozen election has its key and roll')
   const trustees = belenios.payloadHash(belenios.trusteesJson(trusteesOf(record.draft, ceremony)))
@@ -170,7 +170,9 @@ export function setupHead({ record, ceremony, election }: ElectionState): beleni
 /** Cache by draft, because all later versions of a record share the draft. */
 const electionsByDraft = new WeakMap<ElectionDraft, belenios.AnyElection>()
 
-/** The Belenios election of a record, from `frozen` on. Also undefined if the record contradicts itself. */
+/**
+ * Returns the Belenios election of a record; undefined before `frozen`, or if the record contradicts itself.
+ */
 export function electionOf(record: ElectionRecord): belenios.AnyElection | undefined {
   const { draft, electionKey, electionHash } = record
   if (electionHash === undefined || electionKey === undefined) return undefined
@@ -184,7 +186,7 @@ export function electionOf(record: ElectionRecord): belenios.AnyElection | undef
   return election
 }
 
-/** The same, if voters only choose answers: for programs that make such elections themselves. */
+/** Like {@link electionOf}, but undefined if the election has lists, rankings or grades. */
 export function choiceElectionOf(record: ElectionRecord): belenios.Election | undefined {
   const election = electionOf(record)
   return election !== undefined && belenios.isHomomorphic(election) ? election : undefined
@@ -219,7 +221,7 @@ export function withBallots(
   places: readonly number[],
 ): ElectionState {
   const { ballots, seen, counting, voters, voted } = election
-  // Sorts numbers with the place above the ballot's index, which is much faster than comparing pairs.
+  // Packs place and index into one number, because sorting numbers is much faster than comparing pairs.
   const sorted = Float64Array.from(places, (place, i) => place * ids.length + i).sort()
   const last: [number, Uint8Array][] = []
   for (const number of sorted) {

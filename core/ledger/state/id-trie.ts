@@ -23,10 +23,7 @@ const ALL_CHILDREN: number = 2 ** WIDTH - 1
 const NIBBLES = 64
 const BUCKET_TAG: Uint8Array = utf8('psephos/id-bucket/1')
 const BRANCH_TAG: Uint8Array = utf8('psephos/id-branch/1')
-/**
- * The hashed bytes of a bucket. All buckets share them, because allocating them takes longer than hashing
- * them.
- */
+/** Buffer for hashing a bucket. It is shared, because allocating one takes longer than the hashing. */
 const BUCKET: Uint8Array = concat(BUCKET_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
 
 /** Fewer than sixteen marked positions. Their ids have the same beginning. */
@@ -68,7 +65,7 @@ export interface AbsenceProof {
   readonly bucket: readonly Uint8Array[]
 }
 
-/** Largest number of siblings in a proof, for the deepest possible trie. */
+/** Maximum number of siblings in a proof, for the deepest possible trie. */
 export const MAX_TRIE_SIBLINGS: number = NIBBLES * (WIDTH - 1)
 export const MAX_BUCKET_IDS: number = WIDTH - 1
 
@@ -89,8 +86,7 @@ function isBucket(node: TrieNode): node is Bucket {
 }
 
 /**
- * The ids of a bucket, ascending. Sorts by insertion, because `sort` takes longer to begin than so few ids
- * take.
+ * Returns the ids of a bucket, ascending. Uses insertion sort, which is faster than `sort` for so few ids.
  */
 function idsOf(bucket: Bucket, idAt: IdAt): readonly Uint8Array[] {
   const ids = bucket.map((marked) => idAt(marked % MARK_UNIT))
@@ -162,9 +158,9 @@ function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: Id
     stale |= 1 << at
   }
   const { content } = branch
-  // A new array for nearly every id would cost more than the hashing. So a branch above buckets hands its
-  // content on, and hashes its buckets again if it is still asked. Higher branches share theirs, because they
-  // would have to hash far more.
+  // Copying `content` for nearly every id would cost more than the hashing. So a branch directly above
+  // buckets gives its content to the new version, and hashes its buckets again if needed. Higher branches
+  // share their content, because they would have to hash far more.
   const isShared = branch.isShared || hasBranches
   if (isShared) branch.isShared = true
   else {
@@ -183,7 +179,7 @@ function nodeHash(node: TrieNode | undefined, idAt: IdAt): Uint8Array {
   return node === undefined ? ZERO_ROOT : sha256(hashedOf(node, idAt))
 }
 
-/** The bytes whose hash is that of a node. Those of a bucket are valid until the next call. */
+/** Returns the bytes to hash for a node. A bucket's bytes are valid only until the next call. */
 function hashedOf(node: TrieNode, idAt: IdAt): Uint8Array {
   return isBucket(node) ? bucketBytes(idsOf(node, idAt)) : contentOf(node, idAt)
 }
@@ -234,8 +230,8 @@ export function isAbsent(root: Uint8Array, id: Uint8Array, proof: AbsenceProof):
 }
 
 /**
- * The root of the set that lacks the id according to this proof; undefined if the proof is invalid for every
- * set. Accepts any values.
+ * Computes the root of the set that this proof of absence describes; undefined if the proof is invalid.
+ * Accepts any values.
  */
 export function rootOfAbsence({ siblings, bucket }: AbsenceProof, id: Uint8Array): Uint8Array | undefined {
   const levels = siblings.length / (WIDTH - 1)

@@ -30,7 +30,7 @@ export interface ElectionParts {
   readonly numbers: Map<number, Uint8Array>
   /** Shuffles and decryptions, by number. */
   readonly mixed: Map<number, Uint8Array>
-  /** Parts of those that are not complete, by trustee, then by place. */
+  /** Parts of incomplete shuffles and decryptions, by trustee, then by index. */
   readonly parts: Map<number, Map<number, Uint8Array>>
   /** Tickets that registrars have named, by number. */
   readonly tickets: Map<number, Uint8Array>

@@ -42,7 +42,7 @@ export const headCodec: ssz.Codec<Head> = ssz.codecOf(
   84,
 )
 
-/** A key: its kind, then numbers (four bytes, big-endian) and registrars' keys. */
+/** Builds a key from its kind, numbers (four bytes, big-endian) and registrars' keys. */
 function keyOf(kind: string, ...parts: readonly (number | Uint8Array)[]): Uint8Array {
   const bytes = parts.map((part) => (typeof part === 'number' ? toBigEndian(BigInt(part), 4) : part))
   return concat(utf8(kind), ...bytes)

@@ -7,18 +7,12 @@ import { ROOT_BYTES, ZERO_ROOT } from '../proofs/merkle.ts'
  * each.
  */
 export const PAGE_DEPTH = 5
-/**
- * Nodes that are hashed in one call. Many at once are faster, because the library then uses vector
- * instructions.
- */
+/** Buffer for hashing many nodes in one call, which lets the library use vector instructions. */
 export const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
 const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
 const ROOT_WORDS: number = ROOT_BYTES / 4
 
-/**
- * A node holds its root as eight numbers. An array would be three more objects, and reading each of them
- * waits for the memory.
- */
+/** A node that stores its root as eight numbers. An array would add three objects, each with a cache miss. */
 class Rooted {
   hasRoot = false
   #w0 = 0
@@ -30,7 +24,7 @@ class Rooted {
   #w6 = 0
   #w7 = 0
 
-  /** Takes the root from this place of `HASHED`, counted in roots. */
+  /** Copies the root from `HASHED`; `place` counts roots, not bytes. */
   readRoot(place: number): void {
     const at = place * ROOT_WORDS
     this.#w0 = HASHED_WORDS[at]!
@@ -64,7 +58,10 @@ class Rooted {
  */
 export class Page extends Rooted {
   readonly #bytes: Uint8Array
-  /** A bit for each place of this version. The others have zeros, whatever is in the bytes. */
+  /**
+   * One bit for each place that this version has filled. Other places read as zeros, whatever the bytes
+   * contain.
+   */
   #filled: number
   /** Whether a later version has taken the bytes to fill more places. */
   #isHandedOn = false
@@ -75,7 +72,7 @@ export class Page extends Rooted {
     this.#filled = filled
   }
 
-  /** The next version, in which the caller then sets the places whose bits are in `places`. */
+  /** Makes the next version. The caller then sets the places whose bits are in `places`. */
   next(places: number): Page {
     if (this.#isHandedOn || (this.#filled & places) !== 0)
       return new Page(this.values().slice(), this.#filled)
@@ -83,7 +80,7 @@ export class Page extends Rooted {
     return new Page(this.#bytes, this.#filled)
   }
 
-  /** Only for a page that was just made. */
+  /** Sets a value. Call this only on a page that was just made. */
   set(place: number, value: Uint8Array): void {
     assert(value.length === ROOT_BYTES, 'a value has 32 bytes')
     this.#bytes.set(value, place * ROOT_BYTES)
@@ -94,7 +91,7 @@ export class Page extends Rooted {
     return this.#has(place) ? this.#bytes.subarray(place * ROOT_BYTES, (place + 1) * ROOT_BYTES) : ZERO_ROOT
   }
 
-  /** All values, one after the other. Valid until the next version is made. */
+  /** Returns all values, concatenated. Valid until the next version is made. */
   values(): Uint8Array {
     if (!this.#isHandedOn) return this.#bytes
     const own = this.#bytes.slice()
@@ -119,5 +116,5 @@ export class Branch extends Rooted {
   }
 }
 
-/** Undefined stands for zeros only. */
+/** A subtree; undefined if all its values are zero. */
 export type Tree = Page | Branch | undefined

@@ -11,7 +11,7 @@ import { assert } from '../../base/index.ts'
 import { hashPair, lengthChunk, ROOT_BYTES, ZERO_ROOT } from '../proofs/merkle.ts'
 import { Branch, HASHED, PAGE_DEPTH, Page, type Tree } from './list-nodes.ts'
 
-/** Indexes are split with 32-bit operations, which a greater depth would exceed. */
+/** Maximum depth of a list, because indexes are split with 32-bit operations. */
 const MAX_DEPTH = 31
 
 export interface ListTree {
@@ -23,13 +23,13 @@ export interface ListTree {
 /** New values by index, ascending. */
 export type Changes = readonly (readonly [index: number, value: Uint8Array])[]
 
-/** A list of `length` zeros with room for 2^depth values. */
+/** Makes a list of `length` zeros with room for 2^depth values. */
 export function zeroList(depth: number, length = 0): ListTree {
   assert(depth <= MAX_DEPTH && length <= 2 ** depth, 'a list is not longer than its limit')
   return { depth, length, tree: undefined }
 }
 
-/** A list of `length` values. `value` returns undefined for zeros. */
+/** Makes a list of `length` values. `value` returns undefined for zeros. */
 export function listFrom(
   depth: number,
   length: number,
@@ -68,8 +68,8 @@ export function valueAt(list: ListTree, index: number): Uint8Array {
 }
 
 /**
- * The value at an index without a copy. Callers must not change it. It keeps its whole page in memory, so use
- * it only for a short time.
+ * Returns the value at an index without copying it. Callers must not change it. It keeps its whole page in
+ * memory, so use it only for a short time.
  */
 export function viewAt(list: ListTree, index: number): Uint8Array {
   return pageOf(list, index)?.view(placeIn(PAGE_DEPTH, index)) ?? ZERO_ROOT
@@ -82,7 +82,7 @@ function pageOf(list: ListTree, index: number): Page | undefined {
   return tree as Page | undefined
 }
 
-/** The place of a value in its page, which has this many levels. */
+/** Returns the place of a value in a page with `level` levels. */
 function placeIn(level: number, index: number): number {
   return index & ((1 << level) - 1)
 }
@@ -148,7 +148,7 @@ export function* valuesOf(list: ListTree): IterableIterator<Uint8Array> {
   for (let index = 0; index < list.length; index++) yield valueAt(list, index)
 }
 
-/** SSZ `hash_tree_root` of the list. */
+/** Computes the SSZ `hash_tree_root` of the list. */
 export function listRoot(list: ListTree): Uint8Array {
   return hashPair(rootOf(list.tree, list.depth), lengthChunk(list.length))
 }
@@ -183,7 +183,9 @@ function writeRootOf(tree: Tree, level: number, place: number): void {
   else tree.writeRoot(place)
 }
 
-/** Gives each node the root of its 2^levels leaves, which `write` puts into `HASHED` from a place on. */
+/**
+ * Computes each node's root from its 2^levels leaves. `write` copies a node's leaves to `place` in `HASHED`.
+ */
 function hashEach<N extends Page | Branch>(
   nodes: readonly N[],
   levels: number,
@@ -199,7 +201,7 @@ function hashEach<N extends Page | Branch>(
   }
 }
 
-/** The branch from a value to {@link listRoot}: siblings from the leaf up, then the length chunk. */
+/** Returns the branch from a value to {@link listRoot}: siblings from the leaf up, then the length chunk. */
 export function listBranch(list: ListTree, index: number): readonly Uint8Array[] {
   assert(index >= 0 && index < list.length, 'an index lies inside its list')
   const above: Uint8Array[] = []

@@ -110,10 +110,7 @@ function withInside(state: State, changes: Partial<State['inside']>): State {
   return { ...state, inside: { ...state.inside, ...changes } }
 }
 
-/**
- * Does not verify evidence again. It was verified when it was accepted, and the state root covers the
- * convictions.
- */
+/** Loads the convictions without verifying the evidence again, because the state root covers them. */
 function loadConvictions(state: State, convicted: ReadonlyMap<number, Uint8Array>): State {
   let next = state
   for (let place = 0; place < convicted.size; place++) {
@@ -155,7 +152,7 @@ function loadElection(index: number, parts: ElectionParts): ElectionState {
   return loaded
 }
 
-/** Does not verify the ceremony's content again, because the state root covers it. */
+/** Loads the ceremony without verifying its content again, because the state root covers it. */
 function loadCeremony(record: ElectionRecord, parts: ElectionParts): Ceremony {
   const ceremony = sound('the ceremony', decodeCeremony(parts.ceremony ?? damaged('no ceremony')))
   return equalBytes(ceremonyRoot(ceremony), record.ceremonyRoot)

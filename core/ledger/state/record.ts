@@ -54,7 +54,7 @@ const COUNTS: ssz.Schema<Counts> = ssz.listOf(
 )
 export const PAPER_TOTALS: ssz.Schema<PaperTotals> = ssz.container({ ballots: ssz.UINT32, counts: COUNTS })
 
-/** The index is the number in the encoding. */
+/** Each phase is encoded as its index, so the order never changes. */
 const PHASES: readonly Phase[] = ['draft', 'frozen', 'open', 'decrypting', 'tallied', 'abandoned', 'sorting']
 const SIGNERS = ssz.listOf(ssz.BYTES32, limits.MAX_REGISTRARS)
 
@@ -117,7 +117,7 @@ const PAPER: ssz.Schema<Paper> = ssz.container({
   ),
 })
 
-/** The index is the number in the encoding. */
+/** Each kind of fault is encoded as its index, so the order never changes. */
 const MIXING_FAULTS: readonly MixingFaultKind[] = ['silent', 'false-shuffle', 'false-decryption']
 const MIXING: ssz.Schema<Mixing> = ssz.container({
   numbersRoot: ssz.BYTES32,
@@ -182,7 +182,6 @@ const SAFEGUARDS: ssz.Schema<Safeguards> = ssz.container({
   agreement: ssz.optional(ssz.container({ totals: PAPER_TOTALS, numbers: BY_REGISTRAR })),
 })
 
-/** The fields of a record. */
 export const RECORD_FIELDS: ssz.Fields<ElectionRecord> = {
   ...FIELDS,
   paper: ssz.optional(PAPER),
@@ -191,14 +190,14 @@ export const RECORD_FIELDS: ssz.Fields<ElectionRecord> = {
   safeguards: ssz.optional(SAFEGUARDS),
 }
 /**
- * The last fields, which came later than the others. A record has them up to the last one that is present, so
- * it has the same bytes as before they existed.
+ * Optional fields that later releases added. The encoding ends with the last one that is present, so older
+ * records keep their bytes.
  */
 const LATER_FIELDS = ['paper', 'mixing', 'tickets', 'safeguards'] as const
 type LaterField = (typeof LATER_FIELDS)[number]
 const FIRST_FIELDS: number = Object.keys(FIELDS).length
 
-/** The number of fields in the form of a record. */
+/** Counts the fields in a record's encoding. */
 export function fieldCount(record: Pick<ElectionRecord, LaterField>): number {
   return FIRST_FIELDS + 1 + LATER_FIELDS.findLastIndex((name) => record[name] !== undefined)
 }
@@ -206,8 +205,8 @@ export function fieldCount(record: Pick<ElectionRecord, LaterField>): number {
 interface Form {
   readonly codec: ssz.Codec<ElectionRecord>
   /**
-   * The draft comes first and has a variable size, so a record begins with the size of its fixed part. The
-   * first byte tells the forms apart.
+   * The first byte of every record in this form. It is the size of the form's fixed part, because the draft
+   * comes first and has a variable size.
    */
   readonly firstByte: number
 }

@@ -63,7 +63,7 @@ export interface Inside {
    * time.
    */
   readonly live: readonly number[]
-  /** Follows from the records, so it is neither stored nor part of the root. */
+  /** Derived from the records, so it is neither stored nor part of the root. */
   readonly usedPlaces: UsedPlaces
   readonly keyRoots: KeyRoots
   readonly convictions: readonly Conviction[]
@@ -138,14 +138,14 @@ export function withKeysAt(state: State, height: number): State {
   return keyRoots === inside.keyRoots ? state : { ...state, inside: { ...inside, keyRoots } }
 }
 
-/** The SSZ root of the state: the 32 bytes that a block's header certifies. */
+/** Computes the SSZ root of the state: the 32 bytes that a block's header certifies. */
 export function stateRoot(state: State): Uint8Array {
   return hashPair(firstFields(state), lastFields(state))
 }
 
 /**
- * The branch from a record's root to the state root: siblings in the list, the list's length, the registrars,
- * the other keys, the last four fields.
+ * Returns the branch from a record's root to the state root: siblings in the list, the list's length, the
+ * registrars, the other keys, the last four fields.
  */
 export function recordBranch(state: State, index: number): readonly Uint8Array[] {
   const { keyRoots, records } = state.inside
@@ -159,7 +159,7 @@ export function isRecordIn(
   { index, branch }: { readonly index: number; readonly branch: readonly Uint8Array[] },
 ): boolean {
   if (!Number.isSafeInteger(index) || index < 0 || index >= MAX_ELECTIONS) return false
-  // Above the list of elections stands its length, so the place of the list's own root is even.
+  // The factor 2 accounts for the list's length, which SSZ mixes in as the right sibling of the list's tree.
   return isUnder(stateRoot, RECORD_BRANCH_LENGTH, 2 * ELECTIONS_FIELD * MAX_ELECTIONS + index, root, branch)
 }
 
@@ -179,12 +179,12 @@ function uuidsRoot(state: State): Uint8Array {
   return trieRoot(state.inside.places, uuidAt(state))
 }
 
-/** The node above the first four of the state's eight fields. */
+/** Computes the node above the first four of the state's eight fields. */
 function firstFields({ inside: { keyRoots, records } }: State): Uint8Array {
   return hashPair(keyRoots.left, hashPair(keyRoots.registrars, listRoot(records)))
 }
 
-/** The node above the last four fields. */
+/** Computes the node above the last four fields. */
 function lastFields(state: State): Uint8Array {
   return hashPair(
     hashPair(convictionsRoot(state.inside.convictions), uuidsRoot(state)),
@@ -212,7 +212,9 @@ export function uuidAt({ inside: { elections } }: State): IdAt {
   return (place) => uuidKey(elementAt(elections, place).record.draft.uuid)
 }
 
-/** Where the last election was found, in any state. The next search is nearly always for the same one. */
+/**
+ * Index of the election that was found last, in any state. The next search is nearly always for the same one.
+ */
 let lastFound = 0
 
 export function findElection(state: State, uuid: string): ElectionState | undefined {
@@ -262,7 +264,7 @@ export function electionRecord(state: State, uuid: string): ElectionRecord | und
   return findElection(state, uuid)?.record
 }
 
-/** The Belenios election with this uuid, from `frozen` on. */
+/** Returns the Belenios election with this uuid, from `frozen` on. */
 export function beleniosElection(state: State, uuid: string): AnyElection | undefined {
   return findElection(state, uuid)?.election
 }
@@ -272,8 +274,8 @@ export function electionCeremony(state: State, uuid: string): Ceremony | undefin
 }
 
 /**
- * A number for the voter of a ballot that no other voter of any election has. Undefined if the credential is
- * not on the election's roll.
+ * Returns a number that identifies a ballot's voter across all elections; undefined if the credential is not
+ * on the roll.
  */
 export function voterNumber(state: State, ballot: AnyBallot): number | undefined {
   const election = findElection(state, ballot.uuid)

@@ -3,21 +3,22 @@
  *
  *  - **A batch** has at least MIN_BATCH_TICKETS tickets of an exchange, and after the closing any number. An
  *    exchange has one batch at a time, so the tickets that are named meanwhile make the next one larger. A
- *    voter hides among those of the same batch. **A batch of one shows which credential was that voter's.**
+ *    voter is anonymous only within the batch. **A batch of one shows which credential was that voter's.**
  *  - **From protocol version 4 on**, a batch before the closing leaves MIN_BATCH_TICKETS tickets waiting.
  *    Otherwise a registrar could leave one voter out of a list, and have that ticket opened alone at the end.
  *  - **No deadlines and no turns.** Any trustee that is still needed may publish the next shuffle, which fits
  *    one transaction. If two do so at the same time, the second one makes a new shuffle, of the first one's
- *    ciphertexts. The shuffles end when those who shuffled could also decrypt together, as in mixing.ts. Then
- *    as many decrypt. So an absent trustee holds nobody up, unless it is mandatory.
+ *    ciphertexts. The shuffles end when the trustees that have shuffled could also decrypt together, as in
+ *    mixing.ts. Then the same number of trustees decrypt. So an absent trustee causes no delay, unless it is
+ *    mandatory.
  *  - **A false shuffle or decryption** is refused like a ballot with a false proof, and never gets into a
  *    block.
- *  - **The last decryption names the credentials** that come out, and every validator computes them again. So
+ *  - **The last decryption names the credentials** in the batch, and every validator computes them again. So
  *    a node knows which ballots it has to load before it executes the block, and anybody who reads the chain
  *    sees who was struck off.
  *
  * All credentials of a batch get the same strikers: all registrars that have named any ticket of the batch.
- * With those of each ticket, the strikers could say whose credential is whose.
+ * Separate strikers for each credential could reveal which ticket it belongs to.
  */
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { decryptionBytes, shuffleBytes, sortedRow } from '../../election/any/index.ts'
@@ -133,7 +134,7 @@ function openingOf(election: ElectionState, number: number, find: Find): Opening
   return batch && exchange && { batch, exchange }
 }
 
-/** The owner numbers of the trustees whose next step would help to open a batch, and what that step is. */
+/** Returns the next step in opening a batch, and the owner numbers of the trustees that can take it. */
 export function awaitedFor(
   { shuffles, decryptions }: Pick<TicketBatch, 'shuffles' | 'decryptions'>,
   { record, ceremony }: Pick<ElectionState, 'record' | 'ceremony'>,
@@ -227,7 +228,7 @@ export function applyTicketShuffle(
   return withOpen(election, batch, { ...batch, ciphertexts: row, shuffles })
 }
 
-/** Adds a decryption. The last one strikes off the voters whose credentials came out. */
+/** Adds a decryption. The last one strikes off the voters whose credentials it reveals. */
 export function applyTicketDecryption(
   election: ElectionState,
   work: TransactionOf<'ticketDecryption'>,
@@ -252,7 +253,10 @@ export function applyTicketDecryption(
   return struckOff(done, own, batch.strikers, tally, log)
 }
 
-/** Replaces an open batch. Undefined: its tickets are opened. */
+/**
+ * Replaces an open batch by `next`. If `next` is undefined, removes the batch and counts its tickets as
+ * opened.
+ */
 function withOpen(election: ElectionState, batch: TicketBatch, next: TicketBatch | undefined): ElectionState {
   const before = ticketsOf(election.record)
   const count = next === undefined ? batch.tickets.length : 0

@@ -11,8 +11,8 @@ import { appended, type ListTree, withValue, zeroList } from '../state/list-tree
 import { elementAt, emptyVector, type Vector, withElement } from '../state/vector.ts'
 
 /**
- * `named`: too few registrars have named it. `waiting`: for a batch. `absent`: it has no ballot on the board
- * of its exchange. `opened`: it is or was in a batch.
+ * The status of a ticket. `named`: too few registrars have named it. `waiting`: it waits for a batch.
+ * `absent`: it has no ballot on the board of its exchange. `opened`: it is or was in a batch.
  */
 export type TicketStanding = 'named' | 'waiting' | 'absent' | 'opened'
 
@@ -22,8 +22,8 @@ export interface NamedTicket {
   readonly exchange: number
   readonly standing: TicketStanding
   /**
-   * The registrars that named it, by their numbers in the draft, until there were enough. `list` is the id of
-   * the transaction.
+   * The registrars that named the ticket, by their numbers in the draft, up to the threshold. `list` is the
+   * id of the transaction.
    */
   readonly by: readonly { readonly registrar: number; readonly list: Uint8Array }[]
 }
@@ -44,7 +44,7 @@ export function emptyBook(): TicketBook {
 const STANDINGS: readonly TicketStanding[] = ['named', 'waiting', 'absent', 'opened']
 let entryCodec: ssz.Codec<NamedTicket> | undefined
 
-/** Made when it is first needed, so that bundlers leave it out of pages, which never need it. */
+/** Makes the codec on first use, so that bundlers can leave it out of the pages. */
 function codec(): ssz.Codec<NamedTicket> {
   entryCodec ??= ssz.codecOf(
     ssz.container<NamedTicket>({
@@ -65,8 +65,8 @@ export function ticketPosition({ entries, positions }: TicketBook, ticket: Uint8
 }
 
 /**
- * Replaces entries at their positions, or appends them one after the other. Long lists of those who wait are
- * copied once for all changes.
+ * Replaces or appends entries. Copies the list of waiting tickets only once for all changes, because it can
+ * be long.
  */
 export function withTickets(
   book: TicketBook,
@@ -97,7 +97,7 @@ export function hasNamed({ by }: NamedTicket, registrar: number): boolean {
   return by.some((one) => one.registrar === registrar)
 }
 
-/** The ids of the lists that named any of these tickets, without duplicates. */
+/** Returns the ids of the lists that named any of these tickets, without duplicates. */
 export function listsOf(entries: readonly NamedTicket[]): readonly Uint8Array[] {
   const lists: Uint8Array[] = []
   for (const { by } of entries)

@@ -1,7 +1,6 @@
 /**
- * Checks that a batch of tickets was opened rightly, from the transactions of registrars, voters and trustees
- * alone. So a trustee decrypts, and an auditor believes, only what these have signed, whatever the validators
- * certify.
+ * Checks that a batch of tickets was opened correctly, using only the transactions of registrars, voters and
+ * trustees. So trustees and auditors rely on these signatures, and need not trust the validators.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { exchangeIn, sortedRow } from '../../election/any/index.ts'
@@ -19,10 +18,10 @@ import {
   verifyTicketShuffle,
 } from './ticket-proofs.ts'
 
-/** What was published about a batch. */
+/** The transactions and ballots that concern a batch. */
 export interface BatchEvidence {
   readonly tickets: readonly Uint8Array[]
-  /** The registrars' lists that name them. */
+  /** The registrars' lists that name the tickets. */
   readonly lists: readonly TransactionOf<'ticketStrike'>[]
   /** The ballot of each ticket in the exchange. */
   readonly ballots: readonly AnyBallot[]
@@ -42,8 +41,8 @@ const unproven = (detail: string): { readonly ok: false; readonly error: Refusal
   refuse('unproven', detail)
 
 /**
- * The ciphertexts of a batch after its last shuffle. Enough registrars must have signed for each ticket, and
- * enough trustees have shuffled.
+ * Verifies a batch and returns its ciphertexts after the last shuffle. Enough registrars must have signed for
+ * each ticket, and enough trustees must have shuffled.
  */
 export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): Proven<Uint8Array> {
   const { election, exchange } = place
@@ -116,7 +115,7 @@ function ownerBy({ draft }: ElectionRecord, ceremony: Ceremony, trustee: Uint8Ar
   return place === undefined ? undefined : ownerOf(draft, ceremony, place)
 }
 
-/** The credentials that came out of a batch, from the trustees' decryptions of its proven ciphertexts. */
+/** Verifies the trustees' decryptions of a batch's proven ciphertexts, and returns the credentials. */
 export function provenCredentials(
   { networkId, exchange }: BatchPlace,
   ciphertexts: Uint8Array,
@@ -146,9 +145,9 @@ export function provenCredentials(
 
 /**
  * Whether an opened ticket of this exchange strikes off a credential that has this weight on the roll. A
- * voter of a reserve can hand in a credential that an earlier exchange has made public. That one keeps its
- * owner's weight, and must not be struck off in the voter's place. Drafts from before protocol version 4 keep
- * the old rule, so that clients need not know when a batch was opened.
+ * voter of a reserve can hand in a credential that an earlier exchange has made public. That credential keeps
+ * its owner's weight, and must not be struck off instead of the voter. Drafts from before protocol version 4
+ * keep the old rule, so that clients need not know when a batch was opened.
  */
 export function strikesWeight(election: ElectionRecord, exchange: ElectionRecord, weight: bigint): boolean {
   if ((election.safeguards?.draftedAt ?? 0) === 0) return true

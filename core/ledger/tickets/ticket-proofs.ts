@@ -1,11 +1,12 @@
 /**
- * What trustees publish to open a batch of tickets (ticket-batches.ts): shuffles of its ciphertexts, then
+ * The steps by which trustees open a batch of tickets (ticket-batches.ts): shuffles of its ciphertexts, then
  * partial decryptions, each with its proof. They have the compact forms of a mixnet with one question.
  *
  * The text in the proofs of a decryption (specification 4.20) is longer here: it also has the hash of the
  * ciphertexts and of all factors. Belenios does not hash the factors, so a trustee that chooses the
- * commitments first can find a false factor, a random point, for which the proof verifies. In a tally this
- * shows, because the result is no number. Here it would save a voter from being struck off.
+ * commitments first can find a false factor, a random point, for which the proof verifies. A tally reveals
+ * such a factor, because it no longer decrypts to a count. Here the factor would go unnoticed and keep a
+ * voter from being struck off.
  */
 import {
   assert,
@@ -49,10 +50,10 @@ export interface TicketExchange {
 
 type Proved = Result<Uint8Array, Refusal<'shuffle-invalid' | 'decryption-invalid'>>
 
-/** Two points. */
+/** Size of a ciphertext: two points. */
 const CIPHERTEXT_BYTES = 64
 
-/** The ciphertexts in these bytes. */
+/** Splits bytes into ciphertexts. */
 export function ticketRow(bytes: Uint8Array): readonly EncodedCiphertext[] {
   return Array.from({ length: bytes.length / CIPHERTEXT_BYTES }, (_, i) => {
     const at = i * CIPHERTEXT_BYTES
@@ -90,12 +91,12 @@ export function verifyTicketShuffle(
   return problem === undefined ? ok(ticketBytes(after[0]!)) : refuse('shuffle-invalid', problem)
 }
 
-/** The ciphertexts in a verified shuffle of `count` tickets. */
+/** Reads the ciphertexts from a verified shuffle of `count` tickets. */
 export function ciphertextsIn(shuffle: Uint8Array, count: number): Uint8Array {
   return ticketBytes(unwrap(decodeShuffle(shuffle, 1, count)).ciphertexts[0]!)
 }
 
-/** The factors in a verified decryption of `count` tickets. */
+/** Reads the factors from a verified decryption of `count` tickets. */
 export function factorsIn(decryption: Uint8Array, count: number): Uint8Array {
   return factorBytes(unwrap(decodeLongDecryption(decryption, [count])).factors)
 }
@@ -112,7 +113,7 @@ export function createTicketDecryption(
 ): Uint8Array {
   const tally = tallyOf(ciphertexts)
   const { factors } = createPartialDecryption(exchange, tally, privateKey, random)
-  // The factors do not depend on the text of the proofs, which needs them.
+  // The proofs must cover the factors, so decrypt twice. Both runs give the same factors.
   const bound = boundTo(exchange, ciphertexts, factorBytes(factors))
   return encodeLongDecryption(createPartialDecryption(bound, tally, privateKey, random))
 }
@@ -135,9 +136,7 @@ export function verifyTicketDecryption(
   return verified.ok ? ok(factors) : refuse('decryption-invalid', verified.error.detail)
 }
 
-/**
- * The credentials that come out of a batch, in the order of a roll. Undefined if more decryptions are needed.
- */
+/** Decrypts the credentials of a batch, sorted like a roll. Undefined if more decryptions are needed. */
 export function openedCredentials(
   { record, ceremony }: TicketExchange,
   ciphertexts: Uint8Array,
@@ -165,7 +164,9 @@ function withoutProofs(factors: Uint8Array): PartialDecryption {
   return { factors: [row], proofs: [] }
 }
 
-/** What the proofs of a decryption are bound to, in place of the fingerprint of the exchange alone. */
+/**
+ * Extends the exchange's fingerprint, so that a decryption's proofs also cover its ciphertexts and factors.
+ */
 function boundTo(
   { fingerprint }: AnyElection,
   ciphertexts: Uint8Array,

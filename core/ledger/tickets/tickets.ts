@@ -1,23 +1,23 @@
 /**
  * Votes on paper without the voter's telephone, in an election whose roll comes from an exchange
- * (`core/election/any/exchange.ts`). Nobody knows the voter's credential, but registrars know the voter's
+ * (`core/election/any/exchange.ts`). Only the voter knows the credential, but registrars know the voter's
  * ticket, and the trustees can open the ballot in which the ticket's owner handed in the credential.
  *
  *  - **Registrars name tickets**, each in its own lists and in any order. As with credentials (paper.ts), a
  *    ticket is struck off when as many registrars have named it as must sign the roll. It must be on the roll
  *    of an exchange that made credentials for this election. No entry can be taken back.
- *  - **Whoever is opened is struck off.** Tickets are opened in batches (ticket-batches.ts), and the block
- *    with the last decryption strikes off what comes out, also if the voter has voted electronically. So
- *    registrars cannot look a voter up without taking the vote away in public. Each ticket is opened once.
+ *  - **Opening a ticket strikes off its voter.** Tickets are opened in batches (ticket-batches.ts), and the
+ *    block with the last decryption strikes off their credentials, even if a voter has voted electronically.
+ *    So registrars cannot look a voter up without taking the vote away in public. Each ticket is opened once.
  *  - **A ticket without a ballot** on the board of its exchange stands for no credential. It is only noted.
  *
- * **The closing waits.** Registrars can name tickets until the election closes. Then the last call comes: all
- * that still wait are opened, however few they are. The election stays in the phase `sorting` until the last
- * one is struck off, and only then are its ballots counted. So nobody who was named in time votes twice,
- * however slow the trustees are. A last call before the closing would have to guess how long they take, would
- * exclude whoever votes on paper in the last minutes, and would leave the question open what to do if they
- * take longer. Waiting costs little: the trustees of an exchange are those of its election, so the result
- * depends on them anyway. But they must keep the keys of the exchange until the election has its result.
+ * **The closing waits.** Registrars can name tickets until the election closes. Then comes the last call: all
+ * waiting tickets are opened, however few they are. The election stays in the phase `sorting` until the last
+ * one is struck off, and only then are its ballots counted. So a voter who was named in time cannot vote
+ * twice, however slow the trustees are. A last call before the closing would have to guess how long they
+ * take, would miss votes on paper in the last minutes, and would fail if the trustees took longer. Waiting
+ * costs little: the trustees of an exchange are those of its election, so the result depends on them anyway.
+ * But they must keep the keys of the exchange until the election has its result.
  *
  * An exchange in reserve counts only if the first one was abandoned. Otherwise the same voter could be opened
  * in two batches, once by each ticket, and only that voter's credential would be in both.
@@ -62,14 +62,14 @@ export function awaitsTickets({ tickets }: Pick<ElectionRecord, 'tickets'>): boo
 }
 
 /**
- * How many voters on paper cannot vote electronically: those who are struck off, and those who had no
- * credential. There must be as many paper ballots.
+ * Counts the paper voters who cannot vote electronically, because they are struck off or had no credential.
+ * The number of paper ballots must be the same.
  */
 export function votersOnPaper({ paper, tickets }: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
   return (paper?.struck ?? 0) + (tickets?.absent ?? 0)
 }
 
-/** How many voters too few registrars have struck off, by credential or by ticket. */
+/** Counts the credentials and tickets that some registrars have named, but too few to strike them off. */
 export function undecidedStrikes({ paper, tickets }: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
   const credentials = paper === undefined ? 0 : paper.named - paper.struck
   return tickets === undefined
@@ -92,9 +92,9 @@ export function exchangeNumbered(
 }
 
 /**
- * The exchanges that made credentials for the roll of this election. What one of them is never changes,
- * because results and abandonments are final. Blocks depend on this, so the rules of exchange.ts are part of
- * the protocol from version 3 on.
+ * Finds the exchanges that made credentials for this election's roll. Once found, an exchange stays among
+ * them, because results and abandonments are final. Blocks depend on this function, so the rules of
+ * exchange.ts are part of the protocol from version 3 on.
  */
 function heldExchanges(election: ElectionState, find: Find): readonly NumberedExchange[] {
   const all = exchangesOf(election, find)
@@ -104,7 +104,8 @@ function heldExchanges(election: ElectionState, find: Find): readonly NumberedEx
 }
 
 /**
- * The exchanges that count. Version 3 also took those with other registrars, and several for the same voters.
+ * Finds the exchanges that count. Version 3 also accepted exchanges with other registrars, and several for
+ * the same voters.
  */
 function exchangesOf(election: ElectionState, find: Find): readonly NumberedExchange[] {
   const numbered: ElectionState[] = []
@@ -128,8 +129,8 @@ function exchangesOf(election: ElectionState, find: Find): readonly NumberedExch
 }
 
 /**
- * The exchange in which a ticket is opened. A ticket that was named before keeps its exchange, unless that
- * no longer counts since the upgrade to version 4.
+ * Finds the exchange in which a ticket is opened. A ticket that was named before keeps its exchange, unless
+ * that no longer counts since the upgrade to version 4.
  */
 function exchangeFor(
   exchanges: readonly NumberedExchange[],
@@ -189,7 +190,7 @@ export function checkTicketStrike(
     : refuse('already-struck', 'this registrar, or enough others, have struck off all tickets of the list')
 }
 
-/** Notes who has named the tickets. `id` is that of the transaction. */
+/** Records that a registrar has named the tickets. `id` is the transaction's id. */
 export function applyTicketStrike(
   election: ElectionState,
   { registrar, tickets: named }: TransactionOf<'ticketStrike'>,

@@ -10,8 +10,7 @@ export interface Tickets {
   /** Number of lists of tickets that each registrar has submitted, in the order of the draft. */
   readonly lists: readonly number[]
   /**
-   * Tickets that at least one registrar has named. Enough registrars have named those of the three other
-   * counts.
+   * Number of tickets that at least one registrar has named. The next three counts need enough registrars.
    */
   readonly named: number
   /**
@@ -31,7 +30,7 @@ export interface Tickets {
 
 /** Tickets of one exchange that its trustees open together; see ticket-batches.ts. */
 export interface TicketBatch {
-  /** From 1. */
+  /** The batch's number, from 1. */
   readonly number: number
   /** The number of the exchange among those of the election. */
   readonly exchange: number

@@ -1,7 +1,7 @@
 /**
  * The effect of each accepted transaction on its election. `check.ts` and `verify.ts` must have accepted the
- * transaction. This module refuses only the few faults that show here first: a completed roll with another
- * hash, a verification key that another trustee has.
+ * transaction. This module refuses only the few faults that first appear here: a completed roll with the
+ * wrong hash, and a verification key that another trustee already uses.
  */
 import {
   assert,
@@ -182,8 +182,8 @@ export function removeChunks(election: ElectionState, roll: PendingRoll, log: Ch
 
 /**
  * Withdraws a registrar's signature before it gives a new one, from version 4 on. Otherwise another registrar
- * could publish a copy of a roll first, and have it accepted after its author has corrected it and deleted
- * its codes.
+ * could publish a copy of a roll first, and get that copy accepted after the author has corrected the roll
+ * and deleted the old codes.
  */
 function withoutSignature(election: ElectionState, registrar: Uint8Array): ElectionState {
   if (election.record.safeguards === undefined) return election

@@ -1,6 +1,6 @@
 /**
  * The limit on the ballots of one credential in one minute of block time. The board keeps every ballot, so
- * without it one voter could fill the validators' disks. The total has no limit, because a thief of the
+ * without a limit one voter could fill the validators' disks. The total has no limit, because a thief of the
  * credential could use it up.
  *
  * The record says which minute had the last ballot, and at which position of the board that minute began. The
@@ -19,7 +19,7 @@ export interface RecentBallots {
   readonly minute: number
   /** Position on the board of the minute's first ballot. */
   readonly from: number
-  /** One for each block, so that a block copies no counts. */
+  /** One map for each block, so that a new block need not copy earlier counts. */
   readonly counts: readonly BallotCounts[]
 }
 
@@ -33,7 +33,7 @@ export function recentBallotsOf({ minute, counts }: RecentBallots, place: number
   return counts.reduce((sum, ofBlock) => sum + (ofBlock.get(place) ?? 0), 0)
 }
 
-/** Checks that a voter who has cast so many ballots in this minute may cast another one. */
+/** Checks that a voter who has cast `ballots` ballots in this minute may cast another. */
 export function checkBallotRate(ballots: number): Checked {
   return ballots < MAX_BALLOTS_PER_MINUTE
     ? ok(undefined)

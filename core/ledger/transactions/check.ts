@@ -38,8 +38,7 @@ import { isInLongerForm } from './transaction-ssz.ts'
  * exceed them.
  */
 export function checkTransaction(state: State, transaction: Transaction, time: number): Checked {
-  // Finding an election's exchanges can cost far more than a signature, so a stranger must not be able to ask
-  // for it.
+  // Verify the signature first, because finding an election's exchanges can cost far more.
   const author = transaction.kind === 'ticketStrike' ? verifyAuthor(state.networkId, transaction) : undefined
   if (author?.ok === false) return author
   return checkIn(state, (uuid) => findElection(state, uuid), transaction, time, true)
@@ -93,8 +92,8 @@ export function checkIn(
 }
 
 /**
- * The phase that a block at `time` sees, even if no block has recorded the change yet. An election is open
- * while opensAt <= time < closesAt.
+ * Returns the phase that a block at `time` sees, even if no block has recorded the change yet. An election is
+ * open while opensAt <= time < closesAt.
  */
 function phaseAt(record: ElectionRecord, time: number): Phase {
   const { phase, draft } = record
@@ -142,7 +141,7 @@ function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk
   return pending === undefined ? checkReplacement(election, chunk.registrar) : checkNextChunk(pending, chunk)
 }
 
-/** Keeps a registrar from dropping another one's signature. */
+/** Refuses to replace a roll that another registrar has signed, because that would drop the signature. */
 function checkReplacement({ record, rolls }: ElectionState, registrar: Uint8Array): Checked {
   const own = rolls.find((roll) => equalBytes(roll.registrar, registrar))
   if (record.safeguards === undefined || own === undefined) return ok(undefined)
@@ -154,7 +153,9 @@ function checkReplacement({ record, rolls }: ElectionState, registrar: Uint8Arra
       )
 }
 
-/** Numbers cannot be multiplied by a weight, and a mixnet has a limit. */
+/**
+ * Checks the roll of an election with rankings or grades: it must have no weights, and must fit the mixnet.
+ */
 function checkMixedRoll(
   draft: ElectionDraft,
   { isWeighted, index, count, entries }: TransactionOf<'rollChunk'>,

@@ -22,7 +22,7 @@ export interface Decoded {
   readonly hash: Uint8Array
   readonly id: string
   /**
-   * What came with a ballot to speed up its verification (docs/accelerators.md). It is not part of the
+   * Data that came with a ballot to speed up its verification (docs/accelerators.md). Not part of the
    * transaction.
    */
   readonly accelerator?: Uint8Array | undefined
@@ -53,7 +53,7 @@ export function decodeSparing(
   return ballot === undefined ? decodeTransaction(bytes) : ok({ kind: 'ballot', ballot })
 }
 
-/** {@link decodeWithId} by {@link decodeSparing}. */
+/** Like {@link decodeWithId}, but decodes with {@link decodeSparing}. */
 export function decodeSparingWithId(
   bytes: Uint8Array,
   electionBy: FindBelenios = FINDS_NONE,

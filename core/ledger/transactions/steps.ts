@@ -1,8 +1,8 @@
 /**
- * Steps, by which the ledger takes a signed transaction once, and only in the situation for which it was
- * signed.
+ * Step numbers make the ledger accept a signed transaction only once, and only in the situation for which it
+ * was signed.
  *
- * Most transactions cannot be sent again, because the state keeps what they did. But the ledger drops a
+ * Most transactions cannot be sent again, because the state keeps their effect. But the ledger drops a
  * replaced roll with its signatures, the parts of a shuffle that came too late, and the motions of an earlier
  * validator set. So from protocol version 4 on these transactions name a step, and the step has moved on by
  * the time that they are dropped.
@@ -28,7 +28,7 @@ import type { Unsigned } from './transaction-ssz.ts'
 /** A transaction of an election that names a step. */
 export type Stepped = Unsigned<TransactionOf<'rollChunk' | 'rollSignature' | 'mixingPart'>>
 
-/** The fields of a record from which its steps follow. */
+/** The fields of a record that determine its steps. */
 interface Standing extends Pick<ElectionRecord, 'draft' | 'safeguards'> {
   readonly rolls: readonly Pick<RollProgress, 'registrar' | 'hash'>[]
 }
@@ -70,7 +70,7 @@ export function checkStep({ step = 0 }: { readonly step?: number }, expected: nu
     : refuse('wrong-step', `signed for step ${step}, but its author is at step ${expected}; sign it again`)
 }
 
-/** Moves steps on when a registrar begins a roll [S1] [S3]. */
+/** Advances the steps when a registrar begins a roll [S1] [S3]. */
 export function afterRollBegun(
   election: ElectionState,
   registrar: Uint8Array,
@@ -81,7 +81,7 @@ export function afterRollBegun(
   return isReplacing ? afterSignatureStep(begun, registrar) : begun
 }
 
-/** Moves on a registrar's signature step, so that no earlier signature of it can still arrive [S3]. */
+/** Advances a registrar's signature step, so that its earlier signatures are refused from now on [S3]. */
 export function afterSignatureStep(election: ElectionState, registrar: Uint8Array): ElectionState {
   const number = numberOf(election.record.draft, registrar)
   return withSafeguards(election, ({ signatureSteps }) => ({
@@ -90,7 +90,7 @@ export function afterSignatureStep(election: ElectionState, registrar: Uint8Arra
 }
 
 /**
- * Moves on the step of the trustee at this place, when it begins a publication [S1] or misses its turn [S2].
+ * Advances the step of the trustee at this place, when it begins a publication [S1] or misses its turn [S2].
  */
 export function afterMixingStep(election: ElectionState, place: number): ElectionState {
   return withSafeguards(election, ({ mixingSteps }) => ({ mixingSteps: movedOn(mixingSteps, place) }))

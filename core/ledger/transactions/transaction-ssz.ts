@@ -66,8 +66,7 @@ const bodyOf = <T extends object>(fields: ssz.Fields<NoInfer<T>>): ssz.Codec<T> 
 
 const UUID = ssz.textUpTo(limits.MAX_UUID_LENGTH)
 /**
- * The first fields of each transaction of a registrar, of the work on a batch of tickets, and of each step of
- * a ceremony.
+ * The common first fields of registrars' transactions, of work on batches of tickets, and of ceremony steps.
  */
 const OFFICE = { uuid: UUID, registrar: ssz.BYTES32 }
 const BATCH = { uuid: UUID, trustee: ssz.BYTES32, batch: ssz.UINT32, step: ssz.UINT16 }
@@ -202,10 +201,10 @@ export function isEncodedBallot(transaction: Uint8Array): boolean {
   return KINDS[(transaction[0] ?? 0) - FIRST_KIND] === 'ballot'
 }
 
-/** Where a ballot's compact form begins in its transaction: after the kind. */
+/** Offset of a ballot's compact form in its transaction: after the kind. */
 export const BALLOT_AT = 1
 
-/** The ballot's compact form within the bytes of its transaction, without a copy. */
+/** Returns a view of the ballot's compact form within its transaction. */
 export function encodedBallot(transaction: Uint8Array): Uint8Array {
   return transaction.subarray(BALLOT_AT)
 }
@@ -239,8 +238,8 @@ export const decodeTransaction: ssz.Decode<Transaction> = (bytes) => {
 }
 
 /**
- * The 32-byte id of a transaction: for a ballot its Belenios id, otherwise SHA-256 of a domain tag and the
- * encoded transaction.
+ * Computes the 32-byte id of a transaction: for a ballot its Belenios id, otherwise SHA-256 of a domain tag
+ * and the encoded transaction.
  */
 export function transactionId(transaction: Transaction): Uint8Array {
   if (transaction.kind === 'ballot') return ballotId(transaction.ballot)

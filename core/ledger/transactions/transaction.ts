@@ -47,7 +47,8 @@ export type Transaction =
       readonly credentials: readonly Uint8Array[]
     })
   /**
-   * A registrar strikes off voters by their tickets, because nobody knows their credentials; see tickets.ts.
+   * A registrar strikes off voters by their tickets, because only the voters know their credentials; see
+   * tickets.ts.
    */
   | (RegistrarAct & {
       readonly kind: 'ticketStrike'
@@ -58,8 +59,8 @@ export type Transaction =
   | (BatchAct & {
       readonly kind: 'ticketShuffle'
       /**
-       * The tickets of the batch, in its order, with the first shuffle; then none. So the chain alone shows
-       * what was opened.
+       * The batch's tickets in order, so that the chain alone shows which were opened. Empty after the first
+       * shuffle.
        */
       readonly tickets: readonly Uint8Array[]
       /** From `encodeShuffle`. */
@@ -70,7 +71,7 @@ export type Transaction =
       /** From `encodeLongDecryption`. */
       readonly decryption: Uint8Array
       /**
-       * The credentials that come out, in the order of a roll. Empty unless this decryption completes the
+       * The decrypted credentials, sorted like a roll. Empty unless this decryption completes the
        * batch.
        */
       readonly credentials: readonly Uint8Array[]
@@ -101,7 +102,7 @@ export type Transaction =
       readonly kind: 'mixingPart'
       readonly uuid: string
       readonly trustee: Uint8Array
-      /** SHA-256 of the whole. */
+      /** SHA-256 of the whole shuffle or decryption. */
       readonly hash: Uint8Array
       /** This part's place, from 0. */
       readonly index: number
@@ -186,7 +187,7 @@ interface BatchAct {
   readonly trustee: Uint8Array
   /** The number of the batch. */
   readonly batch: number
-  /** How many shuffles, or decryptions, of the batch came before. */
+  /** Number of earlier shuffles of the batch, or for a decryption the number of earlier decryptions. */
   readonly step: number
   readonly signature: Uint8Array
 }

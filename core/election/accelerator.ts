@@ -30,10 +30,10 @@ export interface AcceleratorLayout {
 /** The places of an answer's points. Points come in pairs, and each field names the first of a pair. */
 export interface AnswerLayout {
   readonly question: Question
-  /** Place of alpha of the first choice. */
+  /** Place of the first choice's alpha. */
   readonly choices: number
   readonly statements: readonly (AnswerStatement & {
-    /** Place of A of the first branch. */
+    /** Place of the first branch's commitment A. */
     readonly commitments: number
   })[]
   /**
@@ -65,8 +65,8 @@ export function acceleratorBytes(questions: readonly Question[]): number {
 }
 
 /**
- * Computes the accelerator of a ballot that came without one. It is right if the ballot is valid, of which
- * only shape and points are checked here.
+ * Computes the accelerator of a ballot that came without one. Checks only the ballot's shape and points, so
+ * the accelerator is right only if the ballot is valid.
  */
 export function accelerateBallot(
   election: Election,
@@ -105,8 +105,8 @@ function eighthOfProof({ challenge, response }: Proof): Proof {
 }
 
 /**
- * An answer's ciphertexts, with equations that yield first the eighths of the ciphertexts and then the
- * eighths of their proofs' commitments.
+ * Builds equations that yield the eighths of an answer's ciphertexts, and then those of its proofs'
+ * commitments.
  */
 function eighthsOf(question: Question, answer: EncryptedAnswer): CiphertextGroup {
   const group = ciphertextGroup(question, answer)

@@ -35,8 +35,8 @@ export function answerStatements(question: Question): readonly AnswerStatement[]
 }
 
 /**
- * The texts hashed before the commitments of each proof, in order. `sum` returns the text of the counted
- * choices' product.
+ * Returns the texts hashed before the commitments of each proof, in order. `sum` returns the text of the
+ * counted choices' product.
  */
 export function statementTexts(
   question: Question,
@@ -63,27 +63,27 @@ export function answerOf(
   return { choices, individualProofs, overallProof: overallProof!, ...(blankProof && { blankProof }) }
 }
 
-/** `S0` = phi|credential, to which every proof of a ballot is bound. */
+/** Returns `S0` = phi|credential. Every proof of a ballot is bound to this text. */
 export function ballotText(fingerprint: string, credential: string): string {
   return `${fingerprint}|${credential}`
 }
 
-/** `S` = S0|alpha1,beta1,alpha2,beta2,..., to which the proofs over a whole answer are bound. */
+/** Returns `S` = S0|alpha1,beta1,alpha2,beta2,... The proofs over a whole answer are bound to this text. */
 export function answerText(s0: string, ciphertexts: readonly string[]): string {
   return `${s0}|${ciphertexts.join(',')}`
 }
 
-/** The text before the commitments in a proof that `ciphertext` (`alpha,beta`) is in an interval. */
+/** Returns the text before the commitments in a proof that `ciphertext` (`alpha,beta`) is in an interval. */
 export function intervalText(s: string, ciphertext: string): string {
   return `prove|${s}|${ciphertext}|`
 }
 
-/** The text before the commitments in the proof of "not blank, or nothing chosen". */
+/** Returns the text before the commitments in the proof of "not blank, or nothing chosen". */
 export function blankText(s: string): string {
   return `bproof0|${s}|`
 }
 
-/** The text before the commitments in the proof of "blank, or an allowed number chosen". */
+/** Returns the text before the commitments in the proof of "blank, or an allowed number chosen". */
 export function blankOverallText(s: string): string {
   return `bproof1|${s}|`
 }
@@ -95,7 +95,9 @@ export function individualBranches(choice: number): readonly Branch[] {
   ]
 }
 
-/** Branches of the statement that the sum is one of min..max or, if blank is allowed, that choice 0 is 1. */
+/**
+ * Returns the branches of the overall proof: the sum is in min..max or, if blank is allowed, choice 0 is 1.
+ */
 export function overallBranches(question: Question): readonly Branch[] {
   const interval = Array.from({ length: question.max - question.min + 1 }, (_, index): Branch => {
     return { of: 'sum', value: question.min + index }
@@ -110,7 +112,8 @@ export const BLANK_BRANCHES: readonly Branch[] = [
 ]
 
 /**
- * Index of the first choice that counts towards min and max. A blank choice comes first and does not count.
+ * Returns the index of the first choice that counts towards min and max. A blank choice comes first and does
+ * not count.
  */
 export function firstCounted(question: Question): number {
   return question.blank ? 1 : 0

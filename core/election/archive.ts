@@ -69,8 +69,8 @@ export function writeArchive(timestamp: number, entries: Iterable<ArchiveEntry>)
 }
 
 /**
- * Writes the same bytes in pieces of `pieceBytes` to twice as much, for boards larger than memory. The caller
- * must not pass an event twice.
+ * Like {@link writeArchive}, but for boards larger than memory. Yields pieces of less than twice
+ * `pieceBytes`. The caller must not pass an event twice.
  */
 export async function* archivePieces(
   timestamp: number,
@@ -85,7 +85,7 @@ export async function* archivePieces(
       entry.kind === 'long'
         ? longFile(name, entry, timestamp)
         : encodeTarFile({ name, content: utf8(entry.json) }, timestamp)
-    // A shuffle of many ballots is a text of some megabytes, which is more than a message may have.
+    // Split large files: the shuffle of many ballots takes megabytes, which is more than a message may have.
     for (const part of parts)
       for (let at = 0; at < part.length; at += pieceBytes) {
         const cut = part.subarray(at, at + pieceBytes)
@@ -165,8 +165,8 @@ function archivePart({
 }
 
 /**
- * Refuses duplicate events. Duplicate data are valid: the official tool writes two equal decryptions without
- * questions as two files.
+ * Lists the files of an archive. Refuses duplicate events, but not duplicate data, because the official tool
+ * writes two equal decryptions without questions as two files.
  */
 export function archiveDirectory(
   bytes: Uint8Array,

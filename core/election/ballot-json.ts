@@ -45,13 +45,13 @@ export const answerShape: Shape<EncryptedAnswer> = mappedShape(
 type UnsignedOf<A> = Omit<UnsignedBallot, 'answers'> & { readonly answers: readonly A[] }
 type SignedOf<A> = UnsignedOf<A> & Pick<Ballot, 'signature'>
 
-/** The JSON of ballots whose answers have one form. */
+/** Writes and parses the JSON of ballots whose answers have the type `A`. */
 export interface BallotForm<A> {
   readonly unsigned: Shape<UnsignedOf<A>>
   write(ballot: SignedOf<A>): string
   /** Parses canonical JSON. Points and proofs are not verified. */
   parse(json: string): Result<SignedOf<A>, Refusal<'ballot-malformed'>>
-  /** The text before the commitment in the hash of a ballot's signature (4.16). */
+  /** Returns the text before the commitment in the hash of a ballot's signature (4.16). */
   signatureText(ballot: UnsignedOf<A>): string
 }
 
@@ -102,7 +102,7 @@ export function ballotJson(ballot: Ballot): string {
   return FORM.write(ballot)
 }
 
-/** The JSON of a ballot without its signature, which is the text that the voter signs. */
+/** Writes the JSON of a ballot without its signature. This is the text that the voter signs. */
 export function unsignedBallotJson(ballot: UnsignedBallot): string {
   return FORM.unsigned.write(ballot)
 }
@@ -113,7 +113,8 @@ export function parseUnsignedBallot(json: string): Result<UnsignedBallot, Refusa
 }
 
 /**
- * The 32 bytes that commit to a ballot before it is signed, and that its signature contains: `hash` of 4.16.
+ * Computes the 32 bytes that commit to a ballot before it is signed. The signature contains them as `hash`
+ * (4.16).
  */
 export function ballotCommitment(ballot: UnsignedBallot): Uint8Array {
   return sha256(unsignedBallotJson(ballot))
@@ -137,8 +138,8 @@ export function parseBallot(
 const BEFORE_CREDENTIAL = /* @__PURE__ */ utf8('","credential":"')
 const CREDENTIAL_DIGITS = 2 * POINT_BYTES
 /**
- * The credential begins within this many bytes, after a short text of at most six bytes a character, a hash,
- * and their field names.
+ * Maximum offset of the credential in a ballot's JSON. It follows the uuid (up to six bytes a character), a
+ * hash and their field names.
  */
 const CREDENTIAL_WITHIN = 6 * MAX_UUID_LENGTH + 256
 
@@ -156,7 +157,7 @@ export function writtenCredential(json: Uint8Array): Uint8Array | undefined {
   return undefined
 }
 
-/** The type of the first answer that has the fields of an unsupported type (4.11.2, 4.11.3). */
+/** Returns the type of the first answer that has the fields of an unsupported type (4.11.2, 4.11.3). */
 function unsupportedAnswer(json: unknown): 'Lists' | 'NonHomomorphic' | undefined {
   const answers = (json as { readonly answers?: unknown } | null | undefined)?.answers
   if (!Array.isArray(answers)) return undefined

@@ -99,9 +99,12 @@ export function decodeBallot(bytes: Uint8Array): Result<Ballot, Refusal<'ballot-
   return ok(withSignature(ballot, () => ({ signature: readProof(view, signatureAt) })))
 }
 
-/** The bytes that are the uuid if these are a ballot; undefined if they cannot be one. */
+/**
+ * Returns the bytes of an encoded ballot's uuid, without decoding the ballot; undefined if these bytes are no
+ * ballot.
+ */
 export function uuidBytesOf(bytes: Uint8Array): Uint8Array | undefined {
-  // The offset behind the longest uuid fits into its first byte.
+  // One byte is enough, because even the offset after the longest uuid is below 256.
   const end = bytes[ANSWERS_OFFSET_AT] ?? 0
   return end > FIXED_BYTES && end <= bytes.length ? bytes.subarray(FIXED_BYTES, end) : undefined
 }
@@ -169,7 +172,7 @@ function readAnswer({ bytes, view }: Source, from: number, to: number): Encrypte
 }
 
 /**
- * The number of parts of a size between two offsets; undefined if it is not a whole number from 0 to the
+ * Counts the parts of `size` bytes between two offsets; undefined unless that is a whole number from 0 to the
  * limit.
  */
 function countOf(from: number, to: number, size: number, limit: number): number | undefined {

@@ -9,16 +9,14 @@ import type { EncodedBallot } from './encoded-ballot.ts'
 /** Cache of ids by ballot, because they are needed often and each one takes a hash of kilobytes. */
 const ids = new WeakMap<AnyBallot, Uint8Array>()
 
-/**
- * Whether a ballot stays in its compact form. Does not need the class, which pages would then have to load.
- */
+/** Whether a ballot is an `EncodedBallot`. Avoids `instanceof`, so that pages need not load the class. */
 export function isEncoded(ballot: AnyBallot): ballot is EncodedBallot {
   return 'choicePoints' in ballot
 }
 
 /**
- * The ballot's id: SHA-256 of its JSON, 32 bytes. In base64 it is the Belenios tracker. Cached for each
- * ballot object.
+ * Computes a ballot's id: SHA-256 of its JSON, 32 bytes. In base64 it is the Belenios tracker. Cached for
+ * each ballot object.
  */
 export function ballotId(ballot: AnyBallot): Uint8Array {
   if (isEncoded(ballot)) return ballot.id()
@@ -31,8 +29,8 @@ export function ballotId(ballot: AnyBallot): Uint8Array {
 }
 
 /**
- * The id of a ballot that was decoded from these bytes. Writing its JSON directly from them is three times as
- * fast.
+ * Computes the id of a ballot that was decoded from `encoded`. Writing the JSON from these bytes is three
+ * times as fast.
  */
 export function ballotIdOf(election: AnyElection, ballot: AnyBallot, encoded: Uint8Array): Uint8Array {
   if (!isHomomorphic(election)) return ballotId(ballot)

@@ -32,16 +32,18 @@ const SCALAR_BYTES = 32
 
 interface MarkedBallot {
   readonly ballot: Ballot
-  /** What stands for the marks of the election and of the signed hash, by the text of the mark. */
+  /**
+   * The real values to put in place of the marks for the election and the signed hash, by the mark's text.
+   */
   readonly others: ReadonlyMap<string, string | MessagePart>
-  /** Places by the text of the mark, for the points in a ballot and for those that are only hashed. */
+  /** The place of each point by its mark's text, including points that are only hashed. */
   readonly points: ReadonlyMap<string, number>
   readonly markAt: (place: number) => Uint8Array
 }
 
 type Offsets = ReadonlyMap<string, number>
 
-/** The plan of an election's ballots, with more data that all of them have in common. */
+/** The batch plan of an election's ballots, with the text and the bytes that all of them share. */
 export interface BallotPlan extends BatchPlan {
   readonly text: readonly MessagePart[]
   readonly fixed: readonly { readonly at: number; readonly bytes: Uint8Array }[]
@@ -95,15 +97,15 @@ export function isRecord({ recordBytes, fixed }: BallotPlan, bytes: Uint8Array):
   return bytes.length === recordBytes && fixed.every((part) => isPart(part.bytes, bytes, part.at))
 }
 
-/**
- * A plain loop: `every` would call a function for each byte, and a view would cost more than the comparison.
- */
+/** Whether `part` stands in `bytes` at `at`. Uses a plain loop, which is faster than `every` or a view. */
 function isPart(part: Uint8Array, bytes: Uint8Array, at: number): boolean {
   for (let i = 0; i < part.length; i++) if (bytes[at + i] !== part[i]) return false
   return true
 }
 
-/** The range of places that holds the counted choices. Alpha is at every second place of from..to-1. */
+/**
+ * Returns the range of places that holds the counted choices. Alpha is at every second place of from..to-1.
+ */
 function countedOf({ question, choices }: AnswerLayout): readonly [from: number, to: number] {
   return [choices + 2 * firstCounted(question), choices + 2 * choiceCount(question)]
 }
@@ -153,7 +155,7 @@ function scalarsOf({ answers, signature }: Ballot): readonly bigint[] {
   return proofs.flatMap(({ challenge, response }) => [challenge, response])
 }
 
-/** Writes all values of a ballot one after the other: the record for a ballot that was read from its text. */
+/** Concatenates all values of a ballot. This is the record of a ballot that was read from its text. */
 export function ballotValues(ballot: Ballot): Uint8Array {
   const choices = ballot.answers.flatMap((answer) =>
     answer.choices.flatMap(({ alpha, beta }) => [alpha, beta]),

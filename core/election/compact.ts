@@ -32,13 +32,16 @@ export function decodeProof(bytes: Uint8Array): Proof | undefined {
 }
 
 export type Encode<T> = (value: T) => Uint8Array
-/** Returns a refusal with the code C if no value has these bytes. Never throws. */
+/** A decoder that refuses invalid bytes with the code C. Never throws. */
 export type Decode<T, C extends string> = (bytes: Uint8Array) => Result<T, Refusal<C>>
 
 type Fields = Readonly<Record<string, 'point' | 'proof'>>
 type Value<F extends Fields> = { readonly [K in keyof F]: F[K] extends 'point' ? Point : Proof }
 
-/** The form of a record of points and proofs. `what` is its noun, and `code` the code of refusals. */
+/**
+ * Builds the compact form of a record of points and proofs. Refusals call the record `what`, and have the
+ * code `code`.
+ */
 export function compactForm<const F extends Fields, C extends string>(
   what: string,
   code: C,

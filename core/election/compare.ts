@@ -29,7 +29,7 @@ export function compareArchives(
   let [was, is] = next()
   while (was !== undefined && was.name === is?.name) [was, is] = next()
   const lost = was === undefined ? [] : [was, ...before]
-  // Also if the earlier archive has ended, because the rest of the later one must be valid.
+  // Read the rest of the later archive even if the earlier one has ended, because it must be valid too.
   const found = is === undefined ? [] : [is, ...after]
   const [fault] = faults
   if (fault !== undefined) return { ok: false, error: fault }
@@ -57,7 +57,7 @@ function* partsOf(
   const fail = (what: string): void => {
     faults.push(refuse('archive-malformed', `${which}: ${what}`).error)
   }
-  /** The payloads of trustees since the last event, by their hashes. */
+  /** The trustees' payloads since the last event, by hash. */
   const payloads = new Map<string, OwnedPayload>()
   for (const part of archiveParts(archive instanceof Uint8Array ? sourceOf(archive) : archive)) {
     if (!part.ok) return void fail(part.error.detail)
@@ -129,8 +129,7 @@ function differences(earlier: readonly Part[], later: readonly Part[]): readonly
     return `${describe(was)} is no longer in its place${where}`
   })
   const lines = [...lost, ...put, ...moved]
-  // The files and their order are the same, but the events differ: their heights or parents do not follow
-  // from the board.
+  // If no file is missing or moved, an event must have a wrong height or parent.
   return lines.length > 0 ? lines : [`${describe(before[0]!.part)} has other content`]
 }
 
@@ -165,8 +164,8 @@ function shortened(lines: readonly string[]): readonly string[] {
 }
 
 /**
- * Indexes of a smallest set of numbers whose removal leaves the others in increasing order (Schensted 1961).
- * All numbers must be different.
+ * Finds the indexes of a smallest set of numbers whose removal leaves the others in increasing order
+ * (Schensted 1961). All numbers must be different.
  */
 function outOfOrder(numbers: readonly number[]): readonly number[] {
   /** For each length, the index of the smallest number that ends an increasing subsequence of that length. */

@@ -53,7 +53,9 @@ export function createBallot(
   return created.ok ? ok(created.value.ballot) : created
 }
 
-/** Creates the same ballot from the same random bytes, with its accelerator. */
+/**
+ * Like {@link createBallot}, but also returns the accelerator. The same random bytes give the same ballot.
+ */
 export function createAcceleratedBallot(
   election: Election,
   secret: bigint,
@@ -170,7 +172,7 @@ export function encryptAnswer(
   }
 }
 
-/** The eighths of alpha and beta. */
+/** Returns the sums that give the eighths of a ciphertext's alpha and beta. */
 export function encryptionOf(key: Point, { randomness, plaintext }: Secret): readonly [SecretSum, SecretSum] {
   return [
     [[GENERATOR, eighthOf(randomness)]],
@@ -181,7 +183,7 @@ export function encryptionOf(key: Point, { randomness, plaintext }: Secret): rea
   ]
 }
 
-/** What the sum of some ciphertexts encrypts. */
+/** Returns the plaintext and randomness of a sum of ciphertexts. */
 export function sumOfSecrets(secrets: readonly Secret[]): Secret {
   return {
     randomness: modOrder(secrets.reduce((sum, { randomness }) => sum + randomness, 0n)),

@@ -19,7 +19,7 @@ const RADIX = BigInt(BASE58.length)
 /** Bytes below this limit give every character with the same probability. Others are drawn again. */
 const FAIR_BYTES = 256 - (256 % BASE58.length)
 
-/** The last `length` digits of a number, the highest one first. */
+/** Returns the last `length` digits of a number, the highest one first. */
 export function base58Digits(number: bigint, length: number): string {
   let text = ''
   for (let rest = number; text.length < length; rest /= RADIX) text = BASE58[Number(rest % RADIX)]! + text
@@ -48,8 +48,8 @@ export function isCredential(text: string): boolean {
 }
 
 /**
- * The secret exponent of a private credential: 512 bits of SHA-256 modulo q. Asserts that the credential has
- * the right form.
+ * Derives the secret exponent of a private credential: 512 bits of SHA-256 modulo q. Asserts that the
+ * credential has the right form.
  */
 export function credentialSecret(uuid: string, credential: string): bigint {
   assert(isCredential(credential), 'a secret is derived from a credential of the right form')
@@ -61,7 +61,7 @@ export function publicCredential(secret: bigint): Uint8Array {
   return publicCredentials([secret])
 }
 
-/** Many public credentials, one after the other. This is faster than one by one. */
+/** Computes many public credentials at once, which is faster than one by one. Returns them concatenated. */
 export function publicCredentials(secrets: readonly bigint[]): Uint8Array {
   return encodePoints(multiplySecrets(secrets.map((secret) => [[GENERATOR, secret]])))
 }
@@ -71,7 +71,7 @@ export function publicCredentials(secrets: readonly bigint[]): Uint8Array {
  * Japanese keyboard produces for a hyphen.
  */
 const IGNORED = /[\p{Z}\p{P}\p{C}\p{S}\u30fc]/gu
-/** For characters that never occur in a credential: the characters that the voter may have misread. */
+/** For each character that no credential contains: the characters that the voter may have mistaken for it. */
 const LOOKS_LIKE: Readonly<Record<string, string>> = { 0: 'o, D or Q', I: '1 or i', l: '1, i or L' }
 
 /**

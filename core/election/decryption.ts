@@ -25,7 +25,7 @@ import { MAX_CHOICES, MAX_DECRYPTION_JSON, MAX_QUESTIONS } from './limits.ts'
 import { proveSamePowers } from './schnorr.ts'
 import type { Election, EncryptedTally, PartialDecryption, Place } from './types.ts'
 
-/** What the proofs of a decryption are bound to. */
+/** The part of an election to which the proofs of a decryption are bound. */
 type Decrypted = Pick<Election, 'fingerprint'>
 
 export type DecryptionRefusal = Refusal<
@@ -57,7 +57,7 @@ export function createPartialDecryption(
   const alphas = tally.ciphertexts.flatMap((row) => row.map(({ alpha }) => alpha))
   const factors = multiplySecrets(alphas.map((alpha) => [[alpha, privateKey]]))
   const proofs = proveSamePowers(privateKey, alphas, text, random)
-  /** The elements of a list in the rows of the tally. */
+  /** Splits a flat list into the rows of the tally. */
   const inRows = <T>(list: readonly T[]): readonly (readonly T[])[] => {
     let at = 0
     return tally.ciphertexts.map((row) => row.map(() => list[at++]!))
@@ -65,7 +65,7 @@ export function createPartialDecryption(
   return { factors: inRows(factors.map(encodePoint)), proofs: inRows(proofs) }
 }
 
-/** The text before the commitments in the hash of each proof. */
+/** Returns the text before the commitments in the hash of each proof. */
 function decryptionText({ fingerprint }: Decrypted, key: Point): string {
   return `decrypt|${fingerprint}|${pointToHex(key)}|`
 }
@@ -80,16 +80,17 @@ export function verifyPartialDecryption(
   return first === undefined ? ok(undefined) : { ok: false, error: first }
 }
 
-/** The encoded alphas of a tally, one after the other. All proofs of all trustees need them. */
+/** Encodes the alphas of a tally. Cached, because every trustee's proofs need them. */
 export const encodedAlphas: (tally: EncryptedTally) => Uint8Array = remembered((tally: EncryptedTally) =>
   encodePoints(tally.ciphertexts.flatMap((row) => row.map(({ alpha }) => alpha))),
 )
 
-/** Ciphertexts whose proofs are verified together, because they share an inversion. */
+/** Number of ciphertexts whose proofs are verified together, because they share an inversion. */
 const VERIFIED_AT_ONCE = 256
 
 /**
- * Yields every fault of a partial decryption, in order. It does little more work than the caller asks for.
+ * Yields every fault of a partial decryption, in order. It verifies lazily, so a caller that stops early
+ * saves the rest.
  */
 export function* decryptionProblems(
   election: Decrypted,

@@ -48,7 +48,8 @@ export function draftDisjunction(
   random: Random,
 ): DraftedDisjunction {
   const branches = witnesses.map(({ plaintext, value }, index) => {
-    // Uniform in both kinds of branch: w in the true one, response + r challenge in a simulated one.
+    // The exponent is uniform in both kinds of branch: it is w in the true one, and response + r challenge in
+    // a simulated one.
     const exponent = randomScalar(random)
     const drawn = randomScalar(random)
     const challenge = index === truth ? 0n : drawn

@@ -14,12 +14,12 @@ import { type BallotPlan, ballotPlan, isRecord } from './batch-plan.ts'
 import type { Ballot, Election } from './types.ts'
 
 /**
- * A scalar whose highest byte is below that of the order is reduced. Fewer than one in 2^120 reduced scalars
- * have a higher one.
+ * The highest byte of the order. A scalar with a lower highest byte is reduced, as are all but one in 2^120
+ * reduced scalars.
  */
 const ORDER_TOP = Number(ORDER >> 248n)
 const TOP_AT = 31
-/** The credential that is being searched for. A new array for each would take as long as the search. */
+/** Buffer for the credential in a search. Allocating one for each search would take as long as the search. */
 const SOUGHT: Uint8Array = new Uint8Array(POINT_BYTES)
 
 export class EncodedBallot implements Ballot {
@@ -38,9 +38,9 @@ export class EncodedBallot implements Ballot {
   }
 
   /**
-   * The ballot whose compact form begins at `at` and ends with the bytes, which must not change afterwards.
-   * Undefined unless it certainly has the form of its election's ballots; `decodeAnyBallot` then decides.
-   * Never throws.
+   * Wraps the compact form in `bytes` from `at` to the end; the bytes must not change afterwards. Returns
+   * undefined unless they clearly have the form of their election's ballots; the caller then uses
+   * `decodeAnyBallot`. Never throws.
    */
   static read(
     bytes: Uint8Array,
@@ -78,13 +78,13 @@ export class EncodedBallot implements Ballot {
     return this.#whole().signature
   }
 
-  /** The hash of the ballot's JSON, which is written directly from the bytes. */
+  /** Computes the hash of the ballot's JSON, which it writes directly from the bytes. */
   id(): Uint8Array {
     this.#id ??= arithmetic().hashText(ballotPlan(this.#election), this.#bytes.subarray(this.#at))
     return this.#id
   }
 
-  /** Alpha and beta of all choices, one after the other. Callers must not change them. */
+  /** Returns alpha and beta of all choices, concatenated. Callers must not change them. */
   choicePoints(): Uint8Array {
     const { choices } = ballotPlan(this.#election)
     const first = this.#at + choices[0]!.at
@@ -98,7 +98,8 @@ export class EncodedBallot implements Ballot {
   }
 
   /**
-   * The parts of an accelerator for {@link choicePoints}, unchecked; undefined if it has the wrong length.
+   * Returns the parts of an accelerator for {@link choicePoints}, unchecked; undefined if it has the wrong
+   * length.
    */
   choiceEighths(accelerator: Uint8Array): Uint8Array | undefined {
     const { choices, points } = ballotPlan(this.#election)
@@ -110,10 +111,7 @@ export class EncodedBallot implements Ballot {
       : concatAll(choices.map(({ place }) => eighthsIn(accelerator, place, place)))
   }
 
-  /**
-   * Returns what `find` returns for this roll and the credential. Remembers it, because a search in a long
-   * roll waits for the memory.
-   */
+  /** Finds the voter's place on a roll with `find`. Caches it, because searching a long roll is slow. */
   placeOn<R extends object>(
     roll: R,
     find: (roll: R, credential: Uint8Array) => number | undefined,
@@ -132,7 +130,7 @@ export class EncodedBallot implements Ballot {
   }
 }
 
-/** The part of an accelerator for the choices from one place to another. */
+/** Returns the part of an accelerator for the choices whose alphas are at the places `from` to `to`. */
 function eighthsIn(accelerator: Uint8Array, from: number, to: number): Uint8Array {
   return accelerator.subarray(from * COORDINATES_BYTES, (to + 2) * COORDINATES_BYTES)
 }

@@ -3,7 +3,7 @@
  * ever has the private part.
  *
  * The device adds a proof that it knows the private part (Schnorr, as in specification 4.5), which covers the
- * election and the voter's name. So nobody can enrol with a copied public credential. Belenios has no such
+ * election and the voter's name. So a copied public credential cannot be enrolled. Belenios has no such
  * step, but the resulting roll is an ordinary one.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
@@ -63,8 +63,8 @@ export function verifyEnrolment(
 const NEUTRAL = /* @__PURE__ */ encodePoint(IDENTITY)
 
 /**
- * Unambiguous, because only the name may contain any character, and only the commitment, whose length is
- * fixed, follows it.
+ * Builds the hashed text. It is unambiguous, because only the name may contain any character, and only the
+ * commitment, whose length is fixed, follows it.
  */
 function enrolmentText(uuid: string, name: string, credential: Uint8Array): (commitment: string) => string {
   const prefix = `psephos/enrolment/1|Ed25519|${uuid}|${toHex(credential)}|${name}|`

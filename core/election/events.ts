@@ -45,7 +45,7 @@ export interface Setup {
  * decryption's data file.
  */
 export interface OwnedPayload {
-  /** Counts all trustees of all items in order, from 1. */
+  /** The trustee's number, from 1, counted over all items in order. */
   readonly owner: number
   readonly payload: Uint8Array
 }
@@ -97,7 +97,7 @@ export function hasPayload(type: EventType): boolean {
   return type !== 'EndBallots' && type !== 'EndShuffles'
 }
 
-/** SHA-256 of a payload's JSON, which names its data file. */
+/** Computes the SHA-256 of a payload's JSON, which names its data file. */
 export function payloadHash(json: string): Uint8Array {
   return sha256(json)
 }
@@ -132,7 +132,7 @@ export function nextEvent(
   return { json, head: { hash: sha256(json), height } }
 }
 
-/** The head of a board after an event for each of these ballots, whose ids are hexadecimal. */
+/** Computes the head of a board after one event for each of these ballots. The ids are hexadecimal. */
 export function headAfterBallots(parent: BoardHead, ids: readonly string[]): BoardHead {
   assert(parent.height + ids.length <= MAX_ARCHIVE_FILES, 'a board has its limit')
   let [hash, height] = [toHex(parent.hash), parent.height]
@@ -140,17 +140,14 @@ export function headAfterBallots(parent: BoardHead, ids: readonly string[]): Boa
   return { hash: fromHex(hash)!, height }
 }
 
-/**
- * The same as `eventShape.write`, which takes longer than hashing the text. A board has an event for each
- * ballot.
- */
+/** Writes the same text as `eventShape.write`, but faster, because a board has an event for each ballot. */
 function eventText(parent: string | undefined, height: number, type: EventType, payload?: string): string {
   const before = parent === undefined ? '' : `"parent":"${parent}",`
   const after = payload === undefined ? '' : `,"payload":"${payload}"`
   return `{${before}"height":${height},"type":"${type}"${after}}`
 }
 
-/** Reads the event that a board has after `parent`. Every other event is refused. */
+/** Parses the event that follows `parent` on a board. Refuses any event that cannot follow it. */
 export function followingEvent(
   parent: BoardHead | undefined,
   json: string,

@@ -43,11 +43,11 @@ const WEIGHT_DIGITS = 32
 type Decrypted = Pick<Election, 'fingerprint'>
 type Factors = PartialDecryption['factors']
 
-/** All that a proof is about. The points are encoded, one after the other. */
+/** The statement that a proof is about. The points are encoded and concatenated. */
 interface Statement {
   readonly alphas: Uint8Array
   readonly factors: Uint8Array
-  /** In hexadecimal digits. */
+  /** The hash that fixes the key, the alphas and the factors, in hexadecimal. */
   readonly digest: string
 }
 
@@ -73,8 +73,8 @@ export function proveFactors(
 }
 
 /**
- * Verifies that every factor is the same power of its alpha as `publicKey` is of g. Takes any factors and any
- * proof.
+ * Verifies that every factor is the same power of its alpha as `publicKey` is of g. Accepts untrusted factors
+ * and proofs.
  */
 export function verifyFactors(
   election: Decrypted,
@@ -90,8 +90,8 @@ export function verifyFactors(
 }
 
 /**
- * Does the same in half the time for factors that are known to be in the subgroup, because
- * `verifyPartialDecryption` has accepted them.
+ * Like {@link verifyFactors}, but skips the subgroup checks, which halves the time. `verifyPartialDecryption`
+ * must have accepted the factors.
  */
 export function verifyCheckedFactors(
   election: Decrypted,

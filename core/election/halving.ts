@@ -17,10 +17,7 @@ export function findWrong<T>(
 ): readonly Found[] {
   const found: Found[] = items.map(() => 'unknown')
   let left = passes * items.length
-  /**
-   * Whether all of from..to-1 are right. If one of them is already known to be wrong, the search skips the
-   * test of the whole group.
-   */
+  /** Returns whether all of from..to-1 are right. With `isOneWrong`, it skips the test of the whole group. */
   const search = (from: number, to: number, isOneWrong: boolean): boolean => {
     if (!isOneWrong) {
       left -= to - from

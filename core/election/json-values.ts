@@ -83,14 +83,14 @@ export const pointShape: Shape<Point> = shapeOf({
 export const proofShape: Shape<Proof> = objectShape({ challenge: scalarShape, response: scalarShape })
 
 /**
- * The official tool prints numbers from here on as strings (releases 2.5 to 3.3, found by running it). It is
- * the range of integers on its smallest platform.
+ * The smallest number that the official tool prints as a string (releases 2.5 to 3.3, found by running it).
+ * It is the limit of integers on its smallest platform.
  */
 const FIRST_AS_STRING = 2n ** 30n
 
 /**
- * A "small integer" of the specification (4.2, 4.18, 4.21): a JSON number below 2^30, a decimal string from
- * there on.
+ * Builds the shape of a "small integer" of the specification (4.2, 4.18, 4.21): a JSON number below 2^30, a
+ * decimal string from there on.
  */
 export function naturalShape(max: bigint): Shape<bigint> {
   return leafShape(

@@ -16,14 +16,14 @@ import { ok, type Refusal, type Result, refuse } from '../base/index.ts'
 export interface Cursor {
   readonly text: string
   at: number
-  /** The first fault: its place, and what a right text has there. */
+  /** The first fault: its place, and the text that was expected there. */
   fault?: { path: string; readonly expected: string }
 }
 
 export interface Shape<T> {
   /**
-   * Reads the value whose {@link write} begins at the cursor, and moves the cursor to its end. If there is
-   * none, returns undefined and notes the fault.
+   * Reads a value in its canonical form at the cursor, and moves the cursor past it. On failure, returns
+   * undefined and notes the fault.
    */
   scan(cursor: Cursor): T | undefined
   write(value: T): string
@@ -35,7 +35,7 @@ export interface Shape<T> {
   arrange(json: unknown): unknown
 }
 
-/** Completes a shape by its way through parsed JSON, which programs use and psephos itself does not. */
+/** Builds a shape from `scan` and `write`, and adds `read` for JSON that is already parsed. */
 export function shapeOf<T>({
   scan,
   write,
@@ -65,7 +65,7 @@ export interface Field<T, IsOptional extends boolean> {
   readonly key: string | undefined
 }
 
-/** Another form of a field that may be absent. */
+/** Another way to declare a field that may be absent. */
 interface OptionalField<T> {
   readonly optional: Shape<T>
 }
@@ -133,7 +133,7 @@ export function noteFault(cursor: Cursor, expected: string): undefined {
   cursor.fault ??= { path: '', expected }
 }
 
-/** Reads a part of a value. A fault in it gets the name of the part. */
+/** Reads a part of a value, and adds the part's name to the path of a fault. */
 export function scanPart<T>(shape: Shape<T>, cursor: Cursor, name: string | number): T | undefined {
   const value = shape.scan(cursor)
   if (value === undefined && cursor.fault !== undefined)
@@ -149,8 +149,8 @@ export function skip(cursor: Cursor, expected: string): boolean {
 }
 
 /**
- * The shape of a string, number or boolean. `read` returns undefined for a JSON value that is not as
- * `expected` says.
+ * Builds the shape of a string, number or boolean. `read` returns undefined for a wrong value, and `expected`
+ * describes a right one.
  */
 export function leafShape<T>(
   expected: string,
@@ -169,7 +169,7 @@ export function leafShape<T>(
   return shapeOf({ scan, write })
 }
 
-/** The end of the string, number or word that begins at the cursor. */
+/** Finds the end of the string, number or word that begins at the cursor. */
 export function endOfLeaf({ text, at }: Cursor): number {
   let end = at + 1
   if (text.charCodeAt(at) !== QUOTE) {
@@ -181,7 +181,9 @@ export function endOfLeaf({ text, at }: Cursor): number {
   return end + 1
 }
 
-/** A string of at most `maxLength` UTF-16 units that matches the pattern, if there is one. */
+/**
+ * Builds the shape of a string of at most `maxLength` UTF-16 units that matches the pattern, if there is one.
+ */
 export function textShape(maxLength: number, pattern?: RegExp): Shape<string> {
   const isRight = (text: string): boolean =>
     text.length <= maxLength && isWellFormed(text) && (pattern?.test(text) ?? true)
@@ -201,7 +203,7 @@ export function literalShape<const L extends string | number>(literal: L): Shape
   )
 }
 
-/** A JSON number that is an integer in min..max (at most 2^53 - 1). */
+/** Builds the shape of a JSON integer in min..max (at most 2^53 - 1). */
 export function integerShape(min: number, max: number): Shape<number> {
   return leafShape(
     `an integer in ${min}..${max}`,
@@ -258,7 +260,7 @@ export function named<T>(key: string, shape: Shape<T>): Field<T, false> {
   return { shape, isOptional: false, key }
 }
 
-/** A field that may be absent; `null` is not absence. */
+/** Declares a field that may be absent. `null` does not count as absent. */
 export function optional<T>(shape: Shape<T>, key?: string): Field<T, true> {
   return { shape, isOptional: true, key }
 }
@@ -309,14 +311,14 @@ export function objectShape<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
   })
 }
 
-/** The fields that are not among the known ones. They stand last, where reading refuses them. */
+/** Returns the unknown fields of an object. They are put last, so that `scan` refuses them. */
 function unknownIn(given: object, known: readonly { readonly key: string }[]): object {
   return Object.fromEntries(Object.entries(given).filter(([name]) => !known.some(({ key }) => key === name)))
 }
 
 /**
- * A shape whose values have another form in the program. `to` returns undefined for a value that is not as
- * `expected` says.
+ * Builds a shape whose values have another form in the program. `to` returns undefined for a wrong value, and
+ * `expected` describes a right one.
  */
 export function mappedShape<J, T>(
   shape: Shape<J>,
@@ -334,7 +336,7 @@ export function mappedShape<J, T>(
   })
 }
 
-/** `["Tag", value]`: the first element selects the shape of the second one. */
+/** Builds the shape `["Tag", value]`, in which the tag selects the shape of the value. */
 export function taggedShape<F extends Readonly<Record<string, Shape<unknown>>>>(
   tags: F,
 ): Shape<{ readonly [K in keyof F & string]: readonly [K, Shaped<F[K]>] }[keyof F & string]> {

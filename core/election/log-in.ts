@@ -1,5 +1,5 @@
 /**
- * Enrolment with a log-in: one log-in at an identity provider (OpenID Connect) stands for the tickets of one
+ * Enrolment with a log-in: one log-in at an identity provider (OpenID Connect) authorises the tickets of one
  * voter.
  *
  * A ticket is a public credential for a named roll: that of the election itself, or of an exchange
@@ -18,10 +18,10 @@ export interface Ticket {
 }
 
 export const SALT_BYTES = 32
-/** Tickets of one log-in: for each weight, one for the exchange and one for its reserve. */
+/** Maximum tickets of one log-in: for each weight, one for the exchange and one for its reserve. */
 export const MAX_TICKETS = 64
 
-/** The nonce of a log-in that stands for these tickets: 64 hexadecimal digits. */
+/** Computes the nonce that binds a log-in to these tickets: 64 hexadecimal digits. */
 export function logInNonce(networkId: Uint8Array, tickets: readonly Ticket[], salt: Uint8Array): string {
   assert(salt.length === SALT_BYTES, 'the salt of a log-in has 32 bytes')
   const named = tickets.map(({ election, credential }) => `${election}:${toHex(credential)}`)

@@ -1,6 +1,6 @@
 /**
- * Says where a ballot differs from the one that its opening gives (`opening.ts`): the first ciphertext or
- * proof that is another one.
+ * Finds the first ciphertext or proof in which a ballot differs from the one that its opening gives
+ * (`opening.ts`).
  */
 import { equalBytes, toHex } from '../base/index.ts'
 import { decodePoint, encodePoint, GENERATOR, type Point } from '../crypto/index.ts'
@@ -17,7 +17,9 @@ import type { EncodedCiphertext, Proof } from './types.ts'
 
 type Answers = Pick<AnyBallot, 'answers'>
 
-/** The first difference. `answers` is what the second ballot encrypts. The ballots differ in something. */
+/**
+ * Describes the first difference between two ballots that are known to differ. `again` encrypts `answers`.
+ */
 export function ballotDifference(
   ballot: Answers,
   again: Answers,
@@ -76,7 +78,7 @@ function numbersDifference(
 }
 
 /**
- * The difference of the plaintexts of two ciphertexts with the same randomness; undefined if a point is
+ * Subtracts the plaintexts of two ciphertexts with the same randomness; undefined if a point is
  * invalid.
  */
 function shiftOf(given: EncodedCiphertext, right: EncodedCiphertext): Point | undefined {
@@ -84,7 +86,7 @@ function shiftOf(given: EncodedCiphertext, right: EncodedCiphertext): Point | un
   return shown.ok && expected.ok ? shown.value.subtract(expected.value) : undefined
 }
 
-/** The proofs of an answer in order, each with its name. */
+/** Lists the proofs of an answer in order, each with its name. */
 function proofsIn(answer: AnyAnswer): readonly (readonly [name: string, text: string])[] {
   const text = (proofs: readonly Proof[]): string =>
     proofs.map(({ challenge, response }) => `${challenge},${response}`).join()

@@ -2,7 +2,8 @@
  * Opened ballots (Benaloh, Simple verifiable elections, 2006; T39), by which a voter detects a device that
  * encrypts other answers than it shows. The device commits to a ballot before it learns whether the voter
  * casts or opens it. To open it, the device reveals all random bytes of the encryption, so that any other
- * device can repeat it. Those of the signature are never kept, because they would reveal the credential.
+ * device can repeat it. The random bytes of the signature are never kept, because they would reveal the
+ * credential.
  */
 import { assert, concatAll, equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import type { Random } from '../crypto/index.ts'
@@ -37,14 +38,14 @@ export interface Opening {
 
 export const DRAW_BYTES = 64
 
-/** Number of random bytes needed to encrypt a ballot. It does not depend on the answers. */
+/** Returns the number of random bytes needed to encrypt a ballot. It does not depend on the answers. */
 export function encryptionBytes(questions: readonly AnyQuestion[]): number {
   return DRAW_BYTES * questions.reduce((sum, question) => sum + drawsFor(question), 0)
 }
 
 /**
- * One scalar for each ciphertext, two for each branch of a proof, three for the proof that a candidate is
- * chosen, and one for that of knowledge.
+ * Counts the random scalars for an answer: one for each ciphertext, two for each branch of a proof, three for
+ * the proof that a candidate is chosen, and one for a proof of knowledge.
  */
 function drawsFor(question: AnyQuestion): number {
   if (isNumbers(question)) return 2

@@ -3,9 +3,8 @@
  * polling station, and registrars strike the credential off.
  *
  * The code has the public credential and a proof that its maker knows the private one (Schnorr, as in
- * specification 4.5). The proof covers the election and the polling station. So nobody can give up the
- * credential of somebody else, and a code that one station has seen is of no use at another one. Belenios has
- * no such codes.
+ * specification 4.5). The proof covers the election and the polling station. So only its owner can give up a
+ * credential, and a code that one station has seen is of no use at another one. Belenios has no such codes.
  */
 import {
   equalBytes,
@@ -36,8 +35,8 @@ const PREFIX = 'psephos:paper/1/'
 const PROOF_BYTES = 64
 
 /**
- * Makes the code with which the owner of a private credential, which must have the right form, gives it up at
- * a polling station.
+ * Makes the code by which a voter gives up a credential at a polling station. The private credential must be
+ * well-formed.
  */
 export function createPaperCode(
   uuid: string,
@@ -70,25 +69,22 @@ export function verifyPaperCode(
 const NEUTRAL = encodePoint(IDENTITY)
 
 /**
- * Unambiguous, because only the station may contain any character, and only the commitment, whose length is
- * fixed, follows it.
+ * Builds the hashed text. It is unambiguous, because only the station may contain any character, and only the
+ * commitment, whose length is fixed, follows it.
  */
 function codeText(uuid: string, station: string, credential: Uint8Array): (commitment: string) => string {
   const prefix = `psephos/paper/1|Ed25519|${uuid}|${toHex(credential)}|${plainStation(station)}|`
   return (commitment) => prefix + commitment
 }
 
-/**
- * The name of a polling station without what people write in different ways: capital letters, blanks, and
- * full-width characters.
- */
+/** Normalises the name of a polling station: case, spaces and full-width characters. */
 export function plainStation(name: string): string {
   return name.normalize('NFKC').toLowerCase().trim().replace(/\s+/g, ' ')
 }
 
 /**
- * The code as text, for a QR code: `psephos:paper/1/UUID/CREDENTIAL/PROOF`, the last two in base64url without
- * padding (RFC 4648, section 5).
+ * Writes the code as text, for a QR code: `psephos:paper/1/UUID/CREDENTIAL/PROOF`, the last two in base64url
+ * without padding (RFC 4648, section 5).
  */
 export function paperCodeText({ election, credential, proof }: PaperCode): string {
   return `${PREFIX}${election}/${toBase64Url(credential)}/${toBase64Url(proof)}`

@@ -69,7 +69,7 @@ export function parseQuestions(json: unknown): Result<readonly Question[], Quest
   return written.ok ? checkQuestions(written.value.questions) : written
 }
 
-/** The question with its fields in the order of the specification, and unknown ones last. */
+/** Puts a question's fields in the order of the specification, with unknown ones last. */
 function inOrder(question: unknown): unknown {
   if (typeof question !== 'object' || question === null || Array.isArray(question)) return question
   const fields = Object.entries(question)
@@ -87,8 +87,8 @@ export function writtenQuestion(question: Question): WrittenQuestion {
 }
 
 /**
- * Number of choices whose votes are added up: one for each answer, and one more if blank is allowed; for
- * lists, each list and each candidate. None for numbers, which stay apart.
+ * Counts the choices whose votes are added up: one for each answer, and one more if blank is allowed; for
+ * lists, each list and each candidate. Zero for numbers, which are not added up.
  */
 export function choiceCount(question: AnyQuestion): number {
   if (isNumbers(question)) return 0
@@ -97,8 +97,8 @@ export function choiceCount(question: AnyQuestion): number {
 }
 
 /**
- * The names of the choices whose votes are added up, as in a result: first the blank vote, if it is allowed;
- * for lists, each list followed by its candidates. None for numbers.
+ * Returns the names of the choices whose votes are added up, as in a result: first the blank vote, if it is
+ * allowed; for lists, each list followed by its candidates. None for numbers.
  */
 export function choiceNames(question: AnyQuestion, blank: string): readonly string[] {
   if (isNumbers(question)) return []
@@ -144,8 +144,8 @@ export function questionOf({ answers, blank = false, min, max, question }: Writt
 }
 
 /**
- * The size of an answer in choices. A maximum above the number of answers makes the overall proof longer, so
- * it counts like more choices.
+ * Returns the size of an answer in choices. A maximum above the number of answers makes the overall proof
+ * longer, so it counts like more choices.
  */
 export function choiceCost(question: Question): number {
   return choiceCount(question) + Math.max(0, question.max - question.answers.length)

@@ -109,7 +109,7 @@ export function combineDecryptions(
   return ok(tally.ciphertexts.map((row) => row.map(() => points[next++]!)))
 }
 
-/** The Lagrange coefficient at 0 of one number among several (4.21). */
+/** Computes the Lagrange coefficient at 0 of one number among several (4.21). */
 function lagrange(numbers: readonly number[], own: number): bigint {
   let [numerator, denominator] = [1n, 1n]
   for (const other of numbers) {
@@ -120,9 +120,7 @@ function lagrange(numbers: readonly number[], own: number): bigint {
   return modOrder(numerator * invert(denominator, ORDER))
 }
 
-/**
- * The inverse of a nonzero number modulo a prime. For public numbers only, because its time depends on them.
- */
+/** Inverts a nonzero number modulo a prime. For public numbers only, because its time depends on them. */
 export function invert(value: bigint, modulus: bigint): bigint {
   let [a, b, u, v] = [((value % modulus) + modulus) % modulus, modulus, 1n, 0n]
   while (a !== 0n) {

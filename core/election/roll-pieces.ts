@@ -29,11 +29,11 @@ export interface FlatRoll {
   readonly weights: Float64Array
 }
 
-/** Voters of a piece. All pieces except the last one have as many. */
+/** Number of voters in each piece except the last. */
 export const PIECE_VOTERS = 8192
 const DIGITS: number = 2 * POINT_BYTES
 const MAX_WEIGHT_DIGITS = 13
-/** A comma, two quotes, the credential, a comma and the weight. */
+/** Maximum length of a line: a comma, two quotes, the credential, a comma and the weight. */
 const MAX_LINE: number = 4 + DIGITS + MAX_WEIGHT_DIGITS
 const [OPENING, CLOSING, COMMA, ZERO] = [0x5b, 0x5d, 0x2c, 0x30]
 
@@ -66,10 +66,7 @@ export function* rollPieces(
   }
 }
 
-/**
- * Reads the lines of a piece, of which there are fewer if the list ends. `before` is the number of lines
- * before it.
- */
+/** Reads the lines of one piece, or fewer if the list ends. `before` is the number of earlier lines. */
 function readLines(
   text: Uint8Array,
   before: number,
@@ -112,7 +109,7 @@ function readLines(
   return ok({ piece, length: at })
 }
 
-/** Reads the hexadecimal digits of a point. Returns false if other characters are there. */
+/** Decodes the hexadecimal digits of a point into `bytes`. Returns false if there is any other character. */
 export function readHex(digits: Uint8Array, at: number, bytes: Uint8Array, to: number): boolean {
   for (let i = 0; i < POINT_BYTES; i++) {
     const high = hexDigit(digits[at + 2 * i]!)

@@ -3,9 +3,9 @@
  *
  * The specification says "sorted" but not how. The official tool sorts the encoded points as little-endian
  * numbers (by their last digits first), and so does this module. Stricter than the specification: weights
- * have no leading zeros and are on every line or on none, no credential is the neutral element (everybody
- * knows its secret), and none appears twice. Weights are at least 1. The official server also accepts 0, so
- * archives of other servers are read with `leastWeight` 0.
+ * have no leading zeros and are on every line or on none, no credential is the neutral element (its secret is
+ * 0), and none appears twice. Weights are at least 1. The official server also accepts 0, so archives of
+ * other servers are read with `leastWeight` 0.
  */
 import { assert, equalBytes, ok, type Result, refuse, toHex, utf8 } from '../base/index.ts'
 import { encodePoint, IDENTITY, POINT_BYTES, pointRefusals } from '../crypto/index.ts'
@@ -17,7 +17,8 @@ import type { RollEntry } from './types.ts'
 const NEUTRAL = /* @__PURE__ */ encodePoint(IDENTITY)
 
 /**
- * The sorted list. With `weighted`, every line has a weight; otherwise none has, and all weights must be 1.
+ * Writes a roll as a sorted list. With `weighted`, every line has a weight; otherwise none has, and all
+ * weights must be 1.
  */
 export function publicCredentialsJson(entries: readonly RollEntry[], weighted: boolean): string {
   assert(weighted || entries.every(({ weight }) => weight === 1n), 'a roll without weights has weights of 1')
@@ -68,7 +69,7 @@ export function weightRefusal(totalWeight: bigint): Result<never, RollRefusal> |
     : undefined
 }
 
-/** The place of a credential on the roll, or undefined if it is not there. Accepts any bytes. */
+/** Finds the place of a credential on the roll, or undefined if it is not there. Accepts any bytes. */
 export function placeOnRoll({ voters, credentials }: FlatRoll, credential: Uint8Array): number | undefined {
   if (credential.length !== POINT_BYTES) return undefined
   let [low, high] = [0, voters]
@@ -138,8 +139,8 @@ export function credentialsRefusal(
 }
 
 /**
- * Compares two encoded points as little-endian numbers, the order of a roll. Longer arrays have their points
- * at `at` and `bAt`.
+ * Compares two encoded points as little-endian numbers, the order of a roll. The points begin at the offsets
+ * `at` and `bAt`.
  */
 export function compareCredentials(a: Uint8Array, b: Uint8Array, at = 0, bAt = 0): number {
   for (let i = POINT_BYTES - 1; i >= 0; i--) {

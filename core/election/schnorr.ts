@@ -48,7 +48,7 @@ export function proveSamePower(
   return proveSamePowers(secret, [base], text, random)[0]!
 }
 
-/** The same for each of many bases. This is faster than one by one. */
+/** Like {@link proveSamePower}, for many bases at once, which is faster than one by one. */
 export function proveSamePowers(
   secret: bigint,
   bases: readonly Point[],
@@ -79,7 +79,7 @@ export function verifySamePower(
   return hashToScalar(text([commitment(GENERATOR, key), commitment(base, power)])) === challenge
 }
 
-/** The text of `Hpok` (4.5), for proofs of knowledge of a trustee's private key. */
+/** Builds the text of `Hpok` (4.5), for proofs of knowledge of a trustee's private key. */
 export function knowledgeText(key: Point): (commitment: string) => string {
   const prefix = `pok|Ed25519|${pointToHex(key)}|`
   return (commitment) => prefix + commitment

@@ -1,6 +1,6 @@
 /**
- * The seal of a register: one proof that its author knows the secrets of all its credentials, and gives each
- * credential this owner. docs/protocol.md defines its bytes.
+ * The seal of a register: one proof that its author knows the secrets of all its credentials. The proof also
+ * binds each credential to its owner. docs/protocol.md defines its bytes.
  *
  * A digest of all lines gives a weight to each credential, and a Schnorr proof shows the secret of the
  * weighted sum. Without weights, one chosen credential could cancel all others.
@@ -20,7 +20,7 @@ export interface SealedLine {
 export interface SealedRegister {
   readonly uuid: string
   readonly isWeighted: boolean
-  /** What {@link rollDigest} returns for that roll. */
+  /** The {@link rollDigest} of the roll. */
   readonly roll: string
   readonly lines: readonly SealedLine[]
 }

@@ -52,7 +52,7 @@ export function emptyTally(questions: readonly AnyQuestion[]): EncryptedTally {
 export interface WeightedBallot {
   readonly ballot: AnyBallot
   readonly weight: bigint
-  /** Makes the addition faster if it is right, and changes nothing if it is wrong. */
+  /** The ballot's accelerator. A right one speeds up the addition, and a wrong one has no effect. */
   readonly accelerator?: Uint8Array | undefined
 }
 
@@ -97,7 +97,7 @@ function choicePoints({ answers }: AnyBallot, counts: readonly number[]): Uint8A
   return concatAll(rows.flatMap((row) => row.flatMap(({ alpha, beta }) => [alpha, beta])))
 }
 
-/** The places where two tallies differ. A question or choice in only one of them is a difference. */
+/** Finds the places where two tallies differ. A question or choice in only one of them is a difference. */
 export function differingCiphertexts(
   { ciphertexts: a }: EncryptedTally,
   { ciphertexts: b }: EncryptedTally,

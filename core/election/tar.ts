@@ -79,13 +79,13 @@ export interface ByteSource {
   read(at: number, length: number): Uint8Array
 }
 
-/** A source for bytes in memory. It returns views, not copies. */
+/** Wraps bytes in memory as a source, which returns views instead of copies. */
 export function sourceOf(bytes: Uint8Array): ByteSource {
   return { length: bytes.length, read: (at, length) => bytes.subarray(at, at + length) }
 }
 
 /**
- * A source that reads at least `aheadBytes` at once, because most readers go on from where they are. `read`
+ * Makes a source that reads at least `aheadBytes` at once, because most readers read sequentially. `read`
  * reads exactly the bytes that it is asked for. The caller may keep the returned bytes, because they are
  * never overwritten.
  */
@@ -167,8 +167,8 @@ export async function* arrivingTarFiles(
 const EMPTY: Result<never, Refused> = refuse('archive-malformed', 'empty')
 
 /**
- * Number of bytes that are needed to read or refuse the file at the front. For a refused header, the header
- * suffices.
+ * Returns how many bytes are needed to read or refuse the first file. A bad header is refused without its
+ * content.
  */
 function neededBytes(bytes: Uint8Array, limits: TarLimits): number {
   const size = (bytes.length < BLOCK ? undefined : readHeader(bytes.subarray(0, BLOCK)))?.size ?? 0
@@ -180,8 +180,8 @@ function endOf({ at, content }: DatedFile): number {
 }
 
 /**
- * Returns a function that reads the files of a tar in order, each with its header at `at` in a source that
- * begins at `start` in the tar.
+ * Returns a function that reads the files of a tar in order. `at` is the header's offset in `source`, and
+ * `start` the offset of `source` in the tar.
  */
 function createReader(
   limits: TarLimits,

@@ -17,8 +17,8 @@ import { knowledgeText, verifyKnowledge, verifyMessage } from './schnorr.ts'
 import type { ThresholdParameters } from './types.ts'
 
 /**
- * The sub-key of a Pedersen item: the product of all constant coefficients. Refused if a commitment cannot be
- * read.
+ * Computes the sub-key of a Pedersen item: the product of all constant coefficients. Refused if a commitment
+ * cannot be read.
  */
 export function thresholdKey(parameters: ThresholdParameters): Result<Point, Refusal<'trustees-invalid'>> {
   let key = IDENTITY

@@ -153,14 +153,14 @@ function copiedKeys(trustees: readonly TrusteeKind[]): readonly string[] {
   return problems
 }
 
-/** The election key y: the product of the sub-keys. The trustees must be valid. */
+/** Computes the election key y: the product of the sub-keys. The trustees must be valid. */
 export function electionKey(trustees: readonly TrusteeKind[]): Point {
   return trustees
     .map((item) => (item.kind === 'single' ? item.key.publicKey : unwrap(thresholdKey(item.parameters))))
     .reduce((product, key) => product.add(key), IDENTITY)
 }
 
-/** The trustees' verification keys in the order of their `owner` numbers, which start at 1. */
+/** Returns the trustees' verification keys in the order of their `owner` numbers, which start at 1. */
 export function verificationKeys(trustees: readonly TrusteeKind[]): readonly Point[] {
   return trustees.flatMap((item) =>
     item.kind === 'single'

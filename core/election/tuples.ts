@@ -1,7 +1,7 @@
 /** JSON arrays whose elements have a shape each. */
 import { type Cursor, noteFault, type Shape, scanPart, shapeOf, skip } from './json.ts'
 
-/** An array with one value of each shape, in this order. */
+/** Builds the shape of an array with one value of each shape, in order. */
 export function tupleShape<T extends readonly unknown[]>(
   shapes: {
     readonly [K in keyof T]: Shape<T[K]>

@@ -33,7 +33,7 @@ export interface ElectionParameters {
 export interface Election extends ElectionParameters {
   readonly json: string
   readonly hash: Uint8Array
-  /** phi: `hash` in base64 without padding. */
+  /** The fingerprint phi: `hash` in base64 without padding. */
   readonly fingerprint: string
 }
 
@@ -44,7 +44,7 @@ export interface RollEntry {
   readonly weight: bigint
 }
 
-/** (challenge, response), both in 0..q-1. */
+/** A proof's challenge and response, both in 0..q-1. */
 export interface Proof {
   readonly challenge: bigint
   readonly response: bigint

@@ -29,7 +29,7 @@ export interface SentBallot {
   readonly election: Election
   readonly encoded: Uint8Array
   readonly accelerator?: Uint8Array
-  /** If no accelerator came with the ballot, create one, so that this node can forward it with the ballot. */
+  /** Whether to create an accelerator if none came with the ballot, so that this node can forward it. */
   readonly wantsAccelerator?: boolean
 }
 
@@ -100,8 +100,8 @@ function verifyExactly(sent: readonly SentBallot[]): readonly BallotOutcome['ver
 }
 
 /**
- * `wrong`: the accelerator is missing or not that of a valid ballot. `unknown`: the search for wrong ballots
- * reached its limit.
+ * Verifies ballots by their accelerators alone. `wrong`: the accelerator is missing or not that of a valid
+ * ballot. `unknown`: the search for wrong ballots reached its limit.
  */
 export function verifyAccelerated(
   sent: readonly SentBallot[],

@@ -142,7 +142,7 @@ export function signatureFaults(
   })
 }
 
-/** An answer's ciphertexts, their sum, and the equations of its proofs in order. */
+/** Builds an answer's ciphertexts, their sum, and the equations of its proofs in order. */
 export function ciphertextGroup(question: Question, answer: EncryptedAnswer): CiphertextGroup {
   const { choices } = answer
   const proofs = proofsOfAnswer(answer)

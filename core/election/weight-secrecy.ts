@@ -1,7 +1,7 @@
 /**
  * Estimates how many votes the published totals of a weighted election reveal.
  *
- * The weights, the list of those who voted, and each answer's total are public. With weights 1, 2, 4 and 8,
+ * The weights, the list of voters who voted, and each answer's total are public. With weights 1, 2, 4 and 8,
  * for example, a total of 5 can only consist of the votes of the first and the third voter. The measure is
  * the number of voters whose vote an observer can name with a certainty of 95 percent or more, if every voter
  * chose one of two equally likely answers.
@@ -10,7 +10,8 @@
  * - For larger ones, the votes of each weight, from the smallest up, add uncertainty (bits) and widen the
  *   range of totals (bits, as in a normal distribution). Votes stay readable if the range grows faster. If a
  *   total has 2^D explanations, a vote is the same in all of them with a probability of about exp(-2^(D-1)).
- *   The vote of a voter who is much heavier than the scatter of all lighter ones is readable.
+ *   The vote of a voter who is weighted far above the standard deviation of all lighter voters' total is
+ *   readable.
  *
  * Limits: observers can learn more if the result is lopsided (a unanimous one reveals every vote), if many
  * voters do not vote, if there are more answers or questions, or if they know some votes. The estimate can be
@@ -41,10 +42,10 @@ export interface CoarserWeights {
 
 /** A vote counts as revealed if it is known with this certainty. */
 const CERTAINTY = 0.95
-/** Largest number of ways of voting for the exact count: 18 voters of different weights, in 50 ms. */
+/** Maximum ways of voting for the exact count: 18 voters of different weights, in 50 ms. */
 const MAX_COUNTED = 2 ** 18
 /**
- * An average below this number of readable votes needs no warning. It means that at least one election in two
+ * The average number of readable votes from which a warning is due. Below it, at least every second election
  * reveals no vote.
  */
 const FEW_VOTES = 0.5
@@ -62,8 +63,8 @@ export function weightGroups(weights: readonly bigint[]): readonly WeightGroup[]
 }
 
 /**
- * Number of voters whose votes the totals reveal, averaged over all ways of voting. `groups` must have the
- * form of {@link weightGroups}.
+ * Returns the number of voters whose votes the totals reveal, averaged over all ways of voting. `groups` must
+ * have the form of {@link weightGroups}.
  */
 export function readableVotes(groups: readonly WeightGroup[], maxCounted: number = MAX_COUNTED): number {
   if (groups.length === 0) return 0
@@ -101,7 +102,7 @@ function countedVotes(groups: readonly WeightGroup[], ways: number): number {
   return readable
 }
 
-/** The contribution to the average from these ways of voting, which all lead to the same total. */
+/** Computes the contribution to the average from these ways of voting, which all lead to the same total. */
 function readableOf(groups: readonly WeightGroup[], ways: Uint32Array, chances: Float64Array): number {
   const chance = ways.reduce((sum, way) => sum + chances[way]!, 0)
   let [readable, stride] = [0, 1]
@@ -116,7 +117,7 @@ function readableOf(groups: readonly WeightGroup[], ways: Uint32Array, chances: 
 
 const isKnown = (share: number): boolean => Math.max(share, 1 - share) >= CERTAINTY - 1e-9
 
-/** The probability of each number of votes. It uses logarithms, because 2^-1075 is rounded to 0. */
+/** Computes the probability of each number of votes. It uses logarithms, because 2^-1075 is rounded to 0. */
 function binomials(voters: number): readonly number[] {
   const logarithms = [-voters]
   for (let chosen = 1; chosen <= voters; chosen++)
@@ -126,7 +127,7 @@ function binomials(voters: number): readonly number[] {
 
 // ---- large electorates ---------------------------------------------------------------------------------------------
 
-/** Bits of a normal distribution with this variance over whole numbers. */
+/** Returns the entropy, in bits, of a normal distribution over whole numbers with this variance. */
 const rangeBits = (variance: number): number => Math.max(0, 0.5 * Math.log2(2 * Math.PI * Math.E * variance))
 
 function estimatedVotes(groups: readonly WeightGroup[]): number {
@@ -166,8 +167,8 @@ function gcd(a: number, b: number): number {
 }
 
 /**
- * The probability that a vote with a weight of this many standard deviations is recognised in a normal
- * distribution with the required certainty.
+ * Computes the probability that a vote with a weight of this many standard deviations is recognised in a
+ * normal distribution with the required certainty.
  */
 function outweighing(deviations: number): number {
   const odds = Math.log(CERTAINTY / (1 - CERTAINTY))
@@ -177,7 +178,7 @@ function outweighing(deviations: number): number {
 /** The normal distribution function, approximated by the logistic one (error at most 0.01). */
 const normal = (x: number): number => 1 / (1 + Math.exp(-1.702 * x))
 
-/** The probability that so many of these voters vote alike that their count reveals each vote. */
+/** Computes the probability that so many of these voters vote alike that their count reveals each vote. */
 function nearlyUnanimous(voters: number): number {
   if (voters === 1) return 1
   if (voters > 1000) return 0
@@ -192,8 +193,8 @@ export function isTooReadable(readable: number): boolean {
 }
 
 /**
- * The finest rounding (1, 2 or 5 times a power of ten) that leaves few readable votes. Undefined if none is
- * needed or helps.
+ * Finds the finest rounding (1, 2 or 5 times a power of ten) that leaves few readable votes. Undefined if
+ * none is needed or helps.
  */
 export function coarserWeights(
   groups: readonly WeightGroup[],

@@ -1,7 +1,7 @@
 /**
- * The compact form of ballots with answers of any type. Ballots with homomorphic answers only have that of
- * `ballot-ssz.ts`. All others are their JSON, which begins with another byte: they are few, and a ranking
- * takes 700 bytes.
+ * The compact form of ballots with answers of any type. A ballot with only homomorphic answers is encoded by
+ * `ballot-ssz.ts`. Any other ballot is encoded as its JSON, which has a different first byte. JSON is small
+ * enough here: such ballots are few, and a ranking takes 700 bytes.
  */
 import { fromUtf8, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
 import { decodeBallot, encodeBallot } from '../ballot-ssz.ts'
@@ -16,9 +16,7 @@ export function encodeAnyBallot(ballot: AnyBallot): Uint8Array {
   return isHomomorphicBallot(ballot) ? encodeBallot(ballot) : utf8(anyBallotJson(ballot))
 }
 
-/**
- * Whether these bytes are in the form of a ballot with lists, rankings or grades, whatever its election asks.
- */
+/** Whether these bytes have the JSON form, which ballots with lists, rankings or grades use. */
 export function isJsonBallot(bytes: Uint8Array): boolean {
   return bytes[0] === BRACE
 }

@@ -21,7 +21,7 @@ import {
 const listsOf = <T>(element: Shape<T>): Shape<readonly (readonly T[])[]> =>
   arrayShape(arrayShape(element, MAX_CHOICES, 1), MAX_CHOICES, 1)
 
-/** An answer of any type. */
+/** Builds the shape of an answer of any type. */
 function answerShapes(): Shape<AnyAnswer> {
   const lists: Shape<ListsAnswer> = objectShape({
     choices: listsOf(ciphertextShape),
@@ -53,7 +53,7 @@ function answerShapes(): Shape<AnyAnswer> {
 
 let form: BallotForm<AnyAnswer> | undefined
 
-/** Created when it is first needed, because most programs never read such ballots. */
+/** Creates the form on first use, because most programs never read such ballots. */
 function formOfAny(): BallotForm<AnyAnswer> {
   form ??= ballotForm(answerShapes())
   return form
@@ -72,7 +72,7 @@ export function anySignatureText(ballot: UnsignedAnyBallot): string {
   return formOfAny().signatureText(ballot)
 }
 
-/** The JSON of a ballot without its signature, which is the text that the voter signs. */
+/** Writes the JSON of a ballot without its signature. This is the text that the voter signs. */
 export function unsignedAnyBallotJson(ballot: UnsignedAnyBallot): string {
   return formOfAny().unsigned.write(ballot)
 }
@@ -83,7 +83,8 @@ export function parseUnsignedAnyBallot(json: string): Result<UnsignedAnyBallot, 
 }
 
 /**
- * The 32 bytes that commit to a ballot before it is signed, and that its signature contains: `hash` of 4.16.
+ * Computes the 32 bytes that commit to a ballot before it is signed. The signature contains them as `hash`
+ * (4.16).
  */
 export function anyBallotCommitment(ballot: UnsignedAnyBallot): Uint8Array {
   return sha256(unsignedAnyBallotJson(ballot))

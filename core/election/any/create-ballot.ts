@@ -139,7 +139,10 @@ export function encryptNumbers(key: Point, s0: string, point: Point, random: Ran
 
 const NEUTRAL: Secret = { randomness: 0n, plaintext: 0 }
 
-/** Encrypts 0 or 1 for each list and candidate. Computes all points at once, those of the proofs as well. */
+/**
+ * Encrypts 0 or 1 for each list and candidate. Computes all points in one call, including those of the
+ * proofs.
+ */
 function encryptLists(
   key: Point,
   s0: string,
@@ -191,8 +194,8 @@ function encodedCiphertext(text: string): EncodedCiphertext {
 }
 
 /**
- * The text of the sum of the lists' own ciphertexts. `points` begins with the ciphertexts of all lists and
- * candidates.
+ * Returns the text of the sum of the ciphertexts that say which list is chosen. `points` begins with the
+ * ciphertexts of all lists and candidates.
  */
 function chosenListsText(points: readonly Point[], lists: readonly (readonly number[])[]): string {
   let next = 0

@@ -1,4 +1,4 @@
-/** Elections with questions of any type (specification 4.10), as archives have them. */
+/** Parses and creates elections with questions of any type (specification 4.10). */
 import { assert, type Refusal, type Result } from '../../base/index.ts'
 import { electionJson, parseElectionWith } from '../election.ts'
 import type { ElectionParameters } from '../types.ts'

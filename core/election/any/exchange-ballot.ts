@@ -8,8 +8,7 @@ import { exchangeIn, NEUTRAL } from './exchange.ts'
 import type { AnyBallot, AnyElection } from './types.ts'
 
 /**
- * The ballot of an exchange: hands in a public credential for the election, signed with the secret of a
- * ticket.
+ * Creates the ballot by which a voter hands in a public credential. It is signed with the secret of a ticket.
  */
 export function createExchangeBallot(
   exchange: AnyElection,

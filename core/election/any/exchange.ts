@@ -1,12 +1,12 @@
 /**
- * An exchange of tickets for credentials that nobody can link to a voter's name. It is an election of its
+ * An exchange of tickets for credentials that cannot be linked to the voters' names. It is an election of its
  * own, held before the election whose roll it makes.
  *
- * The roll of the exchange has tickets, and registrars know whose they are. Its only question is "your public
+ * The roll of the exchange has tickets, whose owners the registrars know. Its only question is "your public
  * credential?". Each ballot is signed with a ticket and encrypts a credential that only the voter's device
- * knows, as a point. The trustees shuffle the ballots, then decrypt them. What comes out is the roll of the
- * election. Belenios has no such question, but it reads any point as some numbers, so its tools verify the
- * archive. The numbers mean nothing.
+ * knows, as a point. The trustees shuffle the ballots, then decrypt them. The decrypted credentials are the
+ * roll of the election. Belenios has no such question, but it reads any point as some numbers, so its tools
+ * verify the archive. The numbers mean nothing.
  *
  * All voters of an exchange get the same weight. A large roll has several exchanges, and the ticket decides
  * to which one it belongs. An exchange in reserve has ballots of the same voters, and counts only if the
@@ -21,15 +21,15 @@ import { MAX_EXTRA_LENGTH, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { compareCredentials } from '../roll.ts'
 import { type AnyQuestion, isNumbers, type NumbersQuestion } from './types.ts'
 
-/** What the question of an exchange states. */
+/** The terms of an exchange, as its question states them. */
 export interface Exchange {
-  /** The id (UUID) of the election for whose roll it makes the credentials. */
+  /** The uuid of the election whose roll this exchange makes. */
   readonly election: string
   /** The weight of each of its voters. */
   readonly weight: bigint
   /**
-   * Its number, from 0, among the exchanges for the same weight. A ticket belongs to the one that
-   * {@link groupOf} names.
+   * The exchange's number, from 0, among those for the same weight. {@link groupOf} assigns each ticket to
+   * one.
    */
   readonly group: number
   readonly groups: number
@@ -45,7 +45,7 @@ export function isReserveOf(
   return one.isReserve && !isReserve && one.weight === weight && one.group === group
 }
 
-/** Exchanges for one weight: 64 of them are enough for a million voters. */
+/** Maximum exchanges for one weight. 64 are enough for a million voters. */
 export const MAX_EXCHANGE_GROUPS = 128
 
 /** Maximum exchanges of one election, as in `core/ledger/limits.ts`. */
@@ -55,13 +55,13 @@ const TYPE = 'CredentialExchange'
 const TEXT = 'Your public credential for the election'
 const ANSWER = 'credential'
 
-/** The only question of an exchange. {@link exchangeIn} reads it. */
+/** Builds the only question of an exchange. {@link exchangeIn} reads it. */
 export function exchangeQuestion({ election, weight, group, groups, isReserve }: Exchange): NumbersQuestion {
   const stated = { type: TYPE, election, weight: Number(weight), group, groups, reserve: isReserve }
   return { type: 'NonHomomorphic', question: TEXT, answers: [ANSWER], extra: JSON.stringify(stated) }
 }
 
-/** What the questions of an election state as an exchange. Undefined if it is an ordinary election. */
+/** Reads the terms of an exchange from an election's questions; undefined for an ordinary election. */
 export function exchangeIn(questions: readonly AnyQuestion[]): Exchange | undefined {
   const [question, ...others] = questions
   if (question === undefined || others.length > 0 || !isNumbers(question)) return undefined
@@ -84,12 +84,12 @@ function isWithin(value: unknown, from: number, to: number): value is number {
   return Number.isSafeInteger(value) && Number(value) >= from && Number(value) <= to
 }
 
-/** Characters of an exchange's uuid: 128 bits. */
+/** Length of an exchange's uuid in base58 characters: 128 bits. */
 const UUID_LENGTH = 22
 
 /**
- * The uuid of the exchange with this number, from 0, of an election. So anybody who knows the election finds
- * all of them, and can prove where they end.
+ * Derives the uuid of an election's exchange from its number, from 0. So anyone who knows the election can
+ * find all its exchanges, and prove that there are no more.
  */
 export function exchangeUuid(election: string, number: number): string {
   return base58Digits(bigEndian(sha256(`psephos/exchange/1|${election}|${number}`)), UUID_LENGTH)
@@ -130,14 +130,14 @@ interface ListOfElections {
   readonly hasSafeguards: boolean
 }
 
-/** So many records are read at a time. */
+/** Maximum records that are read at the same time. */
 const READS_AT_ONCE = 4
 
 /**
- * Like {@link exchangesAmong}. Before protocol version 4, an administrator could hide a vote from the lists
- * by a second draft, so there the questions decide about those that are frozen or open. `questionsOf` gives
- * undefined if it cannot read them. Then the uuids decide about the rest, so that a silent network delays a
- * list only once.
+ * Like {@link exchangesAmong}, but also safe before protocol version 4, when an administrator could hide an
+ * election from the lists with a second draft. For such a network, it reads the questions of each frozen or
+ * open exchange. If `questionsOf` returns undefined, it stops reading and trusts the remaining uuids, so that
+ * a silent network delays a list only once.
  */
 export async function checkedExchangesAmong(
   { elections, administrators, hasSafeguards }: ListOfElections,
@@ -159,17 +159,20 @@ export async function checkedExchangesAmong(
   return found
 }
 
-/** The group to which a ticket belongs. So no registrar chooses whose credentials are shuffled together. */
+/**
+ * Derives a ticket's group from its hash, so that no registrar can choose which credentials are shuffled
+ * together.
+ */
 export function groupOf(ticket: Uint8Array, groups: number): number {
   return Number(bigEndian(sha256(ticket)) % BigInt(groups))
 }
 
-/** The credential whose secret everybody knows. */
+/** The neutral element. It is no valid credential, because its secret is known to be 0. */
 export const NEUTRAL: Uint8Array = encodePoint(IDENTITY)
 
 /**
- * The public credentials in the decrypted points of an exchange, in the order of a roll. A credential that
- * was handed in twice, and the neutral element, whose secret everybody knows, are left out.
+ * Returns the public credentials among an exchange's decrypted points, sorted like a roll. Drops duplicates
+ * and the neutral element.
  */
 export function exchangedCredentials(points: readonly Point[]): readonly Uint8Array[] {
   const encoded = encodePoints(points)

@@ -4,7 +4,7 @@
  * list, and for each chosen candidate of it.
  *
  * The ciphertexts of a group are those of all lists, then those of all candidates, and last a neutral one. So
- * every sum is one of neighbours, and the sum of a list without candidates is neutral.
+ * every sum covers a contiguous range, and the sum of a list without candidates is neutral.
  */
 import type { CiphertextGroup, EncodedPair, Equation } from '../../crypto/index.ts'
 import { encodePoint, IDENTITY } from '../../crypto/index.ts'
@@ -18,18 +18,18 @@ import type { ListsAnswer } from './types.ts'
  */
 export interface ListsStatement {
   readonly proof: 'individual' | 'overall' | 'list'
-  /** The places of the list and of its name (0) or candidate. */
+  /** Index of the list, and index within the list: 0 for its name, then its candidates. */
   readonly list?: number
   readonly candidate?: number
   readonly branches: readonly { readonly of: number; readonly value: number }[]
 }
 
-/** The parts of a group for lists of these lengths, which include their names. */
+/** The layout of an answer's ciphertexts, sums and statements in a group. */
 export interface ListsLayout {
   /** The index of each ciphertext in the group, list by list. */
   readonly places: readonly (readonly number[])[]
   readonly sums: readonly (readonly [from: number, to: number])[]
-  /** The sum of the lists' own ciphertexts is the first one, that of all candidates the last one. */
+  /** Indexes in `sums`: of the sum over all lists' names, and of the sum over all candidates. */
   readonly chosenLists: number
   readonly chosenCandidates: number
   readonly statements: readonly ListsStatement[]
@@ -71,7 +71,7 @@ export function listsLayout(lengths: readonly number[]): ListsLayout {
   return { places, sums, chosenLists: 0, chosenCandidates: sums.length - 1, statements }
 }
 
-/** The ciphertexts, sums and equations of an answer, whose proofs must have the shape of its choices. */
+/** Builds the ciphertexts, sums and equations of an answer. Its proofs must have the shape of its choices. */
 export function listsGroup(answer: ListsAnswer, layout: ListsLayout): CiphertextGroup {
   const neutral = encodePoint(IDENTITY)
   const ciphertexts: EncodedPair[] = []
@@ -88,14 +88,14 @@ export function listsGroup(answer: ListsAnswer, layout: ListsLayout): Ciphertext
   }
 }
 
-/** The proofs in the order of the statements. */
+/** Returns the proofs in the order of the statements. */
 export function proofsOfLists(answer: ListsAnswer): readonly (readonly Proof[])[] {
   return [...answer.individualProofs.flat(), [answer.overallProof], ...answer.listProofs]
 }
 
 /**
- * The text before the commitments of each statement, in their order. `ciphertexts` has the text of each, and
- * `chosenLists` that of their sum.
+ * Returns the text before the commitments of each statement, in order. `ciphertexts` has the text of each
+ * ciphertext, and `chosenLists` the text of the sum over the lists' names.
  */
 export function listsTexts(
   { statements }: ListsLayout,
@@ -110,7 +110,7 @@ export function listsTexts(
   })
 }
 
-/** The text before the commitments in the proof that a candidate is chosen. */
+/** Returns the text before the commitments in the proof that a candidate is chosen. */
 export function nonzeroText(s0: string, ciphertexts: readonly (readonly string[])[]): string {
   return `nonzero|${answerText(s0, ciphertexts.flat())}|`
 }

@@ -2,10 +2,10 @@
  * Numbers as points (specification 4.11.3): one ciphertext holds a number from 0 to 255 for each answer of a
  * question.
  *
- * The numbers are the digits of a number in base 256, the first one highest. Fourteen more bits below them
- * are the first ones with which the 32 bytes are the encoding of a point in the subgroup. A voter can encrypt
- * any other point, too. Then the official tool still reads numbers from the same bits (tried), and so does
- * this code. The counting method says what they mean.
+ * The numbers are digits in base 256, the first one highest. Below them comes a filling of 14 bits: the
+ * smallest value that makes the 32 bytes encode a point of the subgroup. A voter can encrypt any other point,
+ * too. Then the official tool still reads numbers from the same bits (tried), and so does this code. The
+ * counting method says what they mean.
  */
 import { assert, bigEndian, concatAll, toBigEndian } from '../../base/index.ts'
 import { arithmetic, decodePoint, GOOD_POINT, POINT_BYTES, type Point } from '../../crypto/index.ts'
@@ -13,12 +13,12 @@ import { MAX_NUMBERS } from '../limits.ts'
 
 const FILLING_BITS = 14n
 /**
- * One in 16 numbers is a point of the subgroup. So the first one is nearly always among these, and the search
- * takes the same steps.
+ * Number of fillings tried in one call. One in 16 gives a point of the subgroup, so the first call nearly
+ * always succeeds, and the search takes the same steps for all numbers.
  */
 const TRIED_AT_ONCE = 128
 
-/** The point for some numbers from 0 to 255. The time depends a little on them. */
+/** Encodes numbers from 0 to 255 as a point. The time depends slightly on the numbers. */
 export function encodeNumbers(numbers: readonly number[]): Point {
   assert(numbers.length <= MAX_NUMBERS, 'the numbers fit into a point')
   assert(
@@ -37,18 +37,18 @@ export function encodeNumbers(numbers: readonly number[]): Point {
   assert(false, 'one of 16,384 numbers is a point of the subgroup')
 }
 
-/** The numbers in an encoded point, which may be any. */
+/** Reads `count` numbers from any encoded point. */
 export function decodeNumbers(encoded: Uint8Array, count: number): readonly number[] {
   const numbers = toBigEndian(bigEndian(encoded) >> FILLING_BITS, POINT_BYTES)
   return [...numbers.subarray(POINT_BYTES - count)]
 }
 
-/** Fillings that are checked together, when most searches end after about 16. */
+/** Number of fillings checked in one call. Most searches end after about 16. */
 const CHECKED_AT_ONCE = 32
 
 /**
- * Whether {@link encodeNumbers} gives this point of the subgroup for `count` numbers: with the first filling,
- * and no other bits.
+ * Whether {@link encodeNumbers} can give this point of the subgroup for `count` numbers: it has the smallest
+ * filling, and no bits above the numbers.
  */
 export function isEncodedNumbers(encoded: Uint8Array, count: number): boolean {
   const point = bigEndian(encoded)

@@ -2,7 +2,7 @@
  * The JSON of questions of any type (specification 4.9). The two types that are not homomorphic name their
  * type first.
  *
- * Drafts have to be within more limits than archives, because voters must be able to answer their questions.
+ * Drafts have stricter limits than archives, because voters must be able to answer their questions.
  * In a question about lists, voters choose a list and at least one candidate of it, so each list needs one.
  */
 import { type Refusal, type Result, refuse } from '../../base/index.ts'
@@ -22,7 +22,10 @@ import { choiceCost, questionOf, questionShape, withinLimits, writtenQuestion } 
 import { type AnyQuestion, isLists, isNumbers } from './types.ts'
 import { verbatimShape } from './verbatim.ts'
 
-/** `{"type":...,"value":{"answers":...,"question":...},"extra":...}`, where `extra` is optional. */
+/**
+ * Builds the shape `{"type":...,"value":{"answers":...,"question":...},"extra":...}`, where `extra` is
+ * optional.
+ */
 function typedShape<const T extends string, A>(
   type: T,
   answers: Shape<A>,
@@ -42,7 +45,7 @@ function typedShape<const T extends string, A>(
   )
 }
 
-/** A question of any type. */
+/** Builds the shape of a question of any type. */
 function questionShapes(): Shape<AnyQuestion> {
   const text = textShape(MAX_TEXT_LENGTH)
   const homomorphic = mappedShape(questionShape, 'a question', questionOf, writtenQuestion)
@@ -68,7 +71,7 @@ function questionShapes(): Shape<AnyQuestion> {
 
 let shape: Shape<readonly AnyQuestion[]> | undefined
 
-/** Created when it is first needed, because many programs never read a question. */
+/** Creates the shape on first use, because many programs never read a question. */
 export function anyQuestionsShape(): Shape<readonly AnyQuestion[]> {
   shape ??= arrayShape(questionShapes(), MAX_QUESTIONS)
   return shape
@@ -78,7 +81,7 @@ export function anyQuestionsJson(questions: readonly AnyQuestion[]): string {
   return anyQuestionsShape().write(questions)
 }
 
-/** Reads a question from its canonical JSON, which may be any text; undefined if it is none. */
+/** Parses a question from its canonical JSON; undefined for any other text. */
 export function questionIn(json: string): AnyQuestion | undefined {
   const read = decodeJson(anyQuestionsShape(), `[${json}]`, json.length + 2)
   return read.ok && read.value.length === 1 ? read.value[0] : undefined

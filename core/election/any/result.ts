@@ -54,8 +54,7 @@ function numbersIn({ answers }: NumbersQuestion, points: readonly Point[]): read
 }
 
 /**
- * The places at which a row of a result does not say what was decrypted. A missing element is not one of
- * them.
+ * Finds the places at which a row of a result differs from the decrypted points. Ignores missing elements.
  */
 export function wrongPlaces(
   question: AnyQuestion | undefined,

@@ -1,6 +1,6 @@
 /**
  * Tables with a row for each question, such as tallies, decryptions and results. In JSON, the row of a
- * question about lists has a list for each of its lists. In the program, every row is flat, with the choices
+ * question about lists has a nested array for each list. In the program, every row is flat, with the choices
  * of all lists one after the other. So the same code adds up and decrypts answers of all types.
  */
 import { arrayShape, mappedShape, type Shape } from '../json.ts'
@@ -11,8 +11,8 @@ import { type AnyQuestion, isLists, isNumbers } from './types.ts'
 type Rows<T> = readonly (readonly T[])[]
 
 /**
- * A table for these questions. Rows of homomorphic questions may have any length up to the limit, those of
- * numbers up to one element for each voter.
+ * Builds the shape of a table for these questions. A row has at most MAX_CHOICES elements, or one for each
+ * voter if its question asks for numbers.
  */
 export function rowsShape<T>(
   questions: readonly AnyQuestion[],

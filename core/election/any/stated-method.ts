@@ -3,12 +3,13 @@
  *
  * Schulze, STV and majority judgment have the official server's forms:
  * `{"type":"PreferentialVoting","blank":true,"method":"Schulze"}`, the same with `"seats":2` before `"method":"STV"`, and `{"type":"ScoreVoting","blank":true,"method":"MajorityJudgment","grades":["Good","Poor"]}`,
- * best grade first. No document names the field of the grades, so the only list of texts is read as such. The
- * other methods are not known there and have names of their own in the same form. So does majority judgment
- * by its authors' rule, because it can elect somebody else.
+ * best grade first. No document names the field of the grades, so the first array of texts is taken. The
+ * official server does not know the other methods; they use the same form with our own names. Majority
+ * judgment by its authors' rule also has its own name, because it can elect a different candidate.
  *
- * Fields of our own, written only if they say something: `seats` also for other methods, `points` (the most
- * for an answer), `ties` and `tieOrder` (all answers, numbered from 0, in the order in which they win ties).
+ * Our own fields, written only if they differ from the default: `seats` also for other methods, `points` (the
+ * maximum for an answer), `ties` and `tieOrder` (all answers, numbered from 0, in the order in which they win
+ * ties).
  */
 import type { CountSettings, Method } from '../counting/index.ts'
 import { parseJson } from '../json.ts'
@@ -20,7 +21,7 @@ export interface StatedMethod {
   readonly settings: CountSettings
   /** The names of the grades, best first; empty if the method has none. */
   readonly grades: readonly string[]
-  /** Whether voters may give no answer a place, grade or point. */
+  /** Whether voters may cast a blank vote, without any rank, grade or point. */
   readonly isBlankAllowed: boolean
 }
 
@@ -38,12 +39,11 @@ const NAMES: Readonly<Record<Method, readonly [type: string, method: string]>> =
 
 const EARLIER_ROUNDS = 'EarlierRounds'
 
-/** The most points that a ballot has room for. */
+/** Maximum points for an answer, because a ballot has one byte for each. */
 const POINTS_MAX = 255
 
 /**
- * Reads the method. Undefined if the question states none, or one that is not known here, or with settings
- * that it cannot have.
+ * Reads a question's counting method; undefined if the method is missing or unknown, or has invalid settings.
  */
 export function statedMethod({ answers, extra }: NumbersQuestion): StatedMethod | undefined {
   const json = extra === undefined ? undefined : parseJson(extra, MAX_EXTRA_LENGTH)

@@ -12,12 +12,12 @@ import { type AnyQuestion, isNumbers } from './types.ts'
 type Questions = readonly AnyQuestion[]
 type Rows<T> = readonly (readonly T[])[]
 
-/** What a decrypted ciphertext says: the votes for a choice, or the numbers that one voter gave. */
+/** The content of a decrypted ciphertext: the votes for a choice, or the numbers that one voter gave. */
 export type Decrypted = bigint | readonly number[]
 
 /**
- * A row for each question. Those for numbers are in the order of the last shuffle, and say nothing about who
- * voted.
+ * A result, with a row for each question. Numbers are in the order of the last shuffle, which hides their
+ * voters.
  */
 export type AnyResult = Rows<Decrypted>
 

@@ -1,8 +1,8 @@
 /**
  * The rows of a tally for questions of type NonHomomorphic (specification 4.18): the encrypted numbers of
- * each ballot, which are shuffled later. The official tool demands them sorted by alpha, then by beta, in the
- * order of a roll (tried; the specification says "in the order of the ballots"), and ballots with a weight of
- * 1.
+ * each ballot, which are shuffled later. The official tool requires a weight of 1 for each ballot. It also
+ * requires the rows to be sorted like a roll, by alpha and then by beta (tried; the specification says "in
+ * the order of the ballots").
  */
 import { concatAll } from '../../base/index.ts'
 import { decodePoints, encodePoints, POINT_BYTES } from '../../crypto/index.ts'
@@ -11,7 +11,7 @@ import type { Ciphertext, EncodedCiphertext, EncryptedTally } from '../types.ts'
 import { type AnyBallot, type AnyQuestion, isNumbers, isNumbersAnswer } from './types.ts'
 
 /**
- * For each question, the encrypted numbers of these ballots in the order of a tally. Other questions have an
+ * Collects the ballots' encrypted numbers in a sorted row for each question. Other questions have an
  * empty row.
  */
 export function numbersRows(
@@ -28,13 +28,16 @@ export function numbersRows(
   })
 }
 
-/** The ciphertexts in the order of a tally. Two voters who use the same randomness have the same alpha. */
+/**
+ * Sorts ciphertexts as a tally requires. Beta breaks ties, which occur if two voters use the same randomness.
+ */
 export function sortedRow(row: readonly EncodedCiphertext[]): readonly EncodedCiphertext[] {
   return [...row].sort((a, b) => compareCredentials(a.alpha, b.alpha) || compareCredentials(a.beta, b.beta))
 }
 
 /**
- * Puts other rows in place of those of the questions for numbers. Undefined if a point of them is not valid.
+ * Replaces a tally's rows for the questions that ask for numbers; undefined if a new row has an invalid
+ * point.
  */
 export function withNumbers(
   { ciphertexts }: EncryptedTally,
@@ -45,7 +48,7 @@ export function withNumbers(
   return decoded.every((row) => row !== undefined) ? { ciphertexts: decoded } : undefined
 }
 
-/** Undefined if a point is not valid. */
+/** Decodes a row of ciphertexts; undefined if a point is invalid. */
 export function decodeRow(row: readonly EncodedCiphertext[]): readonly Ciphertext[] | undefined {
   const points = decodePoints(concatAll(row.flatMap(({ alpha, beta }) => [alpha, beta])))
   return points && row.map((_, i) => ({ alpha: points[2 * i]!, beta: points[2 * i + 1]! }))

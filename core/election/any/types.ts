@@ -35,11 +35,11 @@ export interface ListsAnswer {
   readonly choices: readonly (readonly EncodedCiphertext[])[]
   /** A 0/1 proof (two branches) for each list and candidate. */
   readonly individualProofs: readonly (readonly (readonly Proof[])[])[]
-  /** Exactly one list is chosen. */
+  /** Proves that exactly one list is chosen. */
   readonly overallProof: Proof
   /** For each list, two branches: the list is chosen, or none of its candidates is. */
   readonly listProofs: readonly (readonly Proof[])[]
-  /** At least one candidate is chosen. */
+  /** Proves that at least one candidate is chosen. */
   readonly nonzeroProof: NonzeroProof
 }
 
@@ -90,7 +90,7 @@ export function isHomomorphicBallot<B extends Pick<AnyBallot, 'answers'>>(
   return ballot.answers.every((answer) => !isListsAnswer(answer) && !isNumbersAnswer(answer))
 }
 
-/** All ciphertexts of an answer, in order. */
+/** Returns all ciphertexts of an answer, in order. */
 export function ciphertextsOf(answer: AnyAnswer): readonly EncodedCiphertext[] {
   if (isNumbersAnswer(answer)) return [answer.choices]
   return isListsAnswer(answer) ? answer.choices.flat() : answer.choices

@@ -24,7 +24,7 @@ const UNPROVED = {
   list: ['list-proof', 'does not prove that no candidate of another list is chosen'],
 } as const
 
-/** The problems of an answer whose proofs have the shape of its choices. */
+/** Verifies an answer about lists and returns its faults. Its proofs must have the shape of its choices. */
 export function listsProblems(key: Point, s0: string, answer: ListsAnswer): readonly BallotProblem[] {
   const layout = listsLayout(answer.choices.map((row) => row.length))
   const [found] = arithmetic().ciphertextCommitments(key, [listsGroup(answer, layout)])

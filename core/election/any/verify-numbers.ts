@@ -1,6 +1,6 @@
 /**
- * Verifies answers of numbers (specification 4.11.3): the voter knows the randomness r of alpha = g^r. So
- * nobody can copy the answer of somebody else.
+ * Verifies answers of numbers (specification 4.11.3): the voter knows the randomness r of alpha = g^r. So no
+ * voter can copy another voter's answer.
  *
  * The specification binds the proof to `S`, which has the ciphertexts. The official tool binds it to `S0`,
  * which has none (tried).
@@ -11,12 +11,15 @@ import type { EncodedCiphertext } from '../types.ts'
 import { type BallotProblem, NO_POINT } from './ballot-problem.ts'
 import type { NumbersAnswer } from './types.ts'
 
-/** The text before the commitment in the proof. */
+/** Returns the text before the commitment in the proof. */
 export function numbersText(key: Point, s0: string, { alpha, beta }: EncodedCiphertext): string {
   return `raweg|${s0}|${pointToHex(key)},${toHex(alpha)},${toHex(beta)}|`
 }
 
-/** The problem of each answer, or undefined. Many together cost less than one by one. */
+/**
+ * Verifies answers of numbers together, which is faster than one by one. Returns each one's fault, or
+ * undefined.
+ */
 export function numbersProblems(
   key: Point,
   answers: readonly { readonly s0: string; readonly answer: NumbersAnswer }[],

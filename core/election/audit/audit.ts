@@ -39,29 +39,27 @@ export type Progress = (ballotsVerified: number, ballots: number) => void
 export interface Audit extends Omit<BallotAudit, 'counted' | 'dropRoll'> {
   /** The end of the board, if the archive has events. */
   readonly head: BoardEnd | undefined
-  /** Where the roll is, if there is a usable one. */
+  /** The position of the roll in the archive, if it is usable. */
   readonly roll: FilePlace | undefined
-  /**
-   * Takes the result of `findBadCredential` for this roll. Without `rollElsewhere`, the audit has called that
-   * itself.
-   */
+  /** Receives the result of `findBadCredential` for the roll. Call this only with `rollElsewhere`. */
   judgeRoll(bad: BadCredential | undefined): void
   /**
-   * The report, after every ballot has been examined. `proofs` is the content of the file of factor proofs.
+   * Makes the report once every ballot has been examined. `proofs` is the content of the file of factor
+   * proofs.
    */
   report(proofs?: Uint8Array): AuditReport
 }
 
 export interface AuditHelp {
-  /** Gets the work as early as possible. */
+  /** Called with the work on the ballots as soon as it is known. */
   readonly onWork?: (work: BallotWork) => void
-  /** The caller has the roll's credentials checked, and calls `judgeRoll` before it takes any findings. */
+  /** Whether the caller checks the roll's credentials itself. It must then call `judgeRoll` before `take`. */
   readonly rollElsewhere?: boolean
 }
 
 /**
- * Verifies an archive, complete or still growing. `verify` can replace the verification of ballots, and
- * answers like `verifyBallots`. `proofs` is the content of the file of factor proofs; without it, the report
+ * Verifies an archive, complete or still growing. `verify` can replace the verification of ballots, and must
+ * behave like `verifyBallots`. `proofs` is the content of the file of factor proofs; without it, the report
  * names `unproven` trustees.
  */
 export function auditArchive(
@@ -80,7 +78,7 @@ export function auditArchive(
   return audit.report(proofs)
 }
 
-/** Does an audit without its ballots, which the caller has examined on any number of cores. */
+/** Begins an audit, and leaves the ballots to the caller, which can examine them on any number of cores. */
 export function openAudit(
   archive: Uint8Array | ByteSource,
   { onWork, rollElsewhere = false }: AuditHelp = {},
@@ -104,9 +102,9 @@ export function openAudit(
     failRoll(refused.error, findings)
     ballots.dropRoll()
   }
-  // Meanwhile, other threads examine ballots.
+  // Other threads can examine ballots while this one checks the roll.
   if (roll !== undefined && !rollElsewhere) judgeRoll(findBadCredential(rollAt(source, roll.place)))
-  // The names of the files in the run are checked with the ballots.
+  // Skip the run of ballots, whose file names are checked when the ballots are examined.
   const { count, run } = board.files
   board.checkNames(0, run.from)
   return {

@@ -1,16 +1,14 @@
 /**
- * Finds the ballots that come one after the other right after the first event of an archive, each as its data
- * file and its event. Sound archives have all their ballots there. Only four bytes are kept of each ballot,
- * because everything else can be read again.
+ * Finds an archive's *run*: the consecutive ballots right after its first event, each as a data file and an
+ * event. A valid archive has all its ballots there. Only four bytes are kept for each ballot, because
+ * everything else can be read again.
  */
 import { fromUtf8 } from '../../base/index.ts'
 import { isBallotAfter, parseEvent } from '../events.ts'
 import { type ByteSource, TAR_BLOCK_BYTES } from '../tar.ts'
 import { hashOf, type PlainFile } from './plain-files.ts'
 
-/**
- * Ballots whose events follow from each other, and from the event before them. Their heights begin with 1.
- */
+/** Consecutive ballots whose events form a chain from the Setup event. Their heights begin with 1. */
 export interface BallotRun {
   /**
    * The number of the first data file. The event of the first ballot comes next, then the data file of the
@@ -23,8 +21,8 @@ export interface BallotRun {
 
 export interface RunFinder {
   /**
-   * Takes the next file of the archive. Returns false if it does not belong to the run, and then neither does
-   * the file that `left` returns.
+   * Takes the next file of the archive. Returns false if the file is not part of the run; the caller must
+   * then also collect `left()`.
    */
   take(file: PlainFile): boolean
   /** Returns the last data file if its event has not come, and forgets it. */
@@ -32,17 +30,15 @@ export interface RunFinder {
   found(): BallotRun
 }
 
-/**
- * A ballot has the headers of its two files and at least a block of its event. Its data file may be empty.
- */
+/** Minimum tar blocks of a ballot: the headers of its two files, and one block for its event. */
 const LEAST_BLOCKS = 3
 
 export function createRunFinder(source: ByteSource): RunFinder {
-  /** Memory that is never written costs nothing. */
+  /** Allocates for the worst case. Memory that is never written costs nothing. */
   const headers = new Uint32Array(source.length / TAR_BLOCK_BYTES / LEAST_BLOCKS)
   let [files, count] = [0, 0]
   let from = 0
-  /** The name of the last event, while the run goes on. */
+  /** The name of the last event; undefined before the run begins and after it ends. */
   let parent: Uint8Array | undefined
   let waiting: PlainFile | undefined
   const begin = ({ digits, at, length }: PlainFile): void => {

@@ -24,11 +24,11 @@ import { type BallotWork, ballotBytes, ballotWeight, ballotWork } from './work.t
 
 /** The last good ballot of each credential. */
 export interface CountedBallots {
-  /** Their sum. In rows of questions for numbers, their ciphertexts. */
+  /** The sum of these ballots. The row of a question for numbers has their individual ciphertexts. */
   readonly tally: EncryptedTally
   readonly count: number
   readonly totalWeight: bigint
-  /** Number of ballots with another weight than 1. */
+  /** Number of ballots whose weight is not 1. */
   readonly heavy: number
 }
 
@@ -38,9 +38,9 @@ export interface BallotAudit {
   readonly done: number
   /** Takes the findings about some ballots. Each ballot comes once, in any order. */
   take(seen: BallotsSeen): void
-  /** Goes on without the roll, because it turned out to be wrong. Only before any findings are taken. */
+  /** Continues without the roll, because it is invalid. Call this only before `take`. */
   dropRoll(): void
-  /** The sum of all ballots; undefined if the election or the roll is unknown. */
+  /** Adds up the counting ballots; undefined if the election or the roll is unknown. */
   counted(): CountedBallots | undefined
 }
 
@@ -110,7 +110,7 @@ function weightOf({ weights }: ArchivedRoll, voter: number): number {
   return weights === undefined ? 1 : weights[voter]!
 }
 
-/** For each voter, the last of the ballots that `isWanted` accepts, or NONE. */
+/** Finds each voter's last ballot that `isWanted` accepts, or NONE. */
 function lastOf(roll: ArchivedRoll, voters: Int32Array, isWanted: (index: number) => boolean): Int32Array {
   const last = new Int32Array(roll.voters).fill(NONE)
   for (let index = 0; index < voters.length; index++)
@@ -118,7 +118,7 @@ function lastOf(roll: ArchivedRoll, voters: Int32Array, isWanted: (index: number
   return last
 }
 
-/** Each voter's last readable ballot counts, if it is good. */
+/** Completes the tally. Each voter's last readable ballot counts, if it is valid. */
 function count(
   work: BallotWork,
   { questions }: AnyElection,

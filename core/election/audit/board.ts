@@ -20,7 +20,7 @@ export interface PlacedEvent {
   readonly event: BoardEvent
   /** "event 3 (Ballot)", for findings. */
   readonly place: string
-  /** Its number among the archive's files. */
+  /** The event's index among the archive's files. */
   readonly index: number
 }
 
@@ -39,25 +39,25 @@ export interface Board {
   readonly head: BoardEnd | undefined
   /** Reads an event again, by its number among the files. */
   eventAt(index: number): PlacedEvent
-  /** The same by the number of its ballot. */
+  /** Reads an event again, by the number of its ballot. */
   eventOf(ballot: number): PlacedEvent
   /**
-   * Takes the data file of a ballot. Returns false if only {@link takeFile} can do that, because the ballot
-   * is not in the run or its file is taken.
+   * Marks a ballot's data file as used. Returns false if the ballot is not in the run or its file is used
+   * already; the caller must then call {@link takeFile}.
    */
   takeBallot(ballot: number): boolean
   /**
-   * The number of the data file that an event refers to. A06 fails if the file is missing, comes later, or
-   * belongs to another event.
+   * Marks the data file that an event refers to as used, and returns its number. A06 fails if the file is
+   * missing, comes later, or belongs to another event.
    */
   takeFile(hash: Uint8Array, by: PlacedEvent, what: string): number | undefined
   takeText(hash: Uint8Array, by: PlacedEvent, what: string): string | undefined
   /**
-   * A02 fails for each of the files from..to-1 that is not named by the hash of its content. No other check
+   * Fails A02 for each of the files from..to-1 that is not named by the hash of its content. No other check
    * depends on this one.
    */
   checkNames(from: number, to: number): void
-  /** A06 fails for every data file that no event has taken. */
+  /** Fails A06 for every data file that no event refers to. */
   reportUnused(): void
 }
 
@@ -71,7 +71,7 @@ export function openBoard(archive: ByteSource, findings: Findings): Board | unde
   const inRun = files.run.headers.length
   const runEnd = files.run.from + 2 * inRun
   const events: PlacedEvent[] = []
-  /** The events of the ballots that are not in the run. Sound archives have none. */
+  /** The events of the ballots that are not in the run. Valid archives have none. */
   const others: number[] = []
   const chain = checkChain(findings)
   const order = checkOrder(findings)
@@ -86,7 +86,7 @@ export function openBoard(archive: ByteSource, findings: Findings): Board | unde
   }
   for (let index = 0; index < files.count; index++) {
     if (inRun > 0 && index === files.run.from) {
-      // The last event of the run is right if `readFiles` has found it, and so are those before it.
+      // `readFiles` has already checked the chain of events within the run.
       order.next(eventAt(index + 1))
       index = runEnd - 1
       const last = toHex(files.hash(index))
@@ -134,7 +134,7 @@ export function payloadOf(board: Board, by: PlacedEvent): string | undefined {
   return by.event.payload === undefined ? undefined : board.takeText(by.event.payload, by, 'payload')
 }
 
-/** The text of a file; A02 fails if it is not UTF-8. */
+/** Decodes a file as text. Fails A02 if it is not UTF-8. */
 export function textOf(file: ArchiveFile, findings: Findings): string | undefined {
   const text = fromUtf8(file.content)
   if (text === undefined) findings.fail('A02', `${nameOf(file)}: not UTF-8`)
@@ -144,7 +144,7 @@ export function textOf(file: ArchiveFile, findings: Findings): string | undefine
 /** Checks the heights and parents of events. `hash` is an event's own hash, in hexadecimal. */
 interface Chain {
   next(placed: PlacedEvent, hash: string): void
-  /** Goes on after events that were found to be right. `hash` is that of the last one. */
+  /** Skips a number of events that are already checked. `hash` is the last one's. */
   follow(hash: string, events: number): void
 }
 
@@ -230,7 +230,10 @@ function dataFiles(
 ): Pick<Board, 'takeBallot' | 'takeFile' | 'checkNames' | 'reportUnused'> {
   const id: CheckId = 'A06'
   const { from, headers } = files.run
-  /** The events that data files belong to. The first of equal files has that of the last event. */
+  /**
+   * The event that refers to each data file. Among files with the same hash, the first one records the latest
+   * event.
+   */
   const owners = createOwners(files)
   const more = new Map(files.more)
   return {
@@ -265,7 +268,7 @@ function dataFiles(
     },
     reportUnused: () => {
       for (let index = 0; index < files.count; index++) {
-        // Every ballot has taken its data file.
+        // Skip the run, because all its data files are used.
         if (index === from) index += 2 * headers.length
         if (index === files.count || !files.isData(index) || owners.get(index) !== undefined) continue
         const hash = files.hash(index)
@@ -278,10 +281,10 @@ function dataFiles(
   }
 }
 
-/** What is wrong with a file that is not named by the hash of its content. */
+/** The finding for a file whose name is not the hash of its content. */
 export const MISNAMED = 'its content has another hash'
 
-/** What is hashed at once. A roll has tens of megabytes, which need not be in memory together. */
+/** Maximum bytes hashed at once, so that a roll of tens of megabytes need not be in memory. */
 const HASHED_BYTES: number = 1024 * 1024
 
 function contentHash(archive: ByteSource, { at, length }: FilePlace): string {

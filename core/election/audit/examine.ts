@@ -24,7 +24,7 @@ export interface BallotsSeen {
   readonly from: number
   readonly to: number
   readonly faults: readonly BallotFault[]
-  /** The names of these ballots' files that are not the hashes of their contents. */
+  /** The names of these ballots' files that do not match the hashes of their contents. */
   readonly misnamed: readonly string[]
   /** The sums of the good ballots that count, for {@link addSums}. */
   readonly sums: readonly Uint8Array[]
@@ -85,8 +85,8 @@ export function createExaminer(
 const NO_BYTES = new Uint8Array()
 
 /**
- * Returns how ballots with answers to these questions are read. If the questions are unknown, answers may be
- * of any type.
+ * Returns the parser for ballots with answers to these questions. Without questions, it accepts answers of
+ * any type.
  */
 export function ballotParser(
   questions: readonly AnyQuestion[] | undefined,
@@ -94,7 +94,7 @@ export function ballotParser(
   return questions?.every((question) => !('type' in question)) === true ? parseBallot : parseAnyBallot
 }
 
-/** The faults of each ballot. */
+/** Verifies parsed ballots, and returns the faults of each. */
 function faultsOf(
   election: AnyElection,
   read: readonly { readonly ballot: AnyBallot; readonly index: number }[],

@@ -16,7 +16,7 @@ import { decodeProofsFile, type OwnedFactorProof } from './proofs-file.ts'
 import type { AuditReport } from './report.ts'
 import type { SetupParts } from './setup.ts'
 
-/** What an archive has of the decryption, as far as it can be used. */
+/** The usable parts of an archive's decryption. */
 export interface Decrypting extends Omit<SetupParts, 'roll'> {
   readonly tally: EncryptedTally | undefined
   /** The decryptions whose own proofs are good. */
@@ -49,7 +49,8 @@ export function auditFactors(
       )
     proofs.delete(owner)
   }
-  // While an archive grows, the file can be newer.
+  // Extra proofs are a fault only once there is a result, because the file may be newer than a growing
+  // archive.
   for (const owner of points === undefined ? [] : proofs.keys())
     findings.fail(
       'A16',

@@ -1,6 +1,6 @@
 /**
  * Lists the files of an archive without their contents, which are read again when needed. The ballots of a
- * sound archive take four bytes each (`ballot-run.ts`), and any other file takes some 50.
+ * valid archive take four bytes each (`ballot-run.ts`), and any other file about 50.
  */
 import { equalBytes, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { type ArchiveFile, archiveParts, nameOf } from '../archive.ts'
@@ -11,13 +11,13 @@ import { fileWithHeader, hashOf, type PlainFile, readPlainFiles } from './plain-
 
 export interface FileTable {
   readonly count: number
-  /** Ballots that come one after the other. If there are some, no two files have the same name. */
+  /** The run of consecutive ballots. If it is not empty, all file names are different. */
   readonly run: BallotRun
   isData(index: number): boolean
   hash(index: number): Uint8Array
-  /** Where the content is. */
+  /** Returns the position of a file's content. */
   place(index: number): FilePlace
-  /** The first data file with this hash in its name. */
+  /** Finds the first data file with this hash in its name. */
   dataOf(hash: Uint8Array): number | undefined
   /** Other data files with the same hash (in hexadecimal), which are rare. */
   readonly more: ReadonlyMap<string, readonly number[]>
@@ -31,8 +31,8 @@ export interface FilePlace {
 const HASH_BYTES = 32
 const FIRST_FILES = 1024
 /**
- * Slots that are searched for one name. Real hashes are spread evenly and need less than a quarter of this.
- * The limit stops names that were made to collide.
+ * Maximum slots searched for one name, which stops names that were made to collide. Real hashes need less
+ * than a quarter of this.
  */
 const MAX_STEPS = 1024
 const NO_RUN: BallotRun = { from: 0, headers: new Uint32Array() }
@@ -41,7 +41,7 @@ const NO_RUN: BallotRun = { from: 0, headers: new Uint32Array() }
 export function readFiles(source: ByteSource): Result<FileTable, Refusal<'archive-malformed'>> {
   const files = readWithRun(source) ?? readPlain(source)
   if (files !== undefined) return ok(files)
-  // Something is unusual, and this says what.
+  // The fast readers gave up. The slow one reads any archive, and explains its faults.
   const slow = createTable()
   for (const part of archiveParts(source)) {
     if (!part.ok) return part
@@ -70,11 +70,14 @@ function readPlain(source: ByteSource): FileTable | undefined {
   return readPlainFiles(source, (file) => table.add(file) === 'new') ? table.files : undefined
 }
 
-/** Undefined if the archive has no run of ballots, is not plain, or may have two files with the same name. */
+/**
+ * Lists the files with a run of ballots. Undefined if there is no run, the archive is not plain, or two files
+ * may have the same name.
+ */
 function readWithRun(source: ByteSource): FileTable | undefined {
   const finder = createRunFinder(source)
   const others = createTable()
-  /** The first bits of all names. Memory that is never written costs nothing. */
+  /** The first bits of all names, to find duplicates. Memory that is never written costs nothing. */
   const names = new Float64Array(Math.min(source.length / TAR_BLOCK_BYTES, MAX_ARCHIVE_FILES))
   let count = 0
   const keep = (file: PlainFile | undefined): boolean => file === undefined || others.add(file) === 'new'
@@ -89,7 +92,7 @@ function readWithRun(source: ByteSource): FileTable | undefined {
   return withRun(source, others.files, run)
 }
 
-/** Puts a run of ballots among the other files. */
+/** Combines a run of ballots and the other files into one table. */
 function withRun(source: ByteSource, others: FileTable, run: BallotRun): FileTable {
   const { from, headers } = run
   const files = 2 * headers.length
@@ -99,7 +102,7 @@ function withRun(source: ByteSource, others: FileTable, run: BallotRun): FileTab
     const data = fileWithHeader(source, headers[(index - from) >> 1]! * TAR_BLOCK_BYTES)
     return (index - from) % 2 === 0 ? data : fileWithHeader(source, data.end)
   }
-  /** A table of all files, to look up names that only ballots can have. Sound archives do not need it. */
+  /** A table of all files, built only to look up a ballot's name. Valid archives never need it. */
   let all: FileTable | undefined
   return {
     count: others.count + files,
@@ -129,7 +132,7 @@ interface GrowingTable {
 function createTable(): GrowingTable {
   let count = 0
   let hashes = new Uint8Array(FIRST_FILES * HASH_BYTES)
-  /** Contents begin at whole blocks. */
+  /** Each content's position in tar blocks, because contents begin at whole blocks. */
   let blocks = new Uint32Array(FIRST_FILES)
   let lengths = new Uint32Array(FIRST_FILES)
   let kinds = new Uint8Array(FIRST_FILES)
@@ -137,7 +140,7 @@ function createTable(): GrowingTable {
   let slots = new Uint32Array(2 * FIRST_FILES)
   const more = new Map<string, readonly number[]>()
   const hash = (index: number): Uint8Array => hashes.subarray(HASH_BYTES * index, HASH_BYTES * (index + 1))
-  /** The slot of a file, or a free slot for it; undefined if the search takes too long. */
+  /** Finds the slot of a file, or a free slot for it; undefined if the search takes too long. */
   const slotOf = (name: Uint8Array, kind: number): number | undefined => {
     const begin = beginOf(name)
     for (let step = 0; step < MAX_STEPS; step++) {
@@ -197,12 +200,12 @@ function createTable(): GrowingTable {
   return { files, add }
 }
 
-/** The first four bytes of a hash, with which the search for its slot begins. */
+/** Returns the first four bytes of a hash as a number. The search for its slot begins there. */
 function beginOf(hash: Uint8Array): number {
   return ((hash[0]! << 24) | (hash[1]! << 16) | (hash[2]! << 8) | hash[3]!) >>> 0
 }
 
-/** The first 53 bits of a hash: as many as a number can have. */
+/** Returns the first 53 bits of a hash, which is all that a number holds exactly. */
 function startOf(hash: Uint8Array): number {
   return beginOf(hash) * 2 ** 21 + ((hash[4]! << 13) | (hash[5]! << 5) | (hash[6]! >> 3))
 }

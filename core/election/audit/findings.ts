@@ -29,10 +29,10 @@ export const AUDIT_CHECKS = {
 
 export type CheckId = keyof typeof AUDIT_CHECKS
 
-/** Only about elections whose ballots are shuffled. */
+/** The checks that apply only to elections whose ballots are shuffled. */
 const OF_SHUFFLES: readonly CheckId[] = ['A19', 'A20']
 
-/** The checks of every archive. */
+/** The checks that apply to every archive. */
 export const CHECK_IDS: readonly CheckId[] = (Object.keys(AUDIT_CHECKS) as CheckId[]).filter(
   (id) => !OF_SHUFFLES.includes(id),
 )
@@ -40,11 +40,11 @@ export const CHECK_IDS: readonly CheckId[] = (Object.keys(AUDIT_CHECKS) as Check
 export interface Findings {
   fail(id: CheckId, detail: string): void
   unchecked(id: CheckId, why: string): void
-  /** Adds a note to a check, which is reported if it does not fail. */
+  /** Adds a note to a check. The report shows the note only if the check passes. */
   note(id: CheckId, detail: string): void
   /** Adds the checks of shuffles to the report. */
   withShuffles(): void
-  /** Every check in order. A failing one appears once for each place, up to a limit. */
+  /** Returns every check in order. A failing check appears once for each place, up to a limit. */
   checks(): readonly AuditCheck[]
 }
 

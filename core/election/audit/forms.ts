@@ -1,6 +1,6 @@
 /**
- * How an audit reads what depends on the questions. Archives with homomorphic questions only are read like
- * the ledger reads its own, and any others by `core/election/any/`.
+ * Chooses an audit's parsers for tallies, decryptions and results. If all questions are homomorphic, these
+ * are the ledger's own parsers.
  */
 import type { Result } from '../../base/index.ts'
 import { type AnyResult, parseAnyDecryption, parseAnyResult, parseAnyTally } from '../any/tally-json.ts'
@@ -18,7 +18,7 @@ export interface TallyForms {
   readonly result: Parse<AnyResult>
 }
 
-/** The forms for an election, or those for homomorphic questions if the election is unknown. */
+/** Returns the parsers for an election; those for homomorphic questions if the election is unknown. */
 export function formsOf(election: AnyElection | undefined): TallyForms {
   if (election === undefined || isHomomorphic(election))
     return { tally: parseTally, decryption: parsePartialDecryption, result: parseResult }

@@ -1,10 +1,10 @@
 /**
  * A file of hints for an archive: the accelerators of its ballots (`accelerator.ts`), with which an audit
- * verifies many ballots at once. Nobody has to trust the file: a ballot whose accelerator is missing or wrong
+ * verifies many ballots at once. The file need not be trusted: a ballot whose accelerator is missing or wrong
  * is verified like one without hints.
  *
  * The file begins with 16 bytes of text and the hash of the election's JSON. The accelerators follow in the
- * order of the ballots. All have the same length. A ballot without one, because it is invalid, has zeros.
+ * order of the ballots. All have the same length. An invalid ballot has zeros instead.
  */
 import { concat, equalBytes, fromUtf8, utf8 } from '../../base/index.ts'
 import { accelerateBallot, acceleratorBytes } from '../accelerator.ts'
@@ -31,13 +31,13 @@ export function areHintsOf(source: ByteSource, election: AnyElection): boolean {
 
 export interface HintMaker {
   readonly head: Uint8Array
-  /** The accelerators of the ballots from..to-1, one after the other. */
+  /** Returns the concatenated accelerators of the ballots from..to-1. */
   make(from: number, to: number): Uint8Array
 }
 
 /**
- * Undefined if the election cannot be read, or has questions whose ballots have no accelerators: lists,
- * rankings and grades.
+ * Prepares to make an archive's hints. Undefined if the election is unreadable, or has lists, rankings or
+ * grades, whose ballots have no accelerators.
  */
 export function createHintMaker(work: BallotWork): HintMaker | undefined {
   const parsed = parseAnyElection(work.election ?? '')

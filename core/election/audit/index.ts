@@ -1,7 +1,4 @@
-/**
- * The audit and what its result says, so that a process that only audits loads one small file
- * (`npm run build`).
- */
+/** The audit and its report. A separate entry, so that a process that only audits loads one small file. */
 export { isLists } from '../any/types.ts'
 export { choiceNames } from '../questions.ts'
 export { addCounts } from '../result.ts'

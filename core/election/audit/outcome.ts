@@ -3,11 +3,11 @@
  * goes.
  *
  * The audit checks each logarithm by [m]G = P instead of computing it, so it needs no table. It verifies
- * decryptions against the tally in the archive, so that each check stands for itself. A15 checks that this
+ * decryptions against the tally in the archive, so that the checks are independent. A15 checks that this
  * tally is the right one.
  *
- * From release 3.3.0 on, the official server keeps decryptions with wrong proofs that members of a threshold
- * sent. They do no harm if enough others are right, so the audit notes them and leaves them out of the
+ * From release 3.3.0 on, the official server keeps threshold trustees' decryptions even if their proofs are
+ * wrong. They do no harm if enough others are right, so the audit notes them and leaves them out of the
  * result. Wrong decryptions of other trustees fail, and so do those of the wrong shape.
  */
 import type { Point } from '../../crypto/index.ts'
@@ -30,10 +30,10 @@ import { type AuditReport, NOT_YET } from './report.ts'
 import type { SetupParts } from './setup.ts'
 import { auditShuffles } from './shuffles.ts'
 
-/** What an archive claims and what was decrypted. */
+/** The result that an archive claims, and the audit's findings about its decryption. */
 export interface AuditedOutcome extends Pick<AuditReport, 'unproven' | 'irregular'> {
   readonly result?: AnyResult
-  /** The credentials that come out of an exchange. */
+  /** The decrypted credentials, if the election is an exchange. */
   readonly credentials?: readonly Uint8Array[]
 }
 
@@ -161,7 +161,7 @@ interface WrongDecryption {
   readonly problems: readonly DecryptionRefusal[]
 }
 
-/** Notes the wrong decryptions if the result does not need them; otherwise they fail. */
+/** Reports wrong decryptions: as a note if the result does not need them, otherwise as a failure. */
 function reportWrong(
   trustees: readonly TrusteeKind[],
   good: readonly OwnedDecryption[],

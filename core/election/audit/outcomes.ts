@@ -4,7 +4,7 @@ import type { AnyResult, Decrypted } from '../any/tally-json.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../any/types.ts'
 import type { AuditReport, QuestionOutcome } from './report.ts'
 
-/** Sorts what a result says by the types of the questions. Missing rows count as no votes. */
+/** Splits a result by the types of its questions. Missing rows count as no votes. */
 export function outcomesOf(
   questions: readonly AnyQuestion[],
   result: AnyResult | undefined,

@@ -1,21 +1,21 @@
 /**
- * Remembers an event for each data file, by their numbers among the files of an archive. The ballots of a run
- * have their own events and take no memory.
+ * Maps each data file of an archive to the event that refers to it, both by file number. Ballots in the run
+ * take no memory, because each one's event is the next file.
  */
 import type { FileTable } from './files.ts'
 
 export interface Owners {
   get(file: number): number | undefined
   set(file: number, event: number): void
-  /** Gives the first `ballots` ballots of the run their own events, except those that have one. */
+  /** Assigns each of the run's first `ballots` ballots to its own event, unless it is assigned already. */
   ownBallots(ballots: number): void
 }
 
 export function createOwners({ count, run: { from, headers } }: Pick<FileTable, 'count' | 'run'>): Owners {
   const inRun = 2 * headers.length
-  /** 1 + the event of each file outside the run, or 0. */
+  /** For each file outside the run: its event's number plus 1, or 0 for none. */
   const others = new Uint32Array(count - inRun)
-  /** Ballots of the run with other events, which damaged archives may have. */
+  /** Ballots in the run that another event refers to. Only damaged archives have these. */
   const strange = new Map<number, number>()
   let owned = 0
   const isInRun = (file: number): boolean => file >= from && file < from + inRun

@@ -1,7 +1,7 @@
 /**
- * Lists the files of an archive from the bytes of their headers, without making a text of any name. That
- * takes a fifth of the time of `archiveParts`, which reads all archives that are not plain and says what is
- * wrong with them.
+ * Lists the files of an archive from the bytes of their headers, without decoding any name to a string. That
+ * takes a fifth of the time of `archiveParts`. The audit falls back on `archiveParts` for an archive that is
+ * not plain.
  */
 import { equalBytes, fromHex, fromUtf8, hexDigit } from '../../base/index.ts'
 import { archiveParts, nameOf } from '../archive.ts'
@@ -21,18 +21,18 @@ const NO_BYTES = new Uint8Array(TAR_BLOCK_BYTES)
 /** A file of a plain archive. */
 export interface PlainFile {
   readonly kind: (typeof KINDS)[number]
-  /** The next file overwrites this array. `hashOf(digits)` makes a lasting one. */
+  /** The hash in the file's name. The next file overwrites this array; `hashOf(digits)` makes a copy. */
   readonly hash: Uint8Array
   /** The hash as it is written in the name, in hexadecimal digits. */
   readonly digits: Uint8Array
-  /** Where the content is. */
+  /** Offset of the content in the archive. */
   readonly at: number
   readonly length: number
 }
 
 /**
- * Passes on the files of an archive in order. Returns false at the first one that is not plain, or for which
- * `take` returns false.
+ * Calls `take` with each file of an archive, in order. Returns false at the first one that is not plain, or
+ * for which `take` returns false.
  */
 export function readPlainFiles(source: ByteSource, take: (file: PlainFile) => boolean): boolean {
   const first = archiveParts(source).next().value
@@ -71,7 +71,7 @@ export function fileWithHeader(
   return { digits: block.subarray(0, HASH_END), at, length, end: at + padded(length) }
 }
 
-/** The hash that these hexadecimal digits write. */
+/** Decodes a hash from its hexadecimal digits. */
 export function hashOf(digits: Uint8Array): Uint8Array {
   return fromHex(fromUtf8(digits) ?? '') ?? new Uint8Array()
 }
@@ -79,8 +79,8 @@ export function hashOf(digits: Uint8Array): Uint8Array {
 const padded = (size: number): number => Math.ceil(size / TAR_BLOCK_BYTES) * TAR_BLOCK_BYTES
 
 /**
- * Returns a function that writes the hash in the name of a file and returns its size, or -1 if its header is
- * not the one that a tar has for it.
+ * Returns a function that reads a file's header: it writes the name's hash to `hash` and returns the file's
+ * size, or -1 if the header is not exactly the expected one.
  */
 function createHeaderReader(
   kind: (typeof KINDS)[number],
@@ -113,7 +113,7 @@ function createHeaderReader(
   }
 }
 
-/** The number that these digits write; -1 if one of them is no octal digit. */
+/** Parses octal digits; returns -1 if a byte is not one. */
 function octalAt(block: Uint8Array, from: number, to: number): number {
   let value = 0
   for (let i = from; i < to; i++) {

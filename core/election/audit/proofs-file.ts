@@ -57,7 +57,8 @@ export function encodeProofsFile(proofs: FactorProofs): Uint8Array {
 }
 
 /**
- * Reads any bytes. The detail of a refusal is a whole sentence about the file. Does not verify the proofs.
+ * Parses the file from untrusted bytes, without verifying the proofs. The detail of a refusal is a whole
+ * sentence.
  */
 export function decodeProofsFile(bytes: Uint8Array): Result<FactorProofs, Refusal<'proofs-malformed'>> {
   const fault = (what: string): Result<never, Refusal<'proofs-malformed'>> =>

@@ -1,8 +1,8 @@
 /**
- * Proves that ballots are good from their texts, many at once, without naming the faults of others. With
- * hints (`hints.ts`), random sums cover all equations of a group (`verify-accelerated.ts`). Without them, or
- * if they are wrong, each commitment is computed and hashed. Both ways only prove ballots that `verifyBallot`
- * accepts.
+ * Verifies many ballots at once, directly from their texts. It only says which ballots are valid, not what is
+ * wrong with the others. With hints (`hints.ts`), random sums cover all equations of a group
+ * (`verify-accelerated.ts`). Without them, or if they are wrong, each commitment is computed and hashed. Both
+ * ways only prove ballots that `verifyBallot` accepts.
  */
 import {
   arithmetic,
@@ -21,8 +21,8 @@ import { areHintsOf, HINTS_HEAD_BYTES } from './hints.ts'
 import { BALLOTS_AT_ONCE, type BallotWork, ballotWeight } from './work.ts'
 
 /**
- * A file of hints, and the randomness with which they are checked. An attacker who can predict it can pass
- * invalid ballots.
+ * A file of hints, and the randomness with which they are checked. An attacker who can predict the randomness
+ * can pass invalid ballots.
  */
 export interface Hints {
   readonly source: ByteSource
@@ -37,8 +37,8 @@ export interface Proven {
 }
 
 /**
- * Returns a function that proves the good ones among the ballots from `from` on, given their texts. Hints for
- * another election are ignored.
+ * Returns a function that finds the valid ballots among consecutive texts; `from` is the first one's index.
+ * Ignores hints for another election.
  */
 export function createProver(
   work: BallotWork,
@@ -70,8 +70,8 @@ export function createProver(
 }
 
 /**
- * Divides the ballots that are not proven yet into groups of at most `most` that the arithmetic has memory
- * for.
+ * Divides the unproven ballots into groups of at most `most`, or fewer if the arithmetic's memory requires
+ * it.
  */
 function groupsOf(
   plan: BallotPlan,

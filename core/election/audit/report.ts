@@ -1,4 +1,4 @@
-/** What an audit reports. */
+/** The types of an audit's report. */
 import type { ListsQuestion, NumbersQuestion } from '../any/types.ts'
 import type { Counts, Question } from '../types.ts'
 
@@ -11,11 +11,11 @@ export interface AuditCheck {
   readonly detail?: string
 }
 
-/** The detail of a check that passed, about a part that a growing archive does not have yet. */
+/** The detail of a check that passes because a growing archive does not have the checked part yet. */
 export const NOT_YET = 'not there yet'
 
 /**
- * Whether the detail of a check that passed only says that something does not exist yet. Any other is a note.
+ * Whether the detail of a passed check only says that a part does not exist yet. Any other detail is a note.
  */
 export function isNotYet(detail: string): boolean {
   return detail.startsWith(NOT_YET)
@@ -55,17 +55,14 @@ export interface AuditReport {
   readonly questions: readonly Question[]
   /** Every question in order, of any type. */
   readonly outcomes: readonly QuestionOutcome[]
-  /**
-   * The credentials that come out of an exchange (`any/exchange.ts`), in the order of a roll. Only if the
-   * archive is of a tallied exchange.
-   */
+  /** The decrypted credentials, sorted like a roll. Present only for the archive of a tallied exchange. */
   readonly credentials?: readonly Uint8Array[]
   /**
    * The trustees, by their numbers, whose decryptions came without a factor proof. Absent if there are none.
    */
   readonly unproven?: readonly number[]
   /**
-   * The decrypted rankings and grades that no honest device writes. They are counted if a decryption is
+   * Number of decrypted rankings and grades that no honest device writes. Present only if a decryption is
    * unproven.
    */
   readonly irregular?: number

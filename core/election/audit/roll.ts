@@ -1,5 +1,5 @@
 /**
- * The roll of an archive, which stays there: an audit reads its lines several times instead of remembering
+ * Reads the roll of an archive. To save memory, an audit reads its lines several times instead of keeping
  * them.
  */
 import { fromUtf8, ok, type Result, toHex } from '../../base/index.ts'
@@ -26,7 +26,7 @@ export function readRoll(archive: ByteSource, place: FilePlace): Result<Archived
   for (const piece of rollPieces(rollAt(archive, place), 0)) {
     if (!piece.ok) return piece
     const { isWeighted } = piece.value
-    // A line has more bytes than the credential's digits.
+    // This is an upper bound on the voters, because each line is longer than a credential's digits.
     if (isWeighted) weights ??= new Float64Array(place.length / (2 * POINT_BYTES))
     weights?.set(piece.value.weights, voters)
     voters += piece.value.voters
@@ -35,7 +35,7 @@ export function readRoll(archive: ByteSource, place: FilePlace): Result<Archived
   return ok({ place, voters, totalWeight, weights: weights?.slice(0, voters) })
 }
 
-/** The text of a roll. */
+/** Returns the part of the archive that holds the roll's text. */
 export function rollAt(archive: ByteSource, { at, length }: FilePlace): ByteSource {
   return { length, read: (from, bytes) => archive.read(at + from, bytes) }
 }
@@ -47,8 +47,8 @@ export interface BadCredential {
 }
 
 /**
- * Finds the first bad credential of a roll. `share` and `of` divide the pieces among threads: of the answers
- * of all shares, the one with the lowest piece is right.
+ * Finds the first bad credential of a roll. Thread `share` of `of` threads checks only its own pieces; the
+ * caller takes the answer with the lowest piece.
  */
 export function findBadCredential(roll: ByteSource, share = 0, of = 1): BadCredential | undefined {
   let [number, line] = [0, 0]
@@ -66,7 +66,7 @@ export function findBadCredential(roll: ByteSource, share = 0, of = 1): BadCrede
 }
 
 /**
- * The data files before the first event: the election, the trustees, the roll with or without its
+ * Maximum data files before the first event: the election, the trustees, the roll with or without its
  * certificate, and their hashes.
  */
 const FIRST_FILES = 5

@@ -16,7 +16,7 @@ import { type ArchivedRoll, readRoll } from './roll.ts'
 
 export interface SetupParts {
   readonly election: AnyElection | undefined
-  /** Its credentials are still to be checked, which takes long (`findBadCredential`). */
+  /** The roll, whose credentials are not checked yet because that takes long (`findBadCredential`). */
   readonly roll: ArchivedRoll | undefined
   readonly trustees: readonly TrusteeKind[] | undefined
 }
@@ -69,7 +69,7 @@ function readElection(json: string | undefined, findings: Findings): AnyElection
   return undefined
 }
 
-/** Undefined if there is no such file, or if it is not UTF-8. */
+/** Reads and checks the roll; undefined if its file is missing or is not UTF-8. */
 function auditRoll(
   board: Board,
   hash: Uint8Array,

@@ -1,14 +1,14 @@
 /**
- * A19 and A20: the shuffles of ballots whose numbers become public one by one (specification 4.19), so that
- * nobody knows whose they are.
+ * A19 and A20: the shuffles (specification 4.19) that unlink rankings and grades from their voters before
+ * they are decrypted one by one.
  *
- * Stricter than the official tool, which accepts a shuffle of a trustee that does not exist, two of one
- * trustee, and a decryption before the end of the shuffles. No proof says who shuffled: another archive is
- * valid, too, in which one is said to be of a trustee that did not shuffle.
+ * Stricter than the official tool, which accepts a shuffle of a trustee that does not exist, two shuffles by
+ * one trustee, and a decryption before the end of the shuffles. No proof names the author of a shuffle, so an
+ * archive stays valid if it credits a shuffle to another trustee.
  *
- * Somebody who knows the orders of all shuffles knows who voted what. If those who shuffled could also
- * decrypt together, they could have decrypted the ballots anyway. Elections of the official tool often have
- * fewer shuffles. Their result is as good, so the audit notes this.
+ * Together, the trustees that shuffled can link votes to voters. That adds no risk if they are also enough to
+ * decrypt. Elections of the official tool often have fewer shuffles. Their result is still correct, so the
+ * audit only notes this.
  */
 import { listText } from '../../base/index.ts'
 import { encodeRow, withNumbers } from '../any/tally.ts'
@@ -67,12 +67,12 @@ export function auditShuffles(
   return tally && rows && withRows(election, tally, rows)
 }
 
-/** The ciphertexts to shuffle, with a row for each question for numbers. */
+/** Returns the ciphertexts to shuffle, with a row for each question for numbers. */
 function rowsOf({ questions }: AnyElection, { ciphertexts }: EncryptedTally): Rows {
   return ciphertexts.filter((_, i) => isNumbers(questions[i]!)).map(encodeRow)
 }
 
-/** Undefined if the rows are not those of the questions, or have an invalid point. */
+/** Puts shuffled rows into the tally; undefined if a row is missing or has an invalid point. */
 function withRows({ questions }: AnyElection, tally: EncryptedTally, rows: Rows): EncryptedTally | undefined {
   let next = 0
   const all = questions.map((question) => (isNumbers(question) ? rows[next++] : []))

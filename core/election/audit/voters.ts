@@ -1,6 +1,7 @@
 /**
  * Finds the voter of each ballot by the credentials on the roll. Neither list of credentials is kept in
- * memory: the ballots' are sorted some at a time, and compared with the roll, which has the same order.
+ * memory: the ballots' credentials are sorted in groups, and each group is merged with the roll, which has
+ * the same order.
  */
 import { assert } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
@@ -10,10 +11,14 @@ import { readHex, rollPieces } from '../roll-pieces.ts'
 import type { ByteSource } from '../tar.ts'
 import { type BallotWork, ballotBytes, ballotCount } from './work.ts'
 
-/** The voter of a ballot whose credential is not on the roll, and the ballot of a voter without one. */
+/**
+ * Stands for no voter (the ballot's credential is not on the roll), or for no ballot (the voter cast none).
+ */
 export const NONE = -1
 
-/** Ballots whose credentials are in memory at once: 12 MB. The roll is read once for each such group. */
+/**
+ * Maximum ballots whose credentials are in memory at once: 12 MB. The roll is read once for each such group.
+ */
 const BALLOTS_AT_ONCE: number = 2 ** 18
 
 /**
@@ -53,7 +58,7 @@ export function findVoters(work: BallotWork, roll: ByteSource, atOnce: number = 
   return voters
 }
 
-/** The 32 highest bits of a credential, which is a little-endian number. */
+/** Returns the 32 highest bits of a credential, which is a little-endian number. */
 function highestBits(credentials: Uint8Array, index: number): number {
   const end = (index + 1) * POINT_BYTES
   return (
@@ -65,7 +70,7 @@ function highestBits(credentials: Uint8Array, index: number): number {
   )
 }
 
-/** Sorts those ballots by the rest of their credentials whose highest bits are equal. */
+/** Completes the sort: orders ballots with equal highest bits by their whole credentials. */
 function inOrder(credentials: Uint8Array, sorted: Float64Array): Float64Array {
   const bitsOf = (place: number): number => Math.floor(sorted[place]! / BALLOTS_AT_ONCE)
   const placeOf = (key: number): number => (key % BALLOTS_AT_ONCE) * POINT_BYTES

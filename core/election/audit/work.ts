@@ -20,22 +20,22 @@ export interface BallotWork {
   /** The weight of each ballot that counts, and 0 for the others. */
   readonly weights: Uint8Array | Float64Array
   /**
-   * The number of the first ballots whose files are in a run (`ballot-run.ts`). The names of these files are
-   * checked with the ballots.
+   * Number of ballots in the run (`ballot-run.ts`), which come first. Their file names are checked with the
+   * ballots.
    */
   readonly inRun: number
 }
 
 /**
- * Ballots that are verified together, because they share arithmetic. Progress is reported after each group.
- * With hints, larger groups are faster.
+ * Number of ballots that are verified together, because they share arithmetic. Progress is reported after
+ * each group. With hints, larger groups are faster.
  */
 export const BALLOTS_AT_ONCE = 16
 export const BALLOTS_WITH_HINTS = 256
 
 /**
- * Creates the work for `count` ballots, of which the first ones are in a run with these headers. Threads
- * share its lists if the platform allows it.
+ * Creates the work for `count` ballots; `run` has the headers of the first ones. Threads share the arrays if
+ * the platform allows it.
  */
 export function ballotWork(
   archive: ByteSource,
@@ -59,8 +59,8 @@ export function ballotCount({ headers }: Pick<BallotWork, 'headers'>): number {
 }
 
 /**
- * The JSON of a ballot, and its files that are not named by the hashes of their contents. Only ballots in the
- * run have those.
+ * The JSON of a ballot, and the names of its files that do not match their contents (checked only in the
+ * run).
  */
 export interface ReadBallot {
   readonly json: Uint8Array | undefined
@@ -92,7 +92,7 @@ export function readBallot(work: BallotWork, index: number): ReadBallot {
   }
 }
 
-/** The name of a file, if it is not the hash of its content. */
+/** Returns a file's name if it is not the hash of its content; otherwise an empty list. */
 function misnamed(kind: ArchiveEntry['kind'], digits: Uint8Array, content: Uint8Array): readonly string[] {
   const hash = sha256Hex(content)
   for (let i = 0; i < digits.length; i++)

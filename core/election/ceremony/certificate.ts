@@ -35,7 +35,7 @@ export function trusteeSeedOf(bytes: Uint8Array): string {
 }
 
 /**
- * The private keys that a member derives from its seed (4.6.1). A seed must serve only one attempt at one
+ * Derives a member's private keys from its seed (4.6.1). A seed must serve only one attempt at one
  * ceremony, because complaints publish messages that its decryption key opens.
  */
 export function ceremonyKeys(seed: string): CeremonyKeys {
@@ -87,6 +87,6 @@ export function verifyCertificate(
   return verifyMessage(verification, certificateText(context, index, certificate), signature)
 }
 
-/** 128 bytes: verification key, encryption key and signature. */
+/** Encodes a certificate in 128 bytes: verification key, encryption key and signature. */
 export const encodeTrusteeCertificate: Encode<TrusteeCertificate> = FORM.encode
 export const decodeTrusteeCertificate: Decode<TrusteeCertificate, 'certificate-malformed'> = FORM.decode

@@ -28,8 +28,8 @@ export function polynomialAt(polynomial: readonly bigint[], index: number): bigi
 }
 
 /**
- * g^f(index), for public points only. Horner's rule needs only small exponents, and is twenty times as fast
- * as a sum of multiples.
+ * Computes g^f(index), for public points only. Horner's rule needs only small exponents, and is twenty times
+ * as fast as a sum of multiples.
  */
 export function commitmentAt(coefficients: readonly Point[], index: number): Point {
   const x = BigInt(index)
@@ -37,8 +37,8 @@ export function commitmentAt(coefficients: readonly Point[], index: number): Poi
 }
 
 /**
- * The product over all dealers for each k, which commits to the sum of all polynomials. The first point is
- * the sub-key.
+ * Multiplies the dealers' commitments for each k. The products commit to the sum of all polynomials. The
+ * first point is the sub-key.
  */
 export function combinedCoefficients(all: readonly (readonly Point[])[]): readonly Point[] {
   const [first = [], ...others] = all

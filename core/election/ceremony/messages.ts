@@ -50,7 +50,10 @@ const certificatesShape = (): Shape<{
     coefexps: arrayShape(pointShape, MAX_TRUSTEES),
   })
 
-/** The text that a member signs as its certificate: its keys with their context. `index` counts from 1. */
+/**
+ * Returns the text that a member signs as its certificate: its keys with their context. `index` counts from
+ * 1.
+ */
 export function certificateText(
   { size, threshold }: CeremonyContext,
   index: number,
@@ -77,7 +80,7 @@ export function coefficientsText(coefficients: readonly Point[]): string {
   return coefficientsShape.write({ coefexps: coefficients })
 }
 
-/** The text that a dealer signs to confirm which certificates it saw. */
+/** Returns the text that a dealer signs to confirm which certificates it saw. */
 export function certificatesText(
   certificates: readonly SignedMessage[],
   coefficients: readonly Point[],
@@ -91,7 +94,9 @@ export interface CeremonyMember {
   readonly key: TrusteePublicKey
 }
 
-/** The threshold parameters of all members in order. They are valid if every part was verified. */
+/**
+ * Assembles the threshold parameters from all members, in order. They are valid if every part was verified.
+ */
 export function thresholdParameters(
   context: CeremonyContext,
   members: readonly CeremonyMember[],

@@ -39,14 +39,14 @@ import { signedMessageShape } from './messages.ts'
 import type { CeremonyKeys, EncryptedMessage, EncryptedShare, SharePlace } from './types.ts'
 
 /**
- * `share-undecryptable`: this is not a message from this dealer to this member. `share-wrong`: it is, but the
- * share does not fit the coefficients.
+ * `share-undecryptable`: the bytes are not a message from this dealer to this member. `share-wrong`: the
+ * message opens, but its share does not fit the coefficients.
  */
 export type ShareRefusal = Refusal<'share-undecryptable' | 'share-wrong'>
 
 const CIPHERTEXT = compactForm('ciphertext', 'share-malformed', { alpha: 'point', beta: 'point' })
 const MIN_SHARE_BYTES = CIPHERTEXT.bytes + CCM_TAG_BYTES
-/** Length of `{"secret":"..."}` with the largest scalar, in characters. */
+/** Maximum length of `{"secret":"..."}` with the largest scalar, in characters. */
 const MAX_SECRET_JSON = 89
 
 /** `secret` (4.6.4). */

@@ -1,11 +1,11 @@
 /**
- * Sorts ballots into valid, blank and invalid ones, and joins equal ones, because the methods only need to
- * know how many there are.
+ * Sorts ballots into valid, blank and invalid ones, and groups equal ballots, because the methods only need
+ * their number.
  */
 import { assert } from '../../base/index.ts'
 import type { Ballot, Outcome, Settings } from './types.ts'
 
-/** What a method reads in some equal ballots. */
+/** A group of equal ballots: their content as the method reads it, and their number. */
 export interface Group<T> {
   readonly content: T
   readonly count: number
@@ -15,7 +15,10 @@ export interface SortedBallots<T> extends Pick<Outcome, 'valid' | 'blank' | 'inv
   readonly groups: readonly Group<T>[]
 }
 
-/** Sorts ballots. `read` returns undefined for an invalid one, and never gets one of zeros. */
+/**
+ * Sorts ballots. `read` returns undefined for an invalid ballot, and is never called for a blank one (all
+ * zeros).
+ */
 export function sortBallots<T>(
   ballots: readonly Ballot[],
   { answers }: Pick<Settings, 'answers'>,
@@ -54,8 +57,8 @@ export function strictRanking(ballot: Ballot): readonly number[] | undefined {
 }
 
 /**
- * Returns the answers from the first place up to where a place is missing or given twice; undefined if that
- * is the first.
+ * Returns the answers in ranked order, up to the first place that is missing or given twice; undefined if
+ * that is place 1.
  */
 export function clearRanking(ballot: Ballot): readonly number[] | undefined {
   const ranking: number[] = []

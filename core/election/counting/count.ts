@@ -7,7 +7,7 @@ import { countScottishStv } from './scottish-stv.ts'
 import { countStv, type StvSettings } from './stv.ts'
 import type { Ballot } from './types.ts'
 
-/** The names of the methods, in the order in which people look for them. */
+/** The names of the methods, in the order in which lists show them. */
 export const METHODS = [
   'instant-runoff',
   'stv',
@@ -22,20 +22,20 @@ export const METHODS = [
 export type Method = (typeof METHODS)[number]
 
 export interface CountSettings extends StvSettings {
-  /** For majority judgment: how many grades there are. */
+  /** Number of grades, for majority judgment. */
   readonly grades?: number
-  /** For score: the most points for an answer. */
+  /** Maximum points for an answer, for score voting. */
   readonly most?: number
 }
 
-/** What a method found, by the kind of its tables. */
+/** The outcome of a method, by the kind of its tables. */
 export type MethodOutcome =
   | ({ readonly kind: 'rounds' } & RoundsOutcome)
   | ({ readonly kind: 'pairs' } & PairsOutcome)
   | ({ readonly kind: 'grades' } & GradesOutcome)
   | ({ readonly kind: 'points' } & PointsOutcome)
 
-/** The greatest number in a ballot of Belenios. */
+/** Maximum number in a Belenios ballot. */
 const NUMBER_MAX = 255
 
 /** Counts ballots by a method. Settings of other methods have no effect. */

@@ -2,8 +2,8 @@
  * Majority judgment (M. Balinski and R. Laraki, "Majority Judgment", 2011): voters give each answer a grade,
  * and the answer with the best middle grade wins.
  *
- * Equal answers are compared without one ballot of the middle grade, again and again, until one has a better
- * middle grade. With an even number of ballots there are two middle grades: the authors take the worse one.
+ * To break a tie, one middle grade is removed from each tied answer, repeatedly, until their middle grades
+ * differ. With an even number of ballots there are two middle grades: the authors take the worse one.
  * Belenios takes the better one, which can give another winner.
  */
 import { sortBallots } from './ballots.ts'
@@ -11,7 +11,7 @@ import { fillSeats, groupsOf } from './ties.ts'
 import type { Ballot, RankedOutcome, Settings } from './types.ts'
 
 export interface GradeSettings extends Settings {
-  /** How many grades there are. 1 is the best. */
+  /** Number of grades. Grade 1 is the best. */
   readonly grades: number
   /**
    * Which of two middle grades counts: the worse one, by the authors' rule, or the better one, as in
@@ -51,7 +51,7 @@ function compare(one: readonly number[], other: readonly number[], middle: Grade
   return 0
 }
 
-/** The middle grade, then that of the other ballots without one of this grade, and so on. */
+/** Yields the middle grade, removes one ballot with that grade, and repeats. */
 function* middlesOf(
   counts: readonly number[],
   middle: GradeSettings['middle'],

@@ -1,15 +1,15 @@
-/** Ballot papers on their way from answer to answer, for the methods that count in rounds. */
+/** Moves ballot papers between answers, for the methods that count in rounds. */
 import type { Group } from './ballots.ts'
 import type { Fraction, Outcome, Tie } from './types.ts'
 
-/** Votes that moved on from an answer that was elected or dropped out. */
+/** A transfer of votes from an answer that was elected or excluded. */
 export interface Transfer {
   readonly from: number
-  /** What each of its votes was still worth: less than 1 if only a surplus moved on. */
+  /** The transfer value of each vote: less than 1 if only a surplus is transferred. */
   readonly value: Fraction
-  /** What each answer received. */
+  /** The votes that each answer received. */
   readonly votes: readonly Fraction[]
-  /** Votes that ended, because their ballots rank no other answer that is still in the count. */
+  /** Exhausted votes: their ballots rank no other answer that is still in the count. */
   readonly ended: Fraction
 }
 
@@ -28,7 +28,7 @@ export interface Round {
 }
 
 export interface RoundsOutcome extends Outcome {
-  /** Votes that surely win a seat. */
+  /** The number of votes that guarantees a seat. */
   readonly quota: number
   readonly rounds: readonly Round[]
 }
@@ -36,14 +36,14 @@ export interface RoundsOutcome extends Outcome {
 interface Pile {
   readonly ranking: readonly number[]
   readonly count: bigint
-  /** The place of the answer for which these ballots count; beyond the end if they count for none. */
+  /** Index in `ranking` of the answer for which these ballots count; past the end if they are exhausted. */
   at: number
   weight: bigint
 }
 
 /**
- * Above this number, {@link Papers.scale} rounds weights down to {@link KEPT_BITS} binary places: with each
- * surplus, exact weights have twice as many digits.
+ * Maximum unit for exact weights, whose digits double with each surplus. Above it, {@link Papers.scale}
+ * rounds the weights down to {@link KEPT_BITS} binary places.
  */
 const UNIT_MAX: bigint = 1n << 4096n
 const KEPT_BITS = 1024n
@@ -108,8 +108,8 @@ export class Papers {
 }
 
 /**
- * Chooses the answer with the most or the fewest votes. Equal ones are told apart by earlier rounds, if there
- * are any to look at, and then by `tieOrder`.
+ * Chooses the answer with the most or the fewest votes. Breaks ties by the `earlier` rounds, and then by
+ * `tieOrder`.
  */
 export function pick(
   which: 'most' | 'fewest',

@@ -4,7 +4,7 @@ import { fillSeats, groupsOf } from './ties.ts'
 import type { Ballot, Fraction, RankedOutcome, Settings } from './types.ts'
 
 export interface ScoreSettings extends Settings {
-  /** The most points that a ballot can give to an answer. */
+  /** Maximum points that a ballot can give to an answer. */
   readonly most: number
 }
 
@@ -13,9 +13,9 @@ export interface PointsOutcome extends RankedOutcome {
 }
 
 /**
- * Counts rankings by Borda's method: on each ballot, an answer gets a point for each answer that it stands
- * before, and half a point for each one with the same place. Answers without a place share the last one. So
- * each ballot gives the same number of points, however many answers it ranks.
+ * Counts rankings by Borda's method: on each ballot, an answer gets a point for each answer ranked below it,
+ * and half a point for each answer with the same place. Answers without a place share the last one. So each
+ * ballot gives the same number of points, however many answers it ranks.
  */
 export function countBorda(ballots: readonly Ballot[], settings: Settings): PointsOutcome {
   return countPoints(ballots, settings, 2, (ballot) => {
@@ -30,8 +30,8 @@ export function countBorda(ballots: readonly Ballot[], settings: Settings): Poin
 }
 
 /**
- * Adds up the points that ballots give. A ballot with more than the most points for an answer is invalid.
- * With one point, this is approval voting.
+ * Adds up the points that ballots give. A ballot that exceeds the maximum for an answer is invalid. With a
+ * maximum of 1, this is approval voting.
  */
 export function countScore(ballots: readonly Ballot[], settings: ScoreSettings): PointsOutcome {
   return countPoints(ballots, settings, 1, (ballot) =>

@@ -12,8 +12,8 @@ import { fillSeats } from './ties.ts'
 import type { Ballot, RankedOutcome, Settings } from './types.ts'
 
 /**
- * How strong a defeat is: votes for the winner, then votes for the loser. A defeat with fewer votes for the
- * loser is stronger.
+ * The strength of a defeat: votes for the winner, then for the loser. With equal votes for the winner, fewer
+ * for the loser is stronger.
  */
 export type Strength = readonly [won: number, lost: number]
 
@@ -56,7 +56,7 @@ function strongestChains(pairs: readonly (readonly number[])[]): readonly (reado
   return chains
 }
 
-/** Takes out all answers that no other remaining one is better than, as a group, and repeats. */
+/** Ranks the answers: takes all that no remaining answer beats as the next group, and repeats. */
 function rankingOf(chains: readonly (readonly Strength[])[]): readonly (readonly number[])[] {
   const ranking: (readonly number[])[] = []
   let left = chains.map((_, answer) => answer)

@@ -2,10 +2,10 @@
  * The single transferable vote of Scotland's local elections (The Scottish Local Government Elections Order
  * 2007, schedule 1, rules 45 to 52).
  *
- * All answers with the quota are elected at once and receive no more votes. Then one answer a round moves its
- * votes on: the one with the greatest surplus, or, if there is none, the one with the fewest votes, which
- * drops out. Moved votes have five decimal places. The latest round in which tied answers had different votes
- * decides a tie, and then a lot, which is the order for ties here.
+ * All answers with the quota are elected at once and receive no more votes. Then each round transfers the
+ * votes of one answer: the one with the greatest surplus, or, if there is none, the one with the fewest
+ * votes, which drops out. Moved votes have five decimal places. A tie is decided by the latest round in which
+ * the tied answers had different votes, or else by lot (here: `tieOrder`).
  */
 import { clearRanking, sortBallots } from './ballots.ts'
 import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
@@ -27,7 +27,7 @@ export function countScottishStv(ballots: readonly Ballot[], settings: Settings)
   const tieOrder = tieOrderOf(settings)
   const papers = new Papers(groups, UNIT)
   const open = new Set(tieOrder)
-  /** Elected answers whose surplus has not moved on yet. */
+  /** Elected answers whose surplus has not been transferred yet. */
   const waiting = new Set<number>()
   const rounds: Round[] = []
   const winners: number[] = []

@@ -1,14 +1,14 @@
 /**
  * The single transferable vote as Belenios counts it; with one seat, it is the instant runoff.
  *
- * Each ballot counts for its first answer that is still in the count. An answer with the quota (Droop's: more
- * votes than the seats and one more answer could all have) is elected, one a round, and its surplus moves on:
- * all its ballots, each with the same share of its weight. If no answer has the quota, the one with the
- * fewest votes drops out. If no more answers than seats are left, they are elected.
+ * Each ballot counts for its first answer that is still in the count. Each round elects at most one answer
+ * that has the Droop quota, and transfers its surplus: all its ballots move on, each with the same share of
+ * its weight. If no answer has the quota, the one with the fewest votes drops out. If no more answers than
+ * seats are left, they are elected.
  *
- * Deviation: Belenios counts with floating-point numbers. It takes a total that is exactly the quota for
- * less, and overlooks ties. Here all weights are exact. Only after about eight surpluses they are rounded
- * down, to 1,024 binary places.
+ * Deviation: Belenios counts with floating-point numbers. It can mistake a total that is exactly the quota
+ * for a smaller one, and overlooks ties. Here all weights are exact. Only after about eight surpluses are
+ * they rounded down, to 1,024 binary places.
  */
 import { sortBallots, strictRanking } from './ballots.ts'
 import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
@@ -31,7 +31,7 @@ export function countStv(ballots: readonly Ballot[], settings: StvSettings): Rou
   const quota = Math.floor((sorted.valid + sorted.blank) / (seats + 1)) + 1
   const tieOrder = tieOrderOf(settings)
   const papers = new Papers(groups, 1n)
-  // An answer that stands on no ballot takes no part.
+  // An answer that no ballot ranks takes no part in the count.
   const open = new Set(groups.flatMap(({ content }) => content).sort((one, other) => one - other))
   const rounds: Round[] = []
   const winners: number[] = []

@@ -1,5 +1,5 @@
 /**
- * Decides ties by a rule that was known before: the votes in earlier rounds, and in the end an order of all
+ * Breaks ties by a rule that is fixed in advance: the votes in earlier rounds, and then an order of all
  * answers.
  */
 import { assert } from '../../base/index.ts'
@@ -16,8 +16,8 @@ export function tieOrderOf({ answers, tieOrder }: Settings): readonly number[] {
 }
 
 /**
- * Fills the seats from groups of equal answers, best first. Only a group that has more answers than seats are
- * left is a tie to decide.
+ * Fills the seats from groups of equal answers, best first. A tie needs breaking only if a group is larger
+ * than the number of seats left.
  */
 export function fillSeats(
   ranking: RankedOutcome['ranking'],

@@ -3,7 +3,7 @@
  */
 
 /**
- * A ballot: a number for each answer, as the result of a question of Belenios' type `NonHomomorphic` has it.
+ * A ballot: a number for each answer, as in the result of a Belenios `NonHomomorphic` question.
  * The method says what the number means: a place (1 is the first), a grade (1 is the best) or points. 0 means
  * that the voter gave this answer no place, grade or point.
  */
@@ -18,38 +18,36 @@ export interface Fraction {
 export interface Settings {
   /** How many answers the question has. */
   readonly answers: number
-  /** How many answers can win; 1 without it. */
+  /** Number of answers that can win. Default: 1. */
   readonly seats?: number
   /**
-   * All answers in the order in which they win ties, such as one drawn by lot. Without it, the order of the
+   * All answers in the order in which they win ties, such as one drawn by lot. Default: the order of the
    * question.
    */
   readonly tieOrder?: readonly number[]
 }
 
-/** Answers that were equal although only some of them could go on. */
+/** A tie that had to be broken: the tied answers, and those that were chosen. */
 export interface Tie {
   readonly answers: readonly number[]
   readonly chosen: readonly number[]
-  /** What the chosen answers got: the last seats, their turn before the others, or their exclusion. */
+  /** The subject of the tie: the last seats, the order of transfers, or an exclusion. */
   readonly about: 'seat' | 'turn' | 'exclusion'
-  /**
-   * What decided: the votes in an earlier round (numbered from 1), or the order of {@link Settings.tieOrder}.
-   */
+  /** The rule that broke the tie: the votes in an earlier round (from 1), or {@link Settings.tieOrder}. */
   readonly by: 'order' | { readonly round: number }
 }
 
 export interface Outcome {
   readonly seats: number
-  /** Ballots that say something the method can use. All ballots are either valid, blank or invalid. */
+  /** Number of ballots that the method can count. Every ballot is either valid, blank or invalid. */
   readonly valid: number
-  /** Ballots of zeros. */
+  /** Number of ballots with only zeros. */
   readonly blank: number
   /** The places of invalid ballots in the list of all ballots, from 0. */
   readonly invalid: readonly number[]
   /**
-   * The answers that win the seats, in the order of winning. There are fewer than seats if voters ranked
-   * fewer answers.
+   * The answers that win the seats, in the order of winning. Seats stay empty if voters ranked too few
+   * answers.
    */
   readonly winners: readonly number[]
   readonly ties: readonly Tie[]

@@ -12,12 +12,14 @@ import type { EncodedCiphertext, PartialDecryption, Proof } from '../types.ts'
 import type { Shuffle, ShuffleProof } from './shuffle.ts'
 
 const WORD_BYTES = 32
-/** Points and scalars of a row, and of each ciphertext in it. */
+/**
+ * Number of points and scalars: for each row, for each ciphertext in a shuffle, and for each in a decryption.
+ */
 const ROW_WORDS = 9
 const CIPHERTEXT_WORDS = 7
 const DECRYPTION_WORDS = 3
 
-/** Length of a shuffle of some rows with `count` ciphertexts each. */
+/** Returns the size of a shuffle of `rows` rows with `count` ciphertexts each. */
 export function shuffleBytes(rows: number, count: number): number {
   return WORD_BYTES * rows * (ROW_WORDS + CIPHERTEXT_WORDS * count)
 }
@@ -78,7 +80,7 @@ export function decodeShuffle(
 
 const UNREDUCED = refuse('shuffle-malformed', 'a scalar is not reduced modulo the order')
 
-/** Length of a decryption of so many ciphertexts. */
+/** Returns the size of a decryption of `count` ciphertexts. */
 export function decryptionBytes(count: number): number {
   return WORD_BYTES * DECRYPTION_WORDS * count
 }

@@ -7,13 +7,13 @@ import { hashToScalar, type Point, pointToHex, sha256Hex } from '../../crypto/in
 import type { EncodedCiphertext } from '../types.ts'
 import type { ShuffleProof } from './shuffle.ts'
 
-/** What the hashes bind a shuffle to: the election's fingerprint and its key. */
+/** The parts of an election to which the hashes bind a shuffle. */
 export interface ShuffledElection {
   readonly fingerprint: string
   readonly publicKey: Point
 }
 
-/** The text of e, e' and c, with which both hashes begin. */
+/** Returns the text of e, e' and c, with which both hashes begin. */
 export function permutationText(
   before: readonly EncodedCiphertext[],
   after: readonly EncodedCiphertext[],
@@ -30,7 +30,7 @@ function pointsText(points: readonly Uint8Array[]): string {
   return points.map((point) => `${toHex(point)},`).join('')
 }
 
-/** u_1 to u_N, which the prover cannot choose. */
+/** Derives the challenges u_1 to u_N from a hash, so that the prover cannot choose them. */
 export function challengesOf(
   { fingerprint }: ShuffledElection,
   permutation: string,
@@ -40,7 +40,7 @@ export function challengesOf(
   return Array.from({ length: count }, (_, i) => hashToScalar(prefix + sha256Hex(String(i))))
 }
 
-/** The challenge to which the proof responds. */
+/** Derives the challenge to which the proof responds. */
 export function challengeOf(
   { fingerprint, publicKey }: ShuffledElection,
   permutation: string,

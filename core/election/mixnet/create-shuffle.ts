@@ -1,6 +1,7 @@
 /**
  * Shuffles the ciphertexts of a question and proves it (`shuffle.ts`). The order and all randomness are
- * secret. Not hidden from programs on the same machine: which places of memory the order makes it read.
+ * secret. Limit: the memory accesses depend on the order, and other programs on the same machine may observe
+ * them.
  *
  * The chain c^_i = g^(r^_i) c^_(i-1)^(u'_i) is computed as g^R_i h^U_i with R_i = r^_i + u'_i R_(i-1) and U_i
  * = u'_i U_(i-1). So it needs no multiplication of other points than g and h, and no element waits for the
@@ -73,14 +74,14 @@ function shuffleRow(
   return { ciphertexts, proof: prove(election, secrets, { after, hs, c, permutation }, random) }
 }
 
-/** What only the shuffling trustee knows, except for u and h. */
+/** The inputs of the proof. All except u and h are secret. */
 interface Secrets {
   readonly order: readonly number[]
-  /** r', by which the ciphertexts are encrypted anew. */
+  /** r', the randomness of the re-encryption. */
   readonly fresh: readonly bigint[]
   readonly r: readonly bigint[]
   readonly u: readonly bigint[]
-  /** r^. */
+  /** r^, the randomness of the commitment chain. */
   readonly chain: readonly bigint[]
   readonly h: Point
 }
@@ -157,8 +158,8 @@ function prove(
 }
 
 /**
- * A uniform order of the numbers from 0 to count - 1 (Fisher and Yates). Each step uses 16 random bytes, so
- * the bias is below 2^-100.
+ * Draws a uniform order of the numbers from 0 to count - 1 (Fisher and Yates). Each step uses 16 random
+ * bytes, so the bias is below 2^-100.
  */
 function randomOrder(count: number, random: Random): readonly number[] {
   const order = Array.from({ length: count }, (_, i) => i)

@@ -1,6 +1,6 @@
 /**
- * The points h, h_1, h_2, ... to which shuffle proofs commit (specification 4.19). Nobody knows how they are
- * related to each other or to g. They are the same for all elections.
+ * The points h, h_1, h_2, ... to which shuffle proofs commit (specification 4.19). They are derived from
+ * hashes, so their logarithms to each other and to g are unknown. They are the same for all elections.
  */
 import { assert, bigEndian, concatAll, toBigEndian } from '../../base/index.ts'
 import {
@@ -22,7 +22,7 @@ export interface Generators {
   readonly encoded: Uint8Array
 }
 
-/** All that were computed so far, beginning with h. */
+/** Cache of the generators computed so far, beginning with h. */
 let known: { readonly points: readonly Point[]; readonly encoded: Uint8Array } | undefined
 
 /** Returns h and the first `count` of the other points. */

@@ -1,5 +1,5 @@
 /**
- * Shuffles (specification 4.19): a trustee encrypts the ciphertexts of a question anew and puts them into a
+ * Shuffles (specification 4.19): a trustee re-encrypts the ciphertexts of a question and puts them into a
  * secret order. The proof is that of Terelius and Wikstrom ("Proofs of Restricted Shuffles", 2010) in the
  * form of CHVote 1.3.2 (Haenni, Koenig, Locher, Dubuis), whose letters this folder keeps: e and e' are the
  * ciphertexts before and after, c and c^ commit to the order, t are the commitments of the proof, and s its
@@ -14,8 +14,8 @@ import { tupleShape } from '../tuples.ts'
 import type { EncodedCiphertext } from '../types.ts'
 
 /**
- * The proof for the ciphertexts of one question. Points are encoded and not checked. The last two parts of t
- * and s, c and c^ have an element for each ciphertext.
+ * The proof for the ciphertexts of one question. Points are encoded and not checked. Each array has an
+ * element for each ciphertext.
  */
 export interface ShuffleProof {
   readonly t1: Uint8Array

@@ -1,9 +1,9 @@
 /**
  * Verifies the proof of a shuffle (`shuffle.ts`): N + 5 equations between points. The proof has all of its
  * commitments. So each equation is multiplied by a random weight, and the sum of all must be the neutral
- * element (Bellare, Garay, Rabin 1998). The weights come from a hash of the whole shuffle, so that everybody
- * gets the same verdict, and are as long as the group's order, so that nobody can search for a shuffle whose
- * faults cancel out.
+ * element (Bellare, Garay, Rabin 1998). The weights come from a hash of the whole shuffle, so every verifier
+ * gets the same verdict. They are as long as the group's order, so an attacker cannot search for a shuffle
+ * whose faults cancel out.
  */
 import { concatAll } from '../../base/index.ts'
 import {
@@ -21,8 +21,8 @@ import { generators } from './generators.ts'
 import type { ShuffleProof } from './shuffle.ts'
 
 /**
- * Says what is wrong with the shuffle of one question's ciphertexts; undefined if the ones after it encrypt
- * the same as those before. The points before must be valid.
+ * Verifies the shuffle of one question's ciphertexts, and describes its fault; undefined if it is valid. The
+ * points in `before` must be valid.
  */
 export function shuffleProblem(
   election: ShuffledElection,
@@ -54,7 +54,7 @@ export function shuffleProblem(
   return sum?.is0() === true ? undefined : 'its proof does not verify'
 }
 
-/** The factor of each point in the sum of all equations. */
+/** Computes the factor of each point in the sum of all equations. */
 function factorsOf(
   election: ShuffledElection,
   before: readonly EncodedCiphertext[],
@@ -109,7 +109,7 @@ function factorsOf(
   ].map(modOrder)
 }
 
-/** A weight for each equation. The challenge is a hash of everything except the responses. */
+/** Derives a weight for each equation from the responses and the challenge, which covers everything else. */
 export function weightsOf(
   challenge: bigint,
   { s1, s2, s3, s4, sHats, sPrimes }: ShuffleProof,

@@ -4,8 +4,13 @@ import { MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.
 import { usageError } from '../../office/error.ts'
 import { custodyText } from '../../office/records/custody.ts'
 import { votersAre } from '../../office/records/paper-text.ts'
-import type { CheckedRoll, RollCheckOptions, SignedRoll, SigningOptions } from '../../office/voters/roll.ts'
-import { checkRoll, publishRollFile, signRollFile } from '../../office/voters/roll.ts'
+import type {
+  CheckedRoll,
+  RollCheckOptions,
+  SignedRoll,
+  SigningOptions,
+} from '../../office/voters/roll-signing.ts'
+import { checkRoll, publishRollFile, signRollFile } from '../../office/voters/roll-signing.ts'
 import { type StrikeOptions, strikeVoters } from '../../office/voters/strike.ts'
 import type { Context } from '../context.ts'
 

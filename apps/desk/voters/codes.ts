@@ -2,7 +2,7 @@
 
 import { html } from '../../office/html.ts'
 import { CREDENTIALS_BYTES_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
-import { publishRollFile } from '../../office/voters/roll.ts'
+import { publishRollFile } from '../../office/voters/roll-signing.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'

@@ -6,7 +6,8 @@ import type { ElectionFolder } from '../../../apps/desk/folder/election.ts'
 import { keepRegister } from '../../../apps/desk/voters/kept-register.ts'
 import { readLetters } from '../../../apps/enrolment/letters.ts'
 import { generateCredentials } from '../../../apps/office/voters/credentials.ts'
-import { checkRoll, readRoll } from '../../../apps/office/voters/roll.ts'
+import { readRoll } from '../../../apps/office/voters/roll.ts'
+import { checkRoll } from '../../../apps/office/voters/roll-signing.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
   createCredential,

@@ -1,0 +1,227 @@
+/** A registrar's work on a roll file: checks it, publishes it, or co-signs it. */
+
+import { type Custody, custodyOf } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { exchangeIn } from '../../../core/election/any/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../error.ts'
+import {
+  confirmReserve,
+  confirmShortExchanges,
+  requireExchanged,
+  requireOwnTickets,
+} from '../exchange/compare.ts'
+import { warnOfUncomparedGroups } from '../exchange/groups.ts'
+import { namesOf } from '../names.ts'
+import { type Connection, type NetworkOptions, withNetwork } from '../network.ts'
+import { type OfficeOptions, withOffice } from '../offices.ts'
+import type { Prompter } from '../prompter.ts'
+import { showBeforeSigning } from '../records/custody.ts'
+import { warnOfDescriptions } from '../records/poll-text.ts'
+import { confirmTerms, showTerms } from '../records/terms.ts'
+import { lookUntil } from '../transact.ts'
+import { asAccepted, type RollFile, readRoll, warnOfWeights } from './roll.ts'
+import {
+  type Comparison,
+  compareWithList,
+  type ListOptions,
+  type RollPlace,
+  type WithList,
+  withList,
+} from './roll-list.ts'
+import { despiteCopies, publishRoll, signRoll, standingOf } from './roll-transactions.ts'
+import type { WeightReport } from './weight-report.ts'
+
+/** A roll that this registrar has signed. */
+export interface SignedRoll {
+  readonly roll: RollFile
+  readonly accepted: boolean
+  readonly signatures: number
+  readonly registrarThreshold: number
+  readonly weights?: WeightReport
+  readonly compared: Comparison['compared']
+  /** Whether it was compared with the exchanges of the election, and follows from them. */
+  readonly isExchanged: boolean
+}
+
+/** Options of {@link publishRollFile} and {@link signRollFile}. */
+export interface SigningOptions extends OfficeOptions, ListOptions {
+  /** What to do with the roll of a reserve whose first exchange is not abandoned. By default it asks. */
+  readonly earlyReserve?: 'refuse' | 'sign'
+  /** Signs a roll even if it does not follow from the exchanges of the election. */
+  readonly despiteExchange?: boolean
+  /** Goes on without the voters of exchanges that were abandoned, together with their reserve. */
+  readonly withoutAbandoned?: boolean
+}
+
+/**
+ * Publishes a roll and signs it. If the election has exchanges, it must be the roll that follows from them.
+ */
+export async function publishRollFile(
+  uuid: string,
+  file: string,
+  options: SigningOptions,
+  prompter: Prompter,
+): Promise<SignedRoll> {
+  const roll = await readRoll(file)
+  return withOffice('registrar', options, prompter, async (connection, registrar) => {
+    const { record } = orFail(await connection.client.election(uuid))
+    if (record.roll !== undefined)
+      throw new OfficeError(
+        'roll-exists',
+        `election ${uuid} already has an accepted roll of ${record.roll.voters} voters, which nobody can change`,
+      )
+    const given = await withList(options, prompter)
+    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, given, prompter)
+    const place = { client: connection.client, record, signer: { key: options.key, pen: registrar } }
+    const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
+    // An exchange has no votes that its result could reveal.
+    const isExchange = exchangeIn(record.draft.questions) !== undefined
+    const weights = warnOfWeights(roll.entries, isExchange ? { warn: () => {} } : prompter)
+    const signed = await despiteCopies(connection, uuid, registrar, async () => {
+      await publishRoll(connection, uuid, roll, registrar, options.timeout, prompter.progress)
+      return signRoll(connection, uuid, roll, registrar, options.timeout)
+    })
+    return { ...signedRoll(roll, signed), weights, compared, isExchanged }
+  })
+}
+
+/**
+ * Co-signs a roll that another registrar published. The registrar must give the file, so that nobody signs a
+ * roll that they do not have.
+ */
+export async function signRollFile(
+  uuid: string,
+  file: string,
+  options: SigningOptions,
+  prompter: Prompter,
+): Promise<SignedRoll> {
+  const own = await readRoll(file)
+  return withOffice('registrar', options, prompter, async (connection, registrar) => {
+    const record = await lookUntil(
+      async () => orFail(await connection.client.election(uuid)).record,
+      (read) => read.phase === 'abandoned' || read.roll !== undefined || standingOf(read, own) !== undefined,
+    )
+    const roll = asAccepted(own, record)
+    if (record.phase === 'abandoned')
+      throw new OfficeError(
+        'refused',
+        `election ${uuid} was abandoned: ${record.reason ?? 'no reason is given'}; it needs a new draft, and a new roll for that draft`,
+      )
+    if (record.roll !== undefined && standingOf(record, roll) === undefined)
+      throw new OfficeError(
+        'roll-exists',
+        `election ${uuid} has accepted another roll, of ${record.roll.voters} voters, which nobody can change`,
+      )
+    if (standingOf(record, roll) === undefined)
+      throw new OfficeError(
+        'roll-unknown',
+        `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; publish it with psephos roll publish ${uuid} ${file}`,
+      )
+    const given = await withList(options, prompter)
+    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, given, prompter)
+    const place = { client: connection.client, record, signer: { key: options.key, pen: registrar } }
+    const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
+    const signed = await signRoll(connection, uuid, roll, registrar, options.timeout)
+    return { ...signedRoll(roll, signed), compared, isExchanged }
+  })
+}
+
+/**
+ * Before a registrar signs a roll, shows the election's terms and who can decrypt. Then compares the roll
+ * with the exchanges, and returns whether it did.
+ */
+async function requireRight(
+  { client }: Connection,
+  uuid: string,
+  roll: RollFile & { readonly file: string },
+  options: SigningOptions & WithList,
+  prompter: Prompter,
+): Promise<boolean> {
+  const { record } = orFail(await client.election(uuid))
+  await confirmTerms(record, prompter)
+  await warnOfDescriptions(client, uuid, prompter)
+  await showBeforeSigning(orFail(await client.custody(uuid)), prompter)
+  if (options.earlyReserve !== 'sign')
+    await confirmReserve(client, record, options.earlyReserve === 'refuse', prompter)
+  if (options.despiteExchange === true) {
+    requireOwnTickets(record, roll)
+    prompter.warn('this roll is not compared with the exchanges of the election, as you asked')
+    return false
+  }
+  const isExchanged = await requireExchanged(client, uuid, roll, options, prompter)
+  if (!isExchanged) return false
+  prompter.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
+  await warnOfUncomparedGroups(client, uuid, options.key, prompter)
+  await confirmShortExchanges(client, uuid, prompter)
+  return true
+}
+
+function signedRoll(roll: RollFile, record: ElectionRecord): Omit<SignedRoll, 'compared' | 'isExchanged'> {
+  const { accepted = false, signers = [] } = standingOf(record, roll) ?? {}
+  const { registrarThreshold } = record.draft
+  return { roll, accepted, signatures: signers.length, registrarThreshold }
+}
+
+export interface RollCheckOptions extends NetworkOptions, ListOptions {
+  /** The election on the chain to compare the roll with. */
+  readonly election?: string
+  /** See {@link SigningOptions}. */
+  readonly withoutAbandoned?: boolean
+}
+
+/** A sound roll, and how it stands on the chain if an election was named. */
+export interface CheckedRoll extends Comparison {
+  readonly roll: RollFile
+  readonly weights: WeightReport
+  /** Whether it was compared with the exchanges of the election, and follows from them. */
+  readonly isExchanged?: boolean
+  /** Who can decrypt the election. */
+  readonly custody?: Custody
+  readonly standing?: {
+    readonly isPublished: boolean
+    readonly accepted: boolean
+    /** Names of registrars. */
+    readonly signers: readonly string[]
+    readonly registrarThreshold: number
+  }
+}
+
+/**
+ * Makes the checks that a registrar makes before signing: of the file itself, against the list of voters, and
+ * against the chain.
+ */
+export async function checkRoll(
+  file: string,
+  options: RollCheckOptions,
+  prompter: Prompter,
+): Promise<CheckedRoll> {
+  const { election: uuid } = options
+  let roll = await readRoll(file)
+  const weights = warnOfWeights(roll.entries, prompter)
+  const given = await withList(options, prompter)
+  const compare = (place?: RollPlace): Promise<Comparison> =>
+    compareWithList({ ...roll, file }, place, given, prompter)
+  if (uuid === undefined) return { roll, weights, ...(await compare()) }
+  return withNetwork(options, prompter, async ({ client }) => {
+    const read = orFail(await client.election(uuid))
+    const { record } = read
+    roll = asAccepted(roll, record)
+    const genesis = orFail(await client.genesis())
+    const standing = standingOf(record, roll)
+    if (record.roll !== undefined && standing?.accepted !== true)
+      throw new OfficeError(
+        'roll-differs',
+        `election ${uuid} has accepted another roll, of ${record.roll.voters} voters, with hash ${toHex(record.roll.hash)}`,
+      )
+    showTerms(record.draft, prompter)
+    const isExchanged = await requireExchanged(client, uuid, { ...roll, file }, given, prompter)
+    const comparison = await compare({ client, record })
+    const isPublished = standing !== undefined
+    const accepted = standing?.accepted === true
+    const signers = namesOf(genesis, 'registrar', standing?.signers ?? [])
+    const { registrarThreshold } = record.draft
+    const stands = { isPublished, accepted, signers, registrarThreshold }
+    return { roll, weights, ...comparison, isExchanged, custody: custodyOf(read, genesis), standing: stands }
+  })
+}

@@ -1,0 +1,137 @@
+/** Sends the transactions that publish and sign a roll, and waits until they are final. */
+
+import { equalBytes } from '../../../core/base/index.ts'
+import {
+  type ElectionRecord,
+  signTransaction,
+  splitRoll,
+  type Transaction,
+  withStep,
+} from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../error.ts'
+import type { Connection } from '../network.ts'
+import type { Pen } from '../offices.ts'
+import { send } from '../transact.ts'
+import type { RollFile } from './roll.ts'
+
+/** Chunks that are sent before the next wait. The peers' pools have room for them. */
+const CHUNKS_AT_ONCE = 16
+
+/** The errors of a registrar whose roll has gone from the chain. */
+const LOST: readonly string[] = ['roll-unknown', 'roll-incomplete', 'not-final-in-time']
+
+/**
+ * Repeats `work` if it fails while another registrar replaces its roll. That one can publish a copy first,
+ * and drop it before it is signed. The ledger limits the replacements, and so the repetitions.
+ */
+export async function despiteCopies<T>(
+  { client }: Pick<Connection, 'client'>,
+  uuid: string,
+  { publicKey }: Pen,
+  work: () => Promise<T>,
+): Promise<T> {
+  const begunByOthers = async (): Promise<number> => {
+    const { draft, roll, safeguards } = orFail(await client.election(uuid)).record
+    if (roll !== undefined || safeguards === undefined) return 0
+    const steps = safeguards.rollSteps.filter((_, i) => !equalBytes(draft.registrars[i]!, publicKey))
+    return steps.reduce((sum, step) => sum + step, 0)
+  }
+  for (let before = await begunByOthers(); ; ) {
+    try {
+      return await work()
+    } catch (error) {
+      const now = error instanceof OfficeError && LOST.includes(error.code) ? await begunByOthers() : 0
+      if (now <= before) throw error
+      before = now
+    }
+  }
+}
+
+/** Sends all chunks in batches, until the roll is complete on the chain. */
+export async function publishRoll(
+  connection: Pick<Connection, 'client' | 'trust'>,
+  uuid: string,
+  roll: RollFile,
+  registrar: Pen,
+  timeoutS: number,
+  onProgress: (line: string) => void,
+): Promise<void> {
+  const { record: before } = orFail(await connection.client.election(uuid))
+  const chunks = splitRoll(uuid, registrar.publicKey, roll.entries, roll.isWeighted).map((chunk) =>
+    signTransaction(connection.trust.networkId, withStep(before, chunk), registrar.privateKey),
+  )
+  for (let from = 0; from < chunks.length; from += CHUNKS_AT_ONCE) {
+    const upTo = Math.min(from + CHUNKS_AT_ONCE, chunks.length)
+    const isThere = (record: ElectionRecord): boolean => receivedOf(record, roll, registrar.publicKey) >= upTo
+    await sendChunks(connection, chunks.slice(from, upTo))
+    orFail(await connection.client.waitFor(uuid, isThere, timeoutS * 1000))
+    onProgress(`roll: chunk ${upTo} of ${chunks.length} is final`)
+  }
+}
+
+/** Sends chunks. Those that are there since an earlier, interrupted publication are left out. */
+async function sendChunks(
+  connection: Pick<Connection, 'client'>,
+  chunks: readonly Transaction[],
+): Promise<void> {
+  const unlessThere = (error: unknown): void => {
+    if (!(error instanceof OfficeError && error.code === 'roll-exists')) throw error
+  }
+  try {
+    await send(connection, chunks)
+  } catch (error) {
+    unlessThere(error)
+    for (const chunk of chunks) await send(connection, [chunk]).catch(unlessThere)
+  }
+}
+
+/** Signs a roll that is complete on the chain, and waits until the signature is final. */
+export async function signRoll(
+  connection: Pick<Connection, 'client' | 'trust'>,
+  uuid: string,
+  roll: RollFile,
+  { publicKey, privateKey }: Pen,
+  timeoutS: number,
+): Promise<ElectionRecord> {
+  const body = { kind: 'rollSignature', uuid, registrar: publicKey, rollHash: roll.hash } as const
+  const { record: before } = orFail(await connection.client.election(uuid))
+  const transaction = signTransaction(connection.trust.networkId, withStep(before, body), privateKey)
+  const hasSigned = (record: ElectionRecord): boolean => {
+    const standing = standingOf(record, roll)
+    return standing?.accepted === true || standing?.signers.some((one) => equalBytes(one, publicKey)) === true
+  }
+  if (hasSigned(before)) return before
+  await send(connection, [transaction]).catch((error: unknown) => {
+    if (!(error instanceof OfficeError && error.code === 'already-signed')) throw error
+  })
+  return orFail(await connection.client.waitFor(uuid, hasSigned, timeoutS * 1000)).record
+}
+
+/** A published roll on the chain. */
+export interface Standing {
+  /** Whether the election has accepted it. */
+  readonly accepted: boolean
+  readonly signers: readonly Uint8Array[]
+}
+
+/**
+ * Undefined if no registrar has published the whole roll. An unfinished one may be anything under this hash.
+ */
+export function standingOf(
+  { roll: accepted, rolls }: ElectionRecord,
+  { hash }: RollFile,
+): Standing | undefined {
+  if (accepted !== undefined && equalBytes(accepted.hash, hash))
+    return { accepted: true, signers: accepted.signers }
+  const complete = rolls.find((roll) => equalBytes(roll.hash, hash) && roll.received === roll.chunks)
+  return complete && { accepted: false, signers: complete.signers }
+}
+
+/** Counts the chunks of a roll that this registrar need not send any more. */
+function receivedOf(record: ElectionRecord, roll: RollFile, registrar: Uint8Array): number {
+  if (standingOf(record, roll) !== undefined) return Number.POSITIVE_INFINITY
+  const own = record.rolls.find(
+    (one) => equalBytes(one.registrar, registrar) && equalBytes(one.hash, roll.hash),
+  )
+  return own?.received ?? 0
+}

@@ -1,8 +1,8 @@
 /**
- * Finds the people on rolls that the network has accepted, because the network holds no names. It looks for
- * choices of files that give these rolls. Such a choice never decides a roll that is still to sign, because a
- * cheating registrar picks the roll that is accepted first. It only keeps the people of an accepted group out
- * of the other groups.
+ * Finds the people on rolls that the network has accepted, because the network holds no names. The module
+ * looks for a choice of files that gives each accepted roll. Such a choice never decides a roll that is still
+ * unsigned, because a cheating registrar picks which roll is accepted first. It only keeps the people of an
+ * accepted group out of the other groups.
  */
 import { fromHex } from '../../core/base/index.ts'
 import type { Count } from './counts.ts'
@@ -15,7 +15,7 @@ import { exchangesOf } from './terms.ts'
 interface Named {
   /** One entry for each key of the roll. */
   readonly entries: readonly Found[]
-  /** All people whom a signer can have seen on it. */
+  /** Everyone whose name a signer may have seen on the roll. */
   readonly claimants: ReadonlySet<Listed>
 }
 
@@ -25,9 +25,9 @@ const DETAILS = {
 } as const
 
 /**
- * Replaces each merged roll by the accepted one, if the files give that. `accepted` has the hashes of the
- * accepted rolls by the ids (UUID) of their elections, and `hashOf` computes such a hash. `acceptedEntries`
- * are the entries on these rolls.
+ * Replaces each merged roll by the accepted roll, if some choice of files gives that roll. `accepted` maps
+ * election ids (UUID) to the hashes of their accepted rolls, and `hashOf` computes such a hash.
+ * `acceptedEntries` are the entries on these rolls.
  */
 export function withAcceptedRolls(
   { merged, common, verified, counts }: MergedChoices,
@@ -40,7 +40,7 @@ export function withAcceptedRolls(
   const all = [...counts()]
   const own = all[0]!.entries
   const nonces = new Map(own.map(({ person, nonce }) => [person, nonce]))
-  /** Whether an entry has a key only because its count leaves out a desk that holds the owner's claim. */
+  /** Whether an entry has its key only because the count omits an enrolment server that holds the owner's claim. */
   const hasTakenKey = (entries: readonly Found[], { held }: Count): boolean => {
     const others = entries.filter(({ person, nonce }) => nonces.get(person) !== nonce)
     return others.length > 0 && sharedKeys(others, [...common, ...held()], desks.length).size > 0
@@ -62,7 +62,7 @@ export function withAcceptedRolls(
     })
     return namedRoll(election, own, desks.length, matching)
   }
-  // The names of one group can be needed to find those of another one.
+  // Repeat, because finding the names of one group can depend on the names of another.
   for (let before = -1; named.size > before; ) {
     before = named.size
     for (const [election, hash] of accepted) {
@@ -103,11 +103,12 @@ function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<Listed>): reado
 }
 
 /**
- * Names the keys of an accepted roll; undefined if no count gives it. `own` has the entries of the counting
- * files of `desks` desks, and `matching` the entries of each count that gives the roll.
+ * Finds the owner of each key on an accepted roll; undefined if no count gives the roll. `own` has the
+ * entries of the files that count, `servers` is the number of these files, and `matching` has each count that
+ * gives the roll.
  *
  * Two counts can give one roll with different names, if two people have logged in with one nonce. As in
- * `standing.ts`, the earlier log-in wins, unless most desks hold the entry that stands for the key.
+ * `standing.ts`, the earlier log-in wins, unless most enrolment servers hold the entry that counts for the key.
  */
 function namedRoll(
   election: string,
@@ -118,7 +119,7 @@ function namedRoll(
   const keyOf = (entry: Found): string | undefined => keyIn(election, entry)
   const ownEntries = new Map(own.map((entry) => [entry.person, entry]))
   const isCommon = ({ files }: Found): boolean => 2 * files.size > desks
-  // An honest desk's early file can have a key that the voter has replaced since.
+  // An honest enrolment server's early file can have a key that the voter has replaced since.
   const isReplaced = (entry: Found): boolean => {
     const current = ownEntries.get(entry.person)
     return current !== undefined && current.nonce !== entry.nonce && isCommon(current)
@@ -137,7 +138,7 @@ function namedRoll(
     const hasOtherKey = (ownEntries.get(entry.person) ?? entry).nonce !== entry.nonce
     if (order < 0 && !hasOtherKey) owners.set(keyOf(entry), entry)
   }
-  // One desk can sign any number of files, so none of them renames a key that most desks hold.
+  // One enrolment server can sign any number of files, so no file changes the owner of a key that most servers hold.
   for (const entry of own) if (isCommon(entry) && owners.has(keyOf(entry))) owners.set(keyOf(entry), entry)
   return { entries: [...owners.values()], claimants }
 }

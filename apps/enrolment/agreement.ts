@@ -1,7 +1,4 @@
-/**
- * Finds what the first lines of most desks' files agree on: the terms of the election, and the provider's
- * keys.
- */
+/** Finds the election's terms and the provider's keys on which most evidence files agree. */
 import type { JWK } from 'jose'
 import { calendarTime } from '../../core/base/index.ts'
 import { OfficeError } from '../office/error.ts'
@@ -11,7 +8,7 @@ import { quoted } from './names.ts'
 import { termsText } from './terms.ts'
 import { keyId, ProviderKeys } from './token.ts'
 
-/** A difference between the first line of a desk's file and those of most desks. */
+/** A difference between the first line of one evidence file and the first lines of most others. */
 export interface HeadFault {
   readonly code: 'other-terms' | 'other-keys'
   readonly desk: string
@@ -23,7 +20,7 @@ export interface HeadFault {
 const KEY_FIELDS = ['kty', 'n', 'e', 'crv', 'x', 'y'] as const
 
 /**
- * Returns the files with the terms that more than half of all files have; none if there are no such terms.
+ * Returns the files that share the terms of more than half of all files; none if no terms have a majority.
  */
 export function agreeingFiles<T extends { readonly head: EvidenceHead }>(files: readonly T[]): readonly T[] {
   const texts = files.map(({ head }) => termsText(head.terms))
@@ -42,7 +39,7 @@ export function termsDiffer(heads: readonly EvidenceHead[]): OfficeError {
   )
 }
 
-/** Returns the note about a file that is outvoted. */
+/** Returns the note about a file whose terms differ from the majority's. */
 export function otherTerms(usual: EvidenceHead, head: EvidenceHead): HeadFault {
   const detail = `it has other settings than most desks, so its file does not count: ${differenceText(usual, head)}`
   return { code: 'other-terms', desk: head.registrar, people: [], detail }
@@ -59,7 +56,7 @@ function differenceText(one: EvidenceHead, other: EvidenceHead): string {
   return `${name} is ${shown(a[name])} at ${one.registrar}, and ${shown(b[name])} at ${other.registrar}`
 }
 
-/** Returns the keys of the provider that more than half of the desks have seen. */
+/** Returns the keys of the provider that more than half of the enrolment servers have seen. */
 export function commonKeys(heads: readonly EvidenceHead[]): {
   readonly keys: readonly JWK[]
   readonly faults: readonly HeadFault[]
@@ -88,7 +85,10 @@ function isWellFormed(key: JWK): boolean {
   return KEY_FIELDS.every((name) => key[name] === undefined || typeof key[name] === 'string')
 }
 
-/** Keeps only what the desks agree on. With another name or use, one desk could make a key fit no log-in. */
+/**
+ * Keeps only the fields on which the enrolment servers agree. Otherwise one server could change a key's name or use, so
+ * that the key verifies no log-in.
+ */
 function bareKey(copies: readonly JWK[]): JWK {
   const key = copies[0]!
   const kept: readonly string[] = [

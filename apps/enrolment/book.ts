@@ -1,15 +1,15 @@
 /**
- * The entries of a desk, in its database. A person has one entry: that of the latest log-in.
- * It says whether it has replaced another one.
+ * Stores the entries of an enrolment server in its database. A person has one entry, from the latest log-in.
+ * The stored entry also says whether it replaced an earlier one.
  *
- * While a person logs in at a desk, that desk can get further log-ins for tickets of its own, also through
- * other desks. So a log-in replaces an entry only if it was made after that entry had arrived here. If the
- * provider's clock is ahead, two entries out of one log-in can pass this rule. They cancel each other, and
- * both are kept as evidence.
+ * While a person logs in at a server, that server can get further log-ins for its own tickets, also through
+ * other servers. So a log-in replaces an entry only if the log-in was made after that entry had arrived here.
+ * If the provider's clock is ahead, two entries from one log-in can pass this rule. They cancel each other,
+ * and both are kept as evidence.
  *
- * Any desk can bring a copy of an entry first: without its proofs, or with another person's log-in for the
- * same nonce. So a copy with proofs replaces one without, and no copy keeps it out. `standing.ts` decides
- * between two people.
+ * Any server can be the first to bring a copy of an entry: without its proofs, or with another person's
+ * log-in for the same nonce. So a copy with proofs replaces a copy without, and is never refused because of
+ * an earlier copy. `standing.ts` decides between two people.
  *
  * A promise resolves when the entry is on the disk. Entries that arrive together are written together.
  */
@@ -20,7 +20,7 @@ import { sha256Hex } from '../../core/crypto/index.ts'
 import type { Database, Operation } from '../../storage/index.ts'
 import { keyId } from './token.ts'
 
-/** What became of the message that tells a person of an entry. */
+/** The state of the e-mail that tells a person about an entry. */
 export type Notice = 'waiting' | 'sent' | 'refused'
 
 /** An entry as it is stored. Only the tickets that count have their proof or ballot. */
@@ -28,9 +28,9 @@ export interface Kept {
   readonly entry: Entry
   /** When the person logged in, in seconds since 1970. */
   readonly at: number
-  /** When the entry arrived at this desk, in seconds since 1970. Older entries do not say it. */
+  /** When the entry arrived here, in seconds since 1970. Missing in entries of older releases. */
   readonly arrivedAt?: number
-  /** Whether this desk has held an entry of the person with another nonce. */
+  /** Whether this enrolment server has held an entry of the person with another nonce. */
   readonly hasReplaced?: boolean
 }
 
@@ -38,14 +38,14 @@ export interface Kept {
 export interface NewEntry extends Kept {
   readonly nonce: string
   readonly place: number
-  /** Whether the person gets a message about it. */
+  /** Whether the person gets an e-mail about the entry. */
   readonly isTold: boolean
 }
 
-/** What happened to an entry: it is new, it was there before, or why it does not stand. */
+/** The result of storing an entry: it is new, it was there before, or the reason why it is refused. */
 export type Entered = 'new' | 'same' | 'newer-entry' | 'log-in-used' | 'log-in-early' | 'ticket-taken'
 
-/** The entries of a person. They are from one log-in, so two of them cancel each other. */
+/** The entries of one person. If there are two, they come from one log-in and cancel each other. */
 interface Standing {
   readonly at: number
   readonly arrivedAt: number
@@ -104,7 +104,7 @@ export class Book {
     return { book, strangers }
   }
 
-  /** The number of people whose entry stands. */
+  /** The number of people with an entry that counts. */
   get enrolled(): number {
     return this.#people.size - this.cancelled
   }
@@ -116,19 +116,19 @@ export class Book {
     return count
   }
 
-  /** Returns the nonce of a person's entry; undefined if none stands. */
+  /** Returns the nonce of the entry that counts for a person; undefined if no entry counts. */
   standing(place: number): string | undefined {
     const { ids } = this.#people.get(place) ?? { ids: [] }
     return ids.length === 1 ? nonceIn(ids[0]!) : undefined
   }
 
-  /** Whether this entry stands for a person with its proofs, and with this log-in or a later one. */
+  /** Whether the person already has this entry, with its proofs and with this log-in or a later one. */
   has(place: number, nonce: string, at: number): boolean {
     const known = this.#people.get(place)
     return this.standing(place) === nonce && known!.isProven && known!.at >= at
   }
 
-  /** Enters an entry, or says why it does not stand. */
+  /** Stores an entry, or says why it is refused. */
   enter(entry: NewEntry): Promise<Entered> {
     return new Promise((done, failed) => {
       this.#waiting.push({ entry, done, failed })
@@ -146,12 +146,12 @@ export class Book {
     return value && (fromJson(value) as Kept)
   }
 
-  /** Notes what became of the message about an entry. */
+  /** Saves the state of the e-mail about an entry. */
   async note(id: string, notice: Notice): Promise<void> {
     await this.#database.write([put(NOTICES, id, notice)])
   }
 
-  /** Returns what became of the messages, by the ids of their entries. */
+  /** Returns the states of the e-mails, by the ids of their entries. */
   async notices(): Promise<ReadonlyMap<string, Notice>> {
     const notices = new Map<string, Notice>()
     for await (const [key, value] of this.#database.entries(rangeOf(NOTICES)))
@@ -159,7 +159,7 @@ export class Book {
     return notices
   }
 
-  /** Returns the keys of the provider that this desk has seen. */
+  /** Returns the keys of the provider that this enrolment server has seen. */
   async keys(): Promise<readonly JWK[]> {
     const keys: JWK[] = []
     for await (const [, value] of this.#database.entries(rangeOf(KEYS))) keys.push(fromJson(value) as JWK)
@@ -170,7 +170,7 @@ export class Book {
     await this.#database.write(keys.map((key) => put(KEYS, keyId(key), key)))
   }
 
-  /** Waits for the entries under way, and closes the database. */
+  /** Waits for pending writes, and closes the database. */
   async close(): Promise<void> {
     await this.#written
     await this.#database.close()
@@ -196,7 +196,7 @@ export class Book {
         for (const { failed } of batch) failed(error)
       }
     }
-    // Not later: whoever waited for the last entry may enter another one at once.
+    // Reset the flag here, because a caller that waited for the last entry may add another one at once.
     this.#isWriting = false
   }
 
@@ -214,14 +214,15 @@ export class Book {
     return batch
   }
 
-  /** An entry that stands keeps its id when it comes again with its proofs or a later log-in. */
+  /**
+   * Returns an entry's id. An entry that counts keeps its id if it comes again with proofs or a later log-in.
+   */
   #idOf({ place, nonce, entry }: NewEntry): string {
     return this.standing(place) === nonce ? this.#people.get(place)!.ids[0]! : entryId(nonce, entry)
   }
 
   /**
-   * Notes whether the person has had an entry with another nonce. Proofs that come late do not delay the
-   * arrival.
+   * Notes whether the person has had an entry with another nonce. Late proofs keep the first time of arrival.
    */
   #withHistory(entry: NewEntry): NewEntry {
     const { place, nonce, at } = entry
@@ -250,7 +251,7 @@ export class Book {
       if (!isBetter) return refuse('same')
     } else if (known !== undefined) {
       if (at < known.at) return refuse('newer-entry')
-      // With a later log-in, an entry that was cancelled stands again.
+      // A cancelled entry counts again only with a later log-in.
       if (at === known.at && known.ids.map(nonceIn).includes(nonce)) return refuse('log-in-used')
     }
     if (countingIn(entry).some((ticket) => this.#isTaken(ticket, place, nonce))) return refuse('ticket-taken')
@@ -278,14 +279,16 @@ export class Book {
     }
   }
 
-  /** Whether another person has a ticket. Only a proof for another nonce keeps out a ticket with a proof. */
+  /**
+   * Whether another person has the ticket. A ticket with a proof yields only to a proof for another nonce.
+   */
   #isTaken({ credential, proof }: HandedTicket, place: number, nonce: string): boolean {
     const owner = this.#owners.get(credential)
     if (owner === undefined || owner.place === place) return false
     return proof === undefined || (owner.provenFor ?? nonce) !== nonce
   }
 
-  /** Notes a stored entry in memory. */
+  /** Adds a stored entry to the indexes in memory. */
   #place(place: number, id: string, { entry, at, arrivedAt = at, hasReplaced = false }: Kept): void {
     const known = this.#people.get(place)
     const isRival = known !== undefined && !known.ids.includes(id)
@@ -312,8 +315,9 @@ export class Book {
 }
 
 /**
- * The id under which a new entry and its notice are stored. Two people can log in with one nonce, so the id
- * also has the hash of the token, which names the person. Older entries have the nonce alone as their id.
+ * Returns the id under which a new entry and its notice are stored. Two people can log in with one nonce, so
+ * the id also has the hash of the token, which names the person. In older releases the id was the nonce
+ * alone.
  */
 export function entryId(nonce: string, { token }: Entry): string {
   return nonce + sha256Hex(token)
@@ -323,7 +327,7 @@ function nonceIn(id: string): string {
   return id.slice(0, NONCE_DIGITS)
 }
 
-/** The tickets that count. */
+/** Returns the tickets that count: those with a proof or a ballot. */
 function countingIn({ tickets }: Entry): readonly HandedTicket[] {
   return tickets.filter(({ proof, ballot }) => (proof ?? ballot) !== undefined)
 }

@@ -1,8 +1,8 @@
 /**
- * Hands in the ballots of exchanges: each desk has those of all voters, so nobody has to come again. It tries
- * again until every ballot is on the certified board or the exchange closes, also after a restart. Desks of
- * several registrars do the same, and the network takes each ballot once. It also hands in those that its
- * registrar has taken from other desks' evidence (`lone-ballots.ts`).
+ * Submits the ballots of exchanges. Each enrolment server has the ballots of all voters, so no voter has to return. It
+ * retries, also after a restart, until every ballot is on the certified board or the exchange closes. The
+ * servers of other registrars do the same, and the network takes each ballot once. It also submits the ballots
+ * that its registrar has copied from other servers' evidence (`lone-ballots.ts`).
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -16,13 +16,13 @@ import type { Book } from './book.ts'
 import { BALLOTS_AT_ONCE, CAST_PAUSE_MS, FACTS_BYTES_MAX } from './limits.ts'
 import { readLoneBallots } from './lone-ballots.ts'
 
-/** How far the ballots of an exchange are. */
+/** The progress of submitting the ballots of one exchange. */
 export interface CastState {
-  /** Ballots that this desk has. */
+  /** The number of ballots that this enrolment server has. */
   readonly ballots: number
-  /** Of them, those that are on the board. */
+  /** How many of these ballots are on the board. */
   readonly onBoard: number
-  /** People whose ticket is not on the roll of the exchange. */
+  /** The number of people whose ticket is not on the roll of the exchange. */
   readonly notOnRoll: number
   readonly isOver: boolean
 }
@@ -35,12 +35,12 @@ export interface CasterOptions {
   readonly exchanges: readonly string[]
   /** Calls `use` with a client of the network. */
   readonly withNetwork: (use: (client: Client) => Promise<void>) => Promise<void>
-  /** The directory of the desk, where it notes how far it is. */
+  /** The directory in which the progress is saved. */
   readonly directory: string
   readonly pauseMs?: number
 }
 
-/** Tickets of an exchange by what this desk knows of their ballots. */
+/** The tickets of an exchange, grouped by the state of their ballots. */
 interface Progress {
   readonly sent: Set<string>
   readonly onBoard: Set<string>
@@ -65,7 +65,7 @@ export class Caster {
     this.#done = this.#run()
   }
 
-  /** How far the ballots are, by the ids (UUID) of the exchanges. */
+  /** The progress of each exchange, by its id (UUID). */
   get states(): CastStates {
     return this.#states
   }
@@ -163,8 +163,8 @@ export class Caster {
     )
     for (const [i, { credential }] of missing.entries()) {
       const { takenBy, refusals } = fateOf(submissions, i)
-      // A peer that has too much to do gets the ballot again. All other answers are looked up on the
-      // certified board.
+      // If all peers are busy, just send the ballot again. After other answers, check the certified board
+      // first.
       if (takenBy.length > 0 || refusals.some(({ code }) => code !== 'busy')) sent.add(credential)
     }
   }
@@ -190,7 +190,7 @@ async function* ballotsIn(
 
 const fileIn = (directory: string): string => join(directory, 'exchanges.json')
 
-/** Reads how far a desk is with the ballots of its exchanges; empty before they open. */
+/** Reads the saved progress of the exchanges; empty before they open. */
 export async function readCastStates(directory: string): Promise<CastStates> {
   const bytes = await readInput(fileIn(directory), FACTS_BYTES_MAX).catch(() => undefined)
   return bytes === undefined ? {} : ((fromJson(bytes) ?? {}) as CastStates)

@@ -1,29 +1,28 @@
-/** Finds out whether the desks' files can lack entries: an entry counts even if only one desk has it. */
+/** Warns if the evidence files may lack entries. An entry counts even if only one enrolment server has it. */
 import { calendarTime, listText } from '../../core/base/index.ts'
 import type { EvidenceHead } from './evidence.ts'
 import { LATE_ENTRY_MS } from './limits.ts'
 import { quoted } from './names.ts'
 import type { Terms } from './terms.ts'
 
-/** Returns the first time at which desks take no more entries, in milliseconds since 1970. */
+/** Returns the first time at which enrolment servers take no more entries, in milliseconds since 1970. */
 export function finalFrom({ closesAt }: Pick<Terms, 'closesAt'>): number {
   return closesAt + LATE_ENTRY_MS + 1
 }
 
-/** Returns the latest time at which a file can have been exported, if it was here at `receivedAt`. */
+/** Returns the latest time at which a file that arrived at `receivedAt` can have been exported. */
 export function exportTime({ exportedAt }: EvidenceHead, receivedAt: number): number {
   return Math.min(exportedAt ?? receivedAt, receivedAt)
 }
 
-/** Whether a file is older than another one of its desk. Files without a time are from an earlier release. */
+/**
+ * Whether a file is older than another file of the same enrolment server. Files without a time are from an older release.
+ */
 export function isOlder(one: EvidenceHead, other: EvidenceHead): boolean {
   return (one.exportedAt ?? -1) < (other.exportedAt ?? -1)
 }
 
-/**
- * Returns warnings about files that are missing, early or without a time. `heads` has those with other terms,
- * too.
- */
+/** Returns warnings about missing, early and undated files. `heads` includes files with other terms. */
 export function completenessWarnings(
   heads: readonly EvidenceHead[],
   terms: Terms,
@@ -57,14 +56,11 @@ export function completenessWarnings(
   return warnings
 }
 
-/**
- * Names the registrars without a file. One file is enough to name a registrar, so that no desk can conceal
- * another.
- */
+/** Names the registrars without a file. A mention in one file is enough, so no enrolment server can conceal another. */
 function absentRegistrars(heads: readonly EvidenceHead[]): readonly string[] {
   const keys = new Set(heads.flatMap(({ registrars = [] }) => registrars))
   for (const { key } of heads) keys.delete(key.registrar)
-  // The warning names only the first few, so keys that one desk invents come last.
+  // The warning names only the first few, so keys that one enrolment server invents come last.
   const lists = heads.map(({ registrars }) => new Set(registrars))
   const times = (key: string): number => lists.filter((list) => list.has(key)).length
   return [...keys]

@@ -1,20 +1,20 @@
 /**
- * Counts other choices of files. The signers of an accepted roll can have had other files than this
- * registrar: a cheating desk signs several, and a file can be missing.
+ * Counts the entries for other choices of files. The signers of an accepted roll may have had other files
+ * than this registrar, because a cheating enrolment server signs several files, and a file can be missing.
  */
 import { type Found, standingEntries } from './standing.ts'
 
-/** A signed file of a desk. Its number is its place among the sources. */
+/** A signed evidence file. Its number is its index among the sources. */
 export interface Source {
   /** The registrar's public key in hexadecimal. */
   readonly registrar: string
-  /** Whether the rolls to sign are made with it. At most one file of a desk counts. */
+  /** Whether the file is used for the rolls that are still to sign. At most one file of an enrolment server is used. */
   readonly isCounting: boolean
-  /** Whether the desk says that more entries could come. */
+  /** Whether the file says that it was exported while entries could still come. */
   readonly isEarly: boolean
 }
 
-/** The standing entries of one choice of files. */
+/** The entries that count for one choice of files. */
 export interface Count {
   readonly entries: readonly Found[]
   /** All copies of entries in these files. */
@@ -23,8 +23,8 @@ export interface Count {
 }
 
 /**
- * Yields the count of the counting files, and then the counts of at least two desks in which one or two desks
- * have another file or none. `fitting` returns the entries that have room on the rolls.
+ * Yields the count of the files in use. Then yields each count of at least two enrolment servers in which one or two
+ * servers have another file or none. `fitting` returns the entries for which the rolls have room.
  */
 export function* countsOf(
   valid: readonly Found[],

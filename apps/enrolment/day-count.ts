@@ -1,10 +1,10 @@
 /**
- * Counts what a desk does, and logs the counts once a day. Single events are not logged, because their times
- * would show who did something.
+ * Counts the entries and refusals of an enrolment server, and logs the counts once a day. Single events are not logged,
+ * because their times would show who did something.
  */
 import type { Logger } from '../../node/log.ts'
 
-/** How often the date is compared. */
+/** How often to check whether a new day has begun. */
 const LOOK_MS = 60_000
 
 export class DayCount {
@@ -25,7 +25,7 @@ export class DayCount {
     this.#timer.unref()
   }
 
-  /** The counts of the last whole day; empty on the first one. */
+  /** The counts of the last whole day; empty on the first day. */
   get lastDay(): Readonly<Record<string, number>> {
     this.#look()
     return this.#lastDay

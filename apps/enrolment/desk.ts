@@ -1,7 +1,7 @@
 /**
- * An enrolment desk: a registrar's service at which voters log in to get onto a roll. It sends people to the
- * identity provider, checks the entries of their devices, and keeps them as evidence for the other
- * registrars. `server.ts` has its addresses.
+ * The logic of an enrolment server: a registrar's service at which voters log in to get onto a roll. It sends
+ * people to the identity provider, checks the entries of their devices, and keeps them as evidence for the
+ * other registrars. `server.ts` has its HTTP routes.
  */
 
 import {
@@ -37,21 +37,21 @@ import type { LogInStates } from './log-in-state.ts'
 import { type Provider, ProviderError } from './provider.ts'
 import { References } from './references.ts'
 
-/** The key of a desk, with its private part. */
+/** The key of an enrolment server, with its private part. */
 export interface DeskSigner extends DeskKey {
   readonly privateKey: Uint8Array
 }
 
-/** The answer to an entry: the receipt, and in whose name the entry was stored. */
+/** The answer to an entry: the receipt, and the person in whose name the entry was stored. */
 interface EntryAnswer extends EntryReceipt {
   readonly person: EnrolledAs & { readonly signature: string }
 }
 
 export interface DeskParts {
-  /** What the desk says about itself, without its key. */
+  /** The public description of the enrolment server, without its key. */
   readonly notice: Omit<DeskNotice, 'key'>
   readonly key: DeskSigner
-  /** What the identity provider knows this desk as. */
+  /** The id of this enrolment server at the identity provider. */
   readonly clientId: string
   /** The pages to which a log-in may return. */
   readonly pages: readonly string[]
@@ -61,11 +61,11 @@ export interface DeskParts {
   readonly provider: Provider
   readonly passages: LogInStates
   readonly now: () => number
-  /** Whether people are told of their entries by this desk, and what to do when there is a new one. */
+  /** Called for each new entry. Only set if this enrolment server tells people of their entries. */
   readonly onEntry?: (id: string) => void
 }
 
-/** Why an entry does not stand. */
+/** The error for each reason why the book refuses an entry. */
 const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> = {
   'newer-entry': new RefusedEntry('newer-entry', 'an entry from a later log-in of this person stands'),
   'log-in-used': new RefusedEntry(
@@ -83,8 +83,8 @@ const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> 
 export class EnrolmentDesk {
   readonly #parts: DeskParts
   /**
-   * The log-ins that have been charged to their person. Another desk sees them all, and could send one again
-   * and again.
+   * The log-ins that already count towards their person's rate limit. Another enrolment server sees all log-ins, and
+   * could replay one to use up the limit.
    */
   readonly #charged = new RecentMap<true>(PERSONS_REMEMBERED)
   readonly #ofPersons = new Budget({
@@ -123,8 +123,8 @@ export class EnrolmentDesk {
   }
 
   /**
-   * Takes the provider's answer. Returns the address with the token or its reference, or with the reason why
-   * there is none. `query` begins with a question mark.
+   * Handles the provider's answer. Returns the address to go to, with the token, its reference, or the reason
+   * for a refusal. `query` begins with a question mark.
    */
   async loggedIn(query: string, host = ''): Promise<string> {
     const { passages, provider } = this.#parts
@@ -145,7 +145,7 @@ export class EnrolmentDesk {
     }
   }
 
-  /** Gives out the token of a log-in for its reference, once. */
+  /** Returns the token of a log-in for its reference. A reference works once. */
   token(body: unknown): { readonly token: string } {
     const { reference } = (body ?? {}) as { readonly reference?: unknown }
     if (typeof reference !== 'string') throw new RefusedEntry('malformed', 'the body has no reference')
@@ -158,8 +158,8 @@ export class EnrolmentDesk {
   }
 
   /**
-   * Returns the address to which a log-in returns, without its fragment: a page of the settings, or a program
-   * on the voter's own machine.
+   * Returns the address to which a log-in returns, without its fragment. Undefined unless the address is a
+   * page named in the settings, or a program on the voter's own machine.
    */
   returnAddress(text: string): string | undefined {
     if (text.length > RETURN_LENGTH_MAX || !URL.canParse(text)) return undefined
@@ -172,19 +172,24 @@ export class EnrolmentDesk {
     return isOwnMachine || isPage ? url.href : undefined
   }
 
-  /** Enters what a device hands in after a log-in. The receipt is given when the entry is on the disk. */
+  /**
+   * Checks and stores the entry that a device sends after a log-in. Returns the receipt once the entry is on
+   * disk.
+   */
   async enter(body: unknown, host = ''): Promise<EntryAnswer> {
     const { check, book, now, onEntry, clientId } = this.#parts
     this.#requireOpen(LATE_ENTRY_MS)
     const identified = await this.#identify(body, host)
     const { entry, nonce, person, at, client } = identified
-    // A signature is valid with blanks in it, so another desk could inflate what this one stores and exports.
+    // A signature stays valid with blanks in it, so another enrolment server could inflate this server's database and
+    // exports.
     if (/\s/.test(entry.token)) throw new RefusedEntry('token-invalid', 'the token has blanks in it')
     const { place } = person
     if (!book.has(place, nonce, at)) {
       const isFromElsewhere = client !== clientId
       const logIn = `${place} ${client} ${nonce} ${at}`
-      // Another desk can use up its own share only, and the person then learns that another entry may stand.
+      // Another enrolment server can use up only its own share of the limit. The person then learns that another entry
+      // may count.
       if (!this.#charged.has(logIn) && !this.#ofPersons.take(`${place} ${client}`, 1, now()))
         throw isFromElsewhere && book.standing(place) !== undefined
           ? new RefusedEntry(
@@ -198,7 +203,7 @@ export class EnrolmentDesk {
       const kept = { ...entry, tickets: withoutOthers(entry.tickets, tickets.value) }
       const isTold = onEntry !== undefined
       const arrivedAt = Math.floor(now() / 1000)
-      // Verifying the token can take seconds, and an export after the end counts as final.
+      // Check again: verifying the token can take seconds, and a file exported after the end counts as final.
       this.#requireOpen(LATE_ENTRY_MS)
       const entered = await book.enter({ entry: kept, nonce, place, at, arrivedAt, isTold })
       if (entered === 'new') onEntry?.(entryId(nonce, entry))
@@ -207,7 +212,7 @@ export class EnrolmentDesk {
     return { ...this.#receipt(entry), person: this.#person(identified) }
   }
 
-  /** Says whether an entry stands in the name of a log-in, and whether it is this one. */
+  /** Says whether the person of a log-in is enrolled, and whether with this entry. */
   async standing(body: unknown, host = ''): Promise<{ readonly enrolled: boolean; readonly isOwn: boolean }> {
     const { nonce, person } = await this.#identify(body, host)
     const standing = this.#parts.book.standing(person.place)
@@ -268,7 +273,9 @@ export class EnrolmentDesk {
   }
 }
 
-/** One host may have all places, as a proxy does. When they are taken, hosts get the free ones in turn. */
+/**
+ * Creates a queue in which one host, such as a proxy, may use all places. If it is full, hosts take turns.
+ */
 function lineOf(places: number): RequestQueue {
   return new RequestQueue({ atOnce: places, atOncePerHost: places, waiting: places, waitingPerHost: places })
 }
@@ -278,8 +285,8 @@ function publicPart({ privateKey: _, ...key }: DeskSigner): DeskKey {
 }
 
 /**
- * Leaves out the proofs and ballots that do not count, which would only need room. The log-in is for all
- * tickets, so these stay.
+ * Drops the proofs and ballots of tickets that do not count, to save space. The tickets stay, because the
+ * log-in covers all of them.
  */
 function withoutOthers(
   tickets: readonly HandedTicket[],

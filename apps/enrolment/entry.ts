@@ -1,6 +1,6 @@
 /**
- * Checks an entry: a log-in and the tickets that it stands for. Desks do it when a voter hands in, and
- * registrars do it again weeks later when they make the roll. The result depends only on the arguments.
+ * Checks an entry: a log-in and the tickets that it covers. Enrolment servers check an entry when it arrives, and
+ * registrars check it again weeks later when they make the roll. The result depends only on the arguments.
  */
 import * as z from 'zod'
 import type { DeskRefusalCode, Entry, HandedTicket } from '../../client/index.ts'
@@ -27,9 +27,9 @@ export interface Identified {
   readonly person: Listed
   /** When the person logged in, in seconds since 1970. */
   readonly at: number
-  /** When the provider made the token, in seconds since 1970. It has known the nonce since then. */
+  /** When the provider made the token, in seconds since 1970. The provider has known the nonce since then. */
   readonly issuedAt: number
-  /** The client id of the desk through which the person logged in. */
+  /** The client id of the enrolment server through which the person logged in. */
   readonly client: string
 }
 
@@ -47,13 +47,13 @@ export const TICKET: z.ZodType<HandedTicket> = z.object({
 })
 const ENTRY: z.ZodType<Entry> = z.object({
   network: HEX.max(64),
-  // The length comes first, because zod describes the fault of every element.
+  // Check the length first, because zod would describe the fault of every element.
   tickets: z.array(z.unknown()).min(1).max(MAX_TICKETS).pipe(z.array(TICKET)),
   salt: HEX.length(2 * SALT_BYTES),
   token: z.string().max(TOKEN_LENGTH_MAX),
 })
 
-/** Reads an entry from JSON. Fields that it does not know are left out. */
+/** Reads an entry from JSON, and drops unknown fields. */
 export function readEntry(value: unknown): Result<Entry, EntryRefusal> {
   const read = ENTRY.safeParse(value)
   if (read.success) return ok(read.data)
@@ -106,12 +106,13 @@ export class EntryCheck {
   }
 
   /**
-   * Verifies the tickets that count for a person, and returns only these: the one of the election; or, for
-   * the person's number of votes, one of an exchange and one of an exchange in reserve.
+   * Verifies the tickets that count for a person, and returns only these. Without exchanges, that is the
+   * election's ticket. With exchanges, it is one ticket for the person's number of votes, and one for the
+   * reserve.
    *
-   * Older devices made no proofs for an exchange, so a desk can strip them from an entry, and older desks
-   * stored false ones. Such tickets come back with all their proofs or with none. Without them, they give way
-   * to a copy that has them (`book.ts`, `standing.ts`).
+   * Older devices made no proofs for an exchange, so an enrolment server can strip the proofs from an entry, and older
+   * servers stored false ones. Such tickets are returned with all their proofs or with none. A copy without
+   * proofs yields to a copy that has them (`book.ts`, `standing.ts`).
    */
   tickets({ entry, nonce, person }: Identified): Result<readonly HandedTicket[], EntryRefusal> {
     const own = entry.tickets.flatMap((ticket) => {
@@ -122,7 +123,8 @@ export class EntryCheck {
       return refuse('ticket-invalid', 'there is no ticket for the number of votes that the list has')
     if (new Set(own.map(({ exchange }) => exchange?.isReserve)).size < own.length)
       return refuse('ticket-invalid', 'a voter has one ticket, and one in reserve')
-    // A reserve can be held beside the first exchange of another group, and each would give a credential.
+    // One group's reserve can be held beside another group's first exchange, and each would give a
+    // credential.
     if (new Set(own.map(({ exchange }) => `${exchange?.group}/${exchange?.groups}`)).size > 1)
       return refuse('ticket-invalid', 'the ticket in reserve belongs to another group than the first one')
     for (const { ticket, exchange } of own) {

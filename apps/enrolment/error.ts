@@ -1,4 +1,4 @@
-/** Why a desk refuses an entry or a log-in. */
+/** Why an enrolment server refuses an entry or a log-in. */
 
 import type { DeskRefusal, DeskRefusalCode } from '../../client/index.ts'
 import type { Refusal } from '../../core/base/index.ts'

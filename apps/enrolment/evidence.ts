@@ -1,8 +1,8 @@
 /**
- * The evidence of a desk, in a file for the other registrars: JSON, one object a line. The first line has the
- * terms of the election and the keys of the identity provider, the next ones have the entries, and the last
- * one is the desk's signature. The file has names and log-ins, so it is as confidential as the list of
- * voters.
+ * Writes and reads the evidence file that an enrolment server gives to the other registrars: JSON, one object a line. The
+ * first line has the terms of the election and the keys of the identity provider. The next lines have the
+ * entries, and the last line has the server's signature. The file has names and log-ins, so it is as
+ * confidential as the list of voters.
  */
 import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
@@ -26,7 +26,7 @@ export interface EvidenceHead {
   readonly version: 1
   readonly terms: Terms
   readonly electionName: string
-  /** The name of the desk's registrar, in the desk's own words. */
+  /** The name of the registrar, as the enrolment server itself states it. */
   readonly registrar: string
   /**
    * Public keys of all registrars of the election, in hexadecimal, as the network certified them. Older files
@@ -35,7 +35,7 @@ export interface EvidenceHead {
   readonly registrars?: readonly string[]
   /** The names of these registrars in the genesis file, by their keys. Older files have none. */
   readonly names?: Readonly<Record<string, string>>
-  /** When the export began, by the desk's clock, in milliseconds since 1970. Older files do not say it. */
+  /** When the export began, by the enrolment server's clock, in milliseconds since 1970. Missing in older files. */
   readonly exportedAt?: number
   readonly key: DeskKey
   readonly providerKeys: readonly JWK[]
@@ -73,7 +73,7 @@ const TAIL = z.object({ entries: z.int(), signature: z.string() })
 
 const END = 'psephos/enrolment-evidence/1'
 
-/** Writes the evidence of a desk into a new file, and returns the number of entries. */
+/** Writes the evidence of an enrolment server into a new file, and returns the number of entries. */
 export async function writeEvidence(
   path: string,
   head: Omit<EvidenceHead, 'kind' | 'version' | 'key' | 'providerKeys'>,
@@ -128,7 +128,7 @@ export async function* readEntries(path: string): AsyncGenerator<Kept> {
   for await (const text of linesOf(path)) {
     if (head === undefined) head = parseHead(path, text)
     if (waiting !== undefined) {
-      // Only the last line is no entry, so each line waits for the next one.
+      // The last line is the signature, so a line is known to be an entry only when another line follows.
       if (entries > 0) {
         const kept = keptIn(path, waiting)
         if (!readEntry(kept.entry).ok && ++malformed > MALFORMED_LINES_MAX)
@@ -151,7 +151,7 @@ export async function* readEntries(path: string): AsyncGenerator<Kept> {
 }
 
 /**
- * Returns 160 bits of the hash that the desk has signed, in hexadecimal. It does not verify the signature.
+ * Returns 160 bits of the hash that the enrolment server has signed, in hexadecimal. It does not verify the signature.
  */
 export async function fingerprintOf(path: string): Promise<string> {
   const hash = createHash('sha256')
@@ -163,7 +163,7 @@ export async function fingerprintOf(path: string): Promise<string> {
   return hash.digest('hex').slice(0, 40)
 }
 
-/** Parses the first line of a file, and verifies that a registrar has signed the key of its desk. */
+/** Parses the first line of a file, and verifies that a registrar has signed the key of its enrolment server. */
 export function parseHead(path: string, text: string): EvidenceHead {
   const read = HEAD.safeParse(jsonOf(path, text))
   if (!read.success) throw invalid(path, 'is no evidence of a desk; psephos enrolment export writes it')
@@ -175,7 +175,7 @@ export function parseHead(path: string, text: string): EvidenceHead {
   return read.data
 }
 
-/** Yields the lines that are not empty. No signature covers empty ones, so they must cost next to nothing. */
+/** Yields the lines that are not empty. No signature covers empty lines, so skipping them must be cheap. */
 async function* linesOf(path: string): AsyncGenerator<string> {
   let line = ''
   try {

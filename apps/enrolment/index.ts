@@ -1,4 +1,4 @@
-/** The enrolment desk: a registrar's service at which voters log in to get onto a roll. */
+/** The enrolment server: a registrar's service at which voters log in to get onto a roll. */
 export {
   type EnrolmentDependencies,
   type EnrolmentOptions,

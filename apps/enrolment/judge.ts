@@ -1,4 +1,4 @@
-/** Verifies the entries in the desks' files. An entry that several files have is verified once. */
+/** Verifies the entries in the evidence files. An entry that is in several files is verified once. */
 import { createHash } from 'node:crypto'
 import type { Entry } from '../../client/index.ts'
 import { type EntryCheck, type Identified, readEntry } from './entry.ts'
@@ -7,7 +7,7 @@ import type { Listed } from './people.ts'
 import type { Found } from './standing.ts'
 import { unverifiedClaims } from './token.ts'
 
-/** An entry with a verified log-in, or why it has none. */
+/** An entry with a verified log-in, or the reason why its log-in is invalid. */
 export type Verdict = Found | string
 
 const TOO_MANY = `the file has more than ${PERSON_ENTRIES_MAX} entries of one person`
@@ -15,7 +15,7 @@ const STRANGERS = `the file has more than ${STRANGERS_MAX} entries that fit no s
 
 export class Judge {
   readonly #check: EntryCheck
-  /** By the hashes of the entries. */
+  /** The verdicts so far, by the hashes of the entries. */
   readonly #known = new Map<string, Verdict>()
 
   constructor(check: EntryCheck) {
@@ -30,8 +30,8 @@ export class Judge {
   /**
    * Returns a function that judges the entries of one file. Its verdicts do not depend on other files.
    *
-   * An entry is charged to the person whom its token names, before anything is verified. A limit on false
-   * signatures would hit an honest file with a key of the provider that most desks lack.
+   * An entry counts towards the limit of the person whom its token names, before anything is verified. A
+   * limit on false signatures would instead hit an honest file with a provider's key that most enrolment servers lack.
    */
   forFile(): (value: unknown) => Promise<Verdict> {
     const counts = new Map<Listed | undefined, number>()

@@ -26,19 +26,19 @@ export class KeyWatch {
     this.#timer.unref()
   }
 
-  /** Starts with the keys of the book. The provider may be away. */
+  /** Starts with the keys in the book. Works even if the provider is unreachable. */
   static async start(book: Book, provider: Provider, logger: Logger): Promise<KeyWatch> {
     const watch = new KeyWatch(new ProviderKeys(await book.keys()), book, provider, logger)
     await watch.read().catch(() => {})
     return watch
   }
 
-  /** Whether the provider answered the last time. */
+  /** Whether the provider answered the last request. */
   get isUp(): boolean {
     return !this.#isDown
   }
 
-  /** Reads the keys again, at most once in some seconds. Fails with `provider-down`. */
+  /** Reads the keys again, at most once every few seconds. Fails with `provider-down`. */
   read(): Promise<void> {
     this.#reading ??= this.#readNow().finally(() => {
       setTimeout(() => {

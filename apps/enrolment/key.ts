@@ -1,7 +1,7 @@
 /**
- * The key of an enrolment desk. A registrar makes it on their own machine and signs it for one election and
- * until a date. So the registrar's key is never on a server, and somebody who steals the desk's key can only
- * write receipts.
+ * Makes and reads the key of an enrolment server. A registrar makes the key on their own machine, and signs it for one
+ * election and until a date. So the registrar's key is never on a server, and a thief of the server's key can
+ * only write receipts.
  */
 import * as z from 'zod'
 import { deskKeyBytes, isSigned } from '../../client/index.ts'
@@ -36,14 +36,14 @@ const FILE = z.object({
 })
 
 export interface DeskKeyOptions extends OfficeOptions {
-  /** The new file. */
+  /** The path of the new key file. */
   readonly out: string
-  /** Until when the desk may sign receipts. Without it, until the election opens. */
+  /** Until when the enrolment server may sign receipts. By default, until the election opens. */
   readonly until?: string
 }
 
 /**
- * Makes the key of a desk for an election, signed by one of the election's registrars, and writes it into a
+ * Makes the key of an enrolment server for an election, signed by one of the election's registrars, and writes it into a
  * new file.
  */
 export async function createDeskKey(
@@ -89,7 +89,7 @@ interface KeyPlace {
   readonly election: string
 }
 
-/** Reads the key of a desk for this election. */
+/** Reads the key of an enrolment server for this election. */
 export async function readDeskKey(path: string, place: KeyPlace): Promise<DeskSigner> {
   const hint = missing(`no key can be read at ${path}: make one with psephos enrolment key`)
   return parseDeskKey(await readKeyFile(path).catch(hint), path, place)
@@ -106,7 +106,7 @@ export function missing(message: string): (error: unknown) => never {
   }
 }
 
-/** Parses the file with the key of a desk. */
+/** Parses the file with the key of an enrolment server. */
 export function parseDeskKey(bytes: Uint8Array, path: string, { network, election }: KeyPlace): DeskSigner {
   const read = FILE.safeParse(fromJson(bytes))
   const wrong = (detail: string): OfficeError => new OfficeError('desk-key-invalid', `${path} ${detail}`)

@@ -1,7 +1,7 @@
 /**
- * Voters who did not log in and got a letter instead. `psephos credentials generate` made their credentials,
- * or their tickets for an exchange, from the list of those who are missing. The other registrars need only
- * the public parts: the register and the roll.
+ * Reads the letters of voters who did not log in. `psephos credentials generate` made their credentials, or
+ * their tickets for an exchange, from the list of missing voters. The other registrars need only the public
+ * parts: the register and the roll.
  */
 import { join } from 'node:path'
 import { listText, toHex } from '../../core/base/index.ts'
@@ -32,9 +32,9 @@ export interface LetterRoll {
 }
 
 /**
- * Reads directories with letters. Each option is a directory, or `UUID=DIRECTORY` if the election has
- * exchanges, or one with a directory for each of them. Refuses letters of people who are on a roll already,
- * because they could vote twice.
+ * Reads directories with letters. An option names a directory. If the election has exchanges, it is
+ * `UUID=DIRECTORY`, or a directory with a subdirectory for each exchange. Refuses letters of people who are
+ * on a roll already, because they could vote twice.
  */
 export async function readLetters(
   options: readonly string[],
@@ -120,7 +120,9 @@ async function reserveRegisterIn(directory: string): Promise<string | undefined>
   return undefined
 }
 
-/** Names the owners of the tickets in one `roll.json` of a reserve. The file changes no roll. */
+/**
+ * Adds the owners' names to the tickets in one `roll.json` of a reserve. The names do not change any roll.
+ */
 function withOwners(
   letters: readonly LetterRoll[],
   { reserve, file, holders, owners }: ReserveRegister,
@@ -141,8 +143,8 @@ function withOwners(
 }
 
 /**
- * An enrolment desk sees all tickets. With one of them in a letter, its owner would be struck off in
- * another's place.
+ * Refuses a letter with another voter's key. An enrolment server sees all tickets. If a letter had one of
+ * them, the ticket's owner would be struck off instead of the letter's holder.
  */
 function requireNewKeys(
   letters: readonly LetterRoll[],
@@ -193,8 +195,7 @@ function holderProblem(
 }
 
 /**
- * A reserve has no register of its own, so it takes only as many tickets as the register of its first
- * exchange names.
+ * Refuses more tickets for a reserve than its first exchange has names, because a reserve has no register.
  */
 function requireNamedReserves(
   letters: readonly LetterRoll[],
@@ -215,7 +216,9 @@ function requireNamedReserves(
   }
 }
 
-/** `psephos credentials tickets` makes a directory for each exchange, all of which can be named together. */
+/**
+ * Expands a directory made by `psephos credentials tickets` into its subdirectories, one for each exchange.
+ */
 async function placesIn(option: string, elections: readonly string[]): Promise<readonly string[]> {
   const found: string[] = []
   for (const uuid of elections)

@@ -1,124 +1,124 @@
-/** Limits of enrolment desks, each with its reason. */
+/** Limits of enrolment servers, each with its reason. */
 
-/** The file with the settings: some dozen lines, and texts of e-mails. */
+/** Maximum size of the settings file: a few dozen lines, and the texts of e-mails. */
 export const SETTINGS_BYTES_MAX: number = 64 * 1024
-/** An entry: 64 tickets, each with a ballot of two kilobytes, and a token with many claims. */
+/**
+ * Maximum size of an entry: 64 tickets, each with a ballot of two kilobytes, and a token with many claims.
+ */
 export const ENTRY_BYTES_MAX: number = 256 * 1024
-/** Bytes of large requests that are still being read. One address may use all of them, until others ask. */
+/** Maximum bytes of all large requests that are being read. One address may use them all until others ask. */
 export const UNFINISHED_BYTES_MAX: number = 128 << 20
-/** Requests up to this size do not count for that, so they are never refused: 160 MB at most. */
+/**
+ * Maximum size of a request that is exempt from {@link UNFINISHED_BYTES_MAX}. All of these take 160 MB at
+ * most.
+ */
 export const SMALL_REQUEST_BYTES: number = 16 * 1024
-/** Characters of a token. Universities put long lists of groups into it. */
+/** Maximum length of a token. Universities put long lists of groups into it. */
 export const TOKEN_LENGTH_MAX = 16_384
-/** Characters of the address to which a log-in returns. */
+/** Maximum length of the address to which a log-in returns. */
 export const RETURN_LENGTH_MAX = 500
 /** How long a log-in may take at the provider. People look for their telephones and passwords. */
 export const LOG_IN_MS: number = 30 * 60_000
 /**
- * How long a token waits for its reference. A slow device loads the page meanwhile, and some people copy the
- * address by hand.
+ * How long a token can be fetched by its reference. A slow device loads the page meanwhile, and some people
+ * copy the address by hand.
  */
 export const REFERENCE_MS: number = 5 * 60_000
-/** Maximum number of tokens that wait: 80 MB at most. Devices take them within seconds. */
+/** Maximum number of tokens that wait to be fetched: 80 MB at most. Devices fetch them within seconds. */
 export const REFERENCES_MAX = 5_000
 /**
- * Seconds between the moment at which a person proves who they are and the token: forms of consent, slow
- * networks. An older session is no log-in.
+ * Maximum time from a person's authentication to the token, for consent forms and slow networks. An older
+ * session does not count as a log-in.
  */
 export const FRESH_S: number = 10 * 60
-/**
- * Seconds for which an entry can be handed in after the log-in. A device tries again when a desk was away.
- */
+/** How long after the log-in an entry is accepted. A device tries again if an enrolment server was unreachable. */
 export const ENTRY_AGE_S: number = 24 * 3600
-/** Seconds that two clocks may differ. */
+/** Maximum difference between two clocks. */
 export const CLOCK_SKEW_S = 120
-/** Milliseconds after the end of enrolment in which a person who logged in before it can still hand in. */
+/** How long after the end of enrolment a person who logged in on time can still send an entry. */
 export const LATE_ENTRY_MS: number = 15 * 60_000
 /**
- * Entries whose proofs are verified at the same time or wait for it. Others are told to try again: the last
- * one would wait for some seconds.
+ * Maximum entries that are being verified or wait for it. Beyond that, a device would wait for seconds, so it
+ * is told to try again.
  */
 export const WAITING_MAX = 1_000
-/** Log-ins for which the desk waits for the provider. */
+/** Maximum log-ins that wait for the provider's answer at once. */
 export const LOG_INS_MAX = 500
-/** Entries of one person: so many at once, and then so many an hour. More would fill their letter box. */
+/** Maximum entries of one person at once, and then per hour. More would flood the person's mailbox. */
 export const PERSON_BURST = 10
 export const PERSON_PER_HOUR = 10
-/** People whose last entries count for that. */
+/** Maximum number of people whose recent entries are remembered for the rate limit. */
 export const PERSONS_REMEMBERED = 100_000
-/** Milliseconds until the provider must have answered. A person waits for it. */
+/** How long to wait for the provider's answer. A person is waiting, too. */
 export const PROVIDER_TIMEOUT_MS = 10_000
-/** Milliseconds until a provider that did not answer is asked again. */
+/** How long to wait before asking a provider again that did not answer. */
 export const PROVIDER_PAUSE_MS = 3_000
 /** How often the provider's keys are read. Providers announce new ones some hours before they use them. */
 export const KEYS_INTERVAL_MS: number = 15 * 60_000
-/** Keys of a provider in the course of an election. Most have three. */
+/** Maximum number of keys taken from one answer of the provider. Most providers have three. */
 export const PROVIDER_KEYS_MAX = 100
-/** Bytes of the provider's list of keys. */
+/** Maximum size of the provider's list of keys. */
 export const PROVIDER_KEYS_BYTES_MAX: number = 256 * 1024
-/** Connections at once. A whole office can come from one address, so there is no limit for one. */
+/** Maximum connections at once. There is no limit per address, because a whole office can share one. */
 export const CONNECTIONS_MAX = 5_000
-/** Milliseconds that a request may take. */
+/** How long a request may take. */
 export const REQUEST_TIMEOUT_MS = 30_000
-/** How often a renewed certificate is looked for. */
+/** How often to check for a renewed certificate. */
 export const CERTIFICATE_LOOK_MS: number = 10 * 60_000
-/** Milliseconds until a mail server in trouble is tried again. */
+/** How long to wait before trying a failing mail server again. */
 export const MAIL_PAUSE_MS: number = 60_000
-/** Milliseconds between two e-mails at most, whatever the pace is. */
+/** Maximum pause between two e-mails, whatever the pace is. */
 export const MAIL_IDLE_MS = 10_000
 /**
- * Milliseconds until an e-mail that the server did not want yet is sent again. Many servers refuse the first
- * e-mail of a stranger for some minutes.
+ * How long to wait before resending an e-mail that the mail server deferred. Many mail servers defer a
+ * stranger's first e-mail for some minutes.
  */
 export const MAIL_LATER_MS: number = 10 * 60_000
-/** Times that a server may say so. */
+/** Maximum attempts to send an e-mail that the mail server defers. */
 export const MAIL_TRIES_MAX = 12
-/** What a desk knows of its election: 256 exchanges of a kilobyte, and the registrars. */
+/** Maximum size of the saved facts of an election: 256 exchanges of a kilobyte, and the registrars. */
 export const FACTS_BYTES_MAX: number = 4 << 20
 /**
- * Maximum size of the ballots that a desk takes from other desks' evidence: those of about 100,000 voters.
+ * Maximum size of the ballots that an enrolment server takes from other servers' evidence: those of about 100,000 voters.
  */
 export const LONE_BALLOTS_BYTES_MAX: number = 400 << 20
-/** Milliseconds between two looks at whether the trustees have made their keys. */
+/** How long to wait between two checks of whether the trustees have made their keys. */
 export const FACTS_PAUSE_MS = 5_000
-/** Groups of people whom no log-in finds that a trial names. */
+/** Maximum warnings about voters whom no log-in can find, when the settings are checked. */
 export const UNFINDABLE_MAX = 50
-/** Characters of a line of evidence: an entry, or the terms with all exchanges and keys. */
+/** Maximum length of a line of evidence: an entry, or the terms with all exchanges and keys. */
 export const EVIDENCE_LINE_MAX: number = 8 << 20
 /**
- * Maximum number of lines in a desk's file that do not have the form of an entry. An honest desk writes none.
+ * Maximum number of lines in an enrolment server's file that do not have the form of an entry. An honest server writes none.
  */
 export const MALFORMED_LINES_MAX = 1_000
 /**
- * Maximum number of one person's entries that count in one file. An honest desk has two at most, unless its
+ * Maximum number of one person's entries that count in one file. An honest enrolment server has two at most, unless its
  * list has changed. A cheating one can make any number from one log-in, and each needs proofs to be verified.
  */
 export const PERSON_ENTRIES_MAX = 8
-/**
- * Maximum number of entries in one file that are verified although they name no person on the list. None
- * counts.
- */
+/** Maximum entries in one file that are verified although they name no listed person. None of them counts. */
 export const STRANGERS_MAX = 1_000
 /** Maximum number of the provider's keys that count in one file: a new one every hour, for over a year. */
 export const FILE_KEYS_MAX = 10_000
 /**
- * Maximum number of keys that are tried for a token if there is only one file, whose desk then chooses all
- * keys. A provider with several keys names the right one in each token.
+ * Maximum number of keys that are tried for a token if there is only one file, because its enrolment server then chooses
+ * all keys. A provider with several keys names the right one in each token.
  */
 export const LONE_FILE_TRIES_MAX = 16
 /**
- * Maximum number of notes of one kind about a desk's file. A cheating desk could cause one with each line.
+ * Maximum number of notes of one kind about an enrolment server's file. A cheating server could cause one with each line.
  */
 export const DESK_NOTES_MAX = 10
-/** Maximum number of shared keys with a note of their own. A cheating desk could cause one for each voter. */
+/** Maximum number of shared keys with a note of their own. A cheating enrolment server could cause one for each voter. */
 export const KEY_NOTES_MAX = 100
-/** Maximum length of a text from a desk's file in a report. */
+/** Maximum length of a text from an enrolment server's file in a report. */
 export const QUOTE_LENGTH_MAX = 200
-/** Ballots of an exchange that are handed in together. */
+/** Maximum ballots of an exchange that are submitted together. */
 export const BALLOTS_AT_ONCE = 64
-/** Milliseconds between two looks at the exchanges. Each is open for an hour or so. */
+/** How long to wait between two checks of the exchanges. An exchange is open for about an hour. */
 export const CAST_PAUSE_MS = 10_000
-/** Milliseconds without failed requests, after which the log mentions the next one. */
+/** How long no request must have failed before another failure is logged. */
 export const FAILURE_LOG_MS: number = 10 * 60_000
 /**
  * Maximum length of a claim that can find a person. Normalising a long run of accents takes quadratic time.

@@ -1,6 +1,6 @@
 /**
- * What a desk must remember while a person is at the identity provider. It travels as OpenID Connect's
- * `state`, encrypted, so the desk stores nothing, needs no cookie, and can be restarted meanwhile.
+ * The data that an enrolment server needs again when a person returns from the identity provider. It travels encrypted as
+ * OpenID Connect's `state`, so the server stores nothing, needs no cookie, and can restart meanwhile.
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
 import { fromJson } from '../../core/base/index.ts'
@@ -10,14 +10,14 @@ export interface LogInState {
   readonly nonce: string
   /** Where the browser goes afterwards. */
   readonly returnTo: string
-  /** Whether that address gets a reference instead of the token. */
+  /** Whether `returnTo` gets a reference instead of the token. */
   readonly isByReference?: boolean
 }
 
-/** A passage as the provider gets it. */
+/** An encrypted log-in state, as the provider gets it. */
 export interface SealedLogInState {
   readonly state: string
-  /** The secret of PKCE, which only the desk can compute from the state. */
+  /** The secret of PKCE, which only the enrolment server can compute from the state. */
   readonly verifier: string
 }
 
@@ -29,7 +29,7 @@ export class LogInStates {
   readonly #pkce: Buffer
   readonly #now: () => number
 
-  /** `secret` is a private key of this desk, so that passages survive a restart. */
+  /** `secret` is a private key of this enrolment server, so that log-in states survive a restart. */
   constructor(secret: Uint8Array, now: () => number) {
     const derive = (purpose: string): Buffer =>
       createHmac('sha256', secret).update(`psephos/log-in-${purpose}/1`).digest()
@@ -46,7 +46,7 @@ export class LogInStates {
     return { state, verifier: this.#verifierOf(state) }
   }
 
-  /** Undefined if this desk did not make the state, or if it is too old. */
+  /** Decrypts a state. Undefined if this enrolment server did not make it, or if it is too old. */
   open(state: string): (LogInState & SealedLogInState) | undefined {
     const bytes = Buffer.from(state, 'base64url')
     if (bytes.length <= IV_BYTES + TAG_BYTES) return undefined

@@ -1,9 +1,9 @@
 /**
- * The ballots of exchanges that no honest desk may have. An entry counts even if one desk alone holds it, and
- * that desk could withhold its ballot. So the registrar copies these ballots from the evidence into a file
- * for its own desk (`caster.ts`).
+ * Collects the exchange ballots that perhaps no honest enrolment server has. An entry counts even if only one server holds
+ * it, and that server could withhold its ballot. So the registrar copies these ballots from the evidence into a
+ * file for its own server (`caster.ts`).
  *
- * Such an entry must count. Otherwise, if one honest desk misses a voter, a cheating desk could remove that
+ * Such an entry must count. Otherwise, if one honest server misses a voter, a cheating server could remove that
  * voter.
  */
 import { join } from 'node:path'
@@ -27,7 +27,7 @@ const fileIn = (directory: string): string => join(directory, 'ballots.json')
 const idOf = ({ person, nonce }: Found): string => `${person.place}/${nonce}`
 
 /**
- * Returns the entries with usable copies in at most half of the first `desks` files, in the order of the
+ * Returns the entries with usable copies in at most half of the first `servers` files, in the order of the
  * list.
  */
 export function loneAmong(
@@ -44,7 +44,7 @@ export function loneAmong(
     .sort((a, b) => a.person.place - b.person.place)
 }
 
-/** Returns the tickets of these entries with verified ballots. `judge` has seen the files. */
+/** Returns the tickets of these entries, with their verified ballots. `judge` must have read the files. */
 export async function ballotsOf(
   entries: readonly Found[],
   paths: readonly string[],
@@ -75,7 +75,7 @@ export async function writeLoneBallots(directory: string, ballots: readonly Hand
 }
 
 /**
- * Reads the ballots that a registrar has put into the directory of its desk; none if there is no such file.
+ * Reads the ballots that a registrar has put into the directory of its enrolment server; none if there is no such file.
  */
 export async function readLoneBallots(directory: string): Promise<readonly HandedTicket[]> {
   const path = fileIn(directory)

@@ -1,8 +1,8 @@
 /**
- * Merges the evidence of all desks. Each entry has a log-in that the identity provider has signed, so a desk
- * cannot invent or change one. What most desks agree on counts as the terms of the election and as the
- * provider's keys, and decides between entries (`standing.ts`). A file with other terms gives only a note.
- * The result depends only on the files and the list of voters.
+ * Merges the evidence of all enrolment servers. Each entry has a log-in that the identity provider has signed, so a server
+ * cannot invent or change an entry. The majority of servers decides the terms of the election, the provider's
+ * keys, and conflicts between entries (`standing.ts`). A file with other terms only causes a note. The result
+ * depends only on the files and the list of voters.
  */
 
 import type { HandedTicket } from '../../client/index.ts'
@@ -24,13 +24,13 @@ import { exchangesOf, type Terms, termsText } from './terms.ts'
 import { ProviderKeys } from './token.ts'
 import { chooseFiles, type EvidenceFile as File, isFinal } from './versions.ts'
 
-/** A person on a roll, with the credential or ticket that stands there. */
+/** A person on a roll, with their credential or ticket. */
 export interface Enrollee {
   readonly person: Listed
   readonly credential: Uint8Array
 }
 
-/** Something that is wrong or noteworthy, with the desk or the people concerned. */
+/** A problem or a remark, with the enrolment server or the people concerned. */
 export interface MergeFault {
   readonly code:
     | 'other-terms'
@@ -48,7 +48,7 @@ export interface MergeFault {
     | 'other-group'
     | 'group-full'
     | 'ballots-needed'
-  /** The registrar of the desk, if it concerns one. */
+  /** The name of the registrar, if the fault concerns one enrolment server. */
   readonly desk?: string
   readonly detail: string
   /** Names of people, in the order of the list. */
@@ -58,12 +58,12 @@ export interface MergeFault {
 export interface Merged {
   readonly terms: Terms
   readonly electionName: string
-  /** The registrars whose desks' files count. */
+  /** The registrars whose files count. */
   readonly desks: readonly string[]
-  /** The first line of the newest file of each desk, also if it does not count. */
+  /** The first line of each enrolment server's newest file, even if that file does not count. */
   readonly given: readonly EvidenceHead[]
   readonly people: People
-  /** Who is on the roll of the election, or on those of its exchanges, by the ids (UUID) of these. */
+  /** The people on the roll of the election, or of each of its exchanges, by id (UUID). */
   readonly rolls: ReadonlyMap<string, readonly Enrollee[]>
   /** The number of people who have enrolled. */
   readonly enrolled: number
@@ -81,16 +81,16 @@ export interface MergeSteps {
   readonly registrarName?: ((key: string) => string) | undefined
 }
 
-/** The merged files, and what other choices of files give. */
+/** The merged files, and the results of other choices of files. */
 export interface MergedChoices {
   readonly merged: Merged
-  /** The entries that most desks hold, whether they count or not. */
+  /** The entries that most enrolment servers hold, whether they count or not. */
   readonly common: readonly Found[]
   /** The entries of all files whose log-ins are verified. */
   readonly verified: readonly Found[]
   /** See {@link countsOf}. */
   counts(): Iterable<Count>
-  /** The entries of `merged` and of accepted rolls whose ballots at most half of the desks hold. */
+  /** Returns the entries of `merged` and of accepted rolls whose ballots at most half of the enrolment servers hold. */
   lone(accepted: readonly Found[]): readonly Found[]
   /** Reads the ballots of entries. */
   ballots(entries: readonly Found[]): Promise<readonly HandedTicket[]>
@@ -107,9 +107,7 @@ export async function mergeEvidence(
   return (await mergeChoices(paths, [], voters, steps)).merged
 }
 
-/**
- * Merges the files of `paths`. `otherPaths` are further signed files of the desks, which only the counts use.
- */
+/** Merges the files in `paths`. `otherPaths` are further signed files, which only {@link countsOf} uses. */
 export async function mergeChoices(
   paths: readonly string[],
   otherPaths: readonly string[],
@@ -198,7 +196,7 @@ function sourceOf(head: EvidenceHead, isCounting: boolean): Source {
   return { registrar: head.key.registrar, isCounting, isEarly }
 }
 
-/** Returns the files with the terms of most desks, and a note on each other one. */
+/** Returns the files with the majority's terms, and a note about each other file. */
 async function countingFiles(
   paths: readonly string[],
   { registrars, registrarName }: MergeSteps,
@@ -222,7 +220,7 @@ async function countingFiles(
   const faults: MergeFault[] = []
   for (const [i, head] of given.entries()) {
     if (agreeing.includes(all[i]!)) continue
-    // Otherwise a forged first line would put an honest desk out of the count.
+    // Verify the signature, or a forged first line could exclude an honest enrolment server.
     await verifyEvidence(all[i]!.path)
     if (i < counting.length) faults.push(otherTerms(heads[0]!, head))
     else faults.push({ code: 'files-differ', desk: head.registrar, people: [], detail: FILES_DIFFER })
@@ -230,7 +228,7 @@ async function countingFiles(
   return { files: agreeing.map(({ path }, i) => ({ path, head: heads[i]! })), given, faults }
 }
 
-/** Reads a file to its end, where the desk's signature is. Fails if it is incomplete or was altered. */
+/** Reads a file to its end, where the enrolment server's signature is. Fails if it is incomplete or was altered. */
 export async function verifyEvidence(path: string): Promise<void> {
   const entries = readEntries(path)
   while ((await entries.next()).done !== true);
@@ -248,7 +246,7 @@ function commonName(heads: readonly EvidenceHead[]): string {
   return quoted(names.toSorted((one, other) => times(other) - times(one))[0]!)
 }
 
-/** Refuses two files of one desk if their times cannot decide between them. */
+/** Refuses two files of one enrolment server if their times cannot decide between them. */
 function refuseDoubles(files: readonly File[]): void {
   const isDouble = (one: EvidenceHead, other: EvidenceHead): boolean =>
     one.key.registrar === other.key.registrar &&
@@ -266,8 +264,9 @@ function refuseDoubles(files: readonly File[]): void {
 }
 
 /**
- * Any key can sign the key of a desk, so one registrar could bring several files and be "most desks". Each
- * file names the registrars of the election, and one honest file is enough to keep out all other keys.
+ * Refuses files whose key no registrar of the election has signed. Any key can sign an enrolment server's key, so one
+ * registrar could otherwise bring several files and form a majority. Each file names the election's
+ * registrars, and one honest file is enough to keep out all other keys.
  */
 function refuseStrangers(files: readonly File[], certified: readonly string[] | undefined): void {
   for (const { path, head } of files) {
@@ -285,8 +284,8 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
 }
 
 /**
- * A desk cannot prove this, so each has its own list: a cheating one cannot hide a name among many false
- * ones.
+ * Lists the people whose entry an enrolment server says it has replaced. It cannot prove that, so each server gets its own
+ * list, and a cheating one cannot hide a true name among many false ones.
  */
 function replacedAt(desk: string, replaced: ReadonlySet<Listed>): readonly MergeFault[] {
   if (replaced.size === 0) return []

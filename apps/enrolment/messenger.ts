@@ -1,6 +1,6 @@
 /**
- * Tells people by e-mail that somebody enrolled in their name: a channel that neither the voters' page nor
- * the identity provider controls. Whoever did not do it complains while there is time.
+ * Tells people by e-mail that somebody enrolled in their name. Neither the voters' page nor the identity
+ * provider controls this channel. A person who did not enrol can then complain in time.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Logger } from '../../node/log.ts'
@@ -18,7 +18,7 @@ export interface Messages {
   readonly mailTo: (name: string) => MailText
 }
 
-/** Whom an entry belongs to. Undefined if it was replaced. */
+/** Finds the person of an entry. Undefined if the entry was replaced. */
 export type Addressee = (
   id: string,
 ) => Promise<{ readonly name: string; readonly email?: string } | undefined>
@@ -30,7 +30,7 @@ export class Messenger {
   readonly #logger: Logger
   readonly #stop = new AbortController()
   readonly #waiting: string[] = []
-  /** How often the server has asked to try an address later. */
+  /** How often the mail server has deferred each e-mail. */
   readonly #tries = new Map<string, number>()
   #wake: () => void = () => {}
   #done: Promise<void> | undefined
@@ -43,12 +43,12 @@ export class Messenger {
     this.#logger = logger
   }
 
-  /** Whether the mail server took e-mails the last time. */
+  /** Whether the last attempt to send e-mails worked. */
   get isUp(): boolean {
     return !this.#isDown
   }
 
-  /** Sends what has waited since the last stop, and all that comes. */
+  /** Starts sending the e-mails that were waiting at the last stop, and all new ones. */
   async start(): Promise<void> {
     for (const [id, notice] of await this.#book.notices()) if (notice === 'waiting') this.#waiting.push(id)
     this.#done = this.#run()
@@ -81,7 +81,7 @@ export class Messenger {
         if (this.#isDown) this.#logger.info('the mail server takes e-mails again')
         this.#isDown = false
       } catch (error) {
-        // The reason is the server's own and can quote an address.
+        // Log only the code, because the mail server's reason can quote an address.
         if (!this.#isDown)
           this.#logger.error('e-mails cannot be sent; they wait', {
             code: error instanceof OfficeError ? error.code : 'unknown',
@@ -93,8 +93,8 @@ export class Messenger {
   }
 
   /**
-   * Sends what waits over one connection, until the server refuses something. After that, many servers take
-   * nothing more on the same connection.
+   * Sends the waiting e-mails over one connection, until the mail server refuses one. After a refusal, many
+   * mail servers take nothing more on the same connection.
    */
   async #sendAll(): Promise<void> {
     const { server, password } = this.#messages
@@ -115,7 +115,7 @@ export class Messenger {
     }
   }
 
-  /** Sends an e-mail, and notes what became of it. */
+  /** Sends an e-mail, and saves the outcome. */
   async #send(connection: MailConnection, id: string): Promise<Outcome['what'] | undefined> {
     const person = await this.#addressee(id)
     if (person === undefined) return undefined
@@ -133,7 +133,7 @@ export class Messenger {
       return what
     }
     this.#tries.delete(id)
-    // One that was perhaps sent is not sent again.
+    // An e-mail that may have been sent is not sent again.
     await this.#book.note(id, what === 'handed' || what === 'unknown' ? 'sent' : 'refused')
     return what
   }

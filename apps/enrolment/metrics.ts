@@ -1,7 +1,7 @@
 /**
- * The metrics of a desk for Prometheus. Only programs on the same machine can read them. They tell nothing
- * about persons: with a reading every few seconds, a count of entries would show when somebody enrolled. So
- * what people did is counted by whole days (UTC), and processor time is left out.
+ * Serves the metrics of an enrolment server for Prometheus. Only programs on the same machine can read them. They reveal
+ * nothing about persons: with a reading every few seconds, a count of entries would show when somebody
+ * enrolled. So people's actions are counted by whole days (UTC), and processor time is left out.
  */
 
 import { type HttpServer, startHttpServer } from '../../node/http/server.ts'
@@ -13,17 +13,17 @@ import type { DayCount } from './day-count.ts'
 import { FAILURE_LOG_MS } from './limits.ts'
 import type { Terms } from './terms.ts'
 
-/** What the metrics say, as it is now. */
+/** The current values behind the metrics. */
 export interface MeteredDesk {
   readonly terms: Pick<Terms, 'opensAt' | 'closesAt'>
   readonly eligible: number
   readonly count: DayCount
   readonly now: () => number
-  /** The number of people whose entry stands. */
+  /** The number of people with an entry that counts. */
   enrolled(): number
-  /** Whether the identity provider answered the last question. */
+  /** Whether the identity provider answered the last request. */
   isProviderUp(): boolean
-  /** Whether the mail server took the last e-mail. Undefined if the desk sends none. */
+  /** Whether the mail server took the last e-mail. Undefined if the enrolment server sends none. */
   isMailUp(): boolean | undefined
   exchanges(): CastStates
 }

@@ -1,6 +1,4 @@
-/**
- * Names the desks in a report. A desk writes its own file, so it could bear the name of another registrar.
- */
+/** Names the enrolment servers in a report. A server writes its own file, so it could claim another registrar's name. */
 import { printable } from '../office/text.ts'
 import type { EvidenceHead } from './evidence.ts'
 import { QUOTE_LENGTH_MAX } from './limits.ts'
@@ -8,15 +6,15 @@ import { QUOTE_LENGTH_MAX } from './limits.ts'
 /** Number of hexadecimal digits of a key that follow a doubtful name. */
 const KEY_DIGITS = 32
 
-/** Makes a text from a desk's file fit for a report: one short line without control characters. */
+/** Turns a text from an evidence file into one short line without control characters, for a report. */
 export function quoted(text: string): string {
   const line = printable(text.slice(0, QUOTE_LENGTH_MAX)).replace(/[\n\t\u2028\u2029]/g, ' ')
   return text.length > QUOTE_LENGTH_MAX ? `${line}...` : line
 }
 
 /**
- * Gives each file the name that most files have for its registrar's key. If the files disagree without a
- * majority, or two desks have one name, the key follows the name.
+ * Gives each file the name that most files have for its registrar's key. If no name has a majority, or two
+ * enrolment servers have the same name, the key is added to the name.
  */
 export function withAgreedNames(heads: readonly EvidenceHead[]): readonly EvidenceHead[] {
   const agreed = heads.map((head) => agreedName(head, heads))

@@ -6,7 +6,7 @@ import { type MailText, writeMail } from '../office/mail/text.ts'
 import type { Messages } from './messenger.ts'
 import type { Confirmation } from './settings.ts'
 
-/** What the e-mail mentions. */
+/** The facts that the e-mail mentions. */
 export interface NoticeFacts {
   readonly electionName: string
   readonly registrar: string
@@ -14,10 +14,10 @@ export interface NoticeFacts {
   readonly password?: string | undefined
 }
 
-/** E-mails a minute. A server that wants fewer says so, and the others wait. */
+/** Maximum e-mails a minute. A mail server that wants fewer defers the rest. */
 const PACE = 600
 
-/** Undefined if people are told by post. */
+/** Returns the mail server and the e-mail's text; undefined if people are told by post. */
 export function messagesOf(confirmation: Confirmation, facts: NoticeFacts): Messages | undefined {
   if (confirmation === 'post') return undefined
   const { host, port, encryption, user, from, name, subject, text } = confirmation

@@ -1,7 +1,4 @@
-/**
- * Opens an enrolment desk on a server: reads all files that the settings name, asks the network about the
- * election, and starts the service.
- */
+/** Opens an enrolment server: reads all files that the settings name, asks the network about the election, and starts. */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Trust } from '../../client/index.ts'
@@ -41,7 +38,7 @@ export async function readDeskFiles(settings: EnrolmentSettings): Promise<DeskFi
   return read
 }
 
-/** Reads all files, or returns what is wrong with each of them. */
+/** Reads all files, or returns all their faults. */
 export async function tryDeskFiles(
   settings: EnrolmentSettings,
 ): Promise<DeskFiles | { readonly faults: readonly unknown[] }> {
@@ -74,7 +71,7 @@ async function readKeyed(settings: EnrolmentSettings): Promise<Pick<DeskFiles, '
   return { trust, network, key }
 }
 
-/** Reads the list of voters, and checks that it has the columns that find people. */
+/** Reads the list of voters, and checks that it has the columns that are compared with log-ins. */
 export async function readPeople({
   voters: { file, ...options },
   person,
@@ -103,10 +100,7 @@ async function readSecret(path: string | undefined): Promise<string | undefined>
   throw new OfficeError('file-unreadable', `${path} has no secret in it`)
 }
 
-/**
- * Opens the desk. It waits until the trustees have made the keys of the exchanges, because devices need them,
- * too.
- */
+/** Opens the enrolment server. First waits until the trustees have made the keys of the exchanges, which devices need. */
 export async function openDesk(
   settings: EnrolmentSettings,
   prompter: Pick<Prompter, 'signal'>,

@@ -1,13 +1,13 @@
 /**
  * Keeps each group of an exchange within the ledger's limit, because the ledger refuses a longer roll as a
- * whole. The device chooses the group, so a desk can fill one: with log-ins that it steals, or by refusing
+ * whole. The device chooses the group, so an enrolment server can fill one: with log-ins that it steals, or by refusing
  * the other entries of older pages.
  */
 import { MAX_MIXED } from '../../core/ledger/index.ts'
 import type { Found } from './standing.ts'
 import { exchangesOf, type Terms } from './terms.ts'
 
-/** The entries that have room, and the others. Both keep their order. */
+/** The entries for which there is room, and the others. Both lists keep the original order. */
 export interface Capped {
   readonly kept: readonly Found[]
   readonly dropped: readonly Found[]
@@ -35,8 +35,8 @@ export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchang
 }
 
 /**
- * Orders entries so that the desks take turns, each with its earliest tokens first. So the list ends with the
- * entries of the desk through which most of them came.
+ * Orders entries so that the enrolment servers take turns, each with its earliest tokens first. So the list ends with
+ * entries of the server that brought the most.
  */
 function byTurns(entries: readonly Found[]): readonly Found[] {
   const seen = new Map<string, number>()

@@ -1,23 +1,20 @@
 /**
- * Finds the person on the list of voters that a log-in belongs to. Every claim that the settings name must be
- * the same as the cell in its column, except for capitals and blanks. If nobody or several people fit, a
- * human decides: there is no closest match.
+ * Finds the person on the list of voters to whom a log-in belongs. Every claim that the settings name must
+ * equal the cell in its column, except for capitals and blanks. If no person or several people match, a human
+ * decides: there is no closest match.
  */
 import type { Voter, VoterList } from '../office/index.ts'
 import { headingKey } from '../office/reading/headings.ts'
 import { cleanName } from '../office/voters/names.ts'
 import { CLAIM_LENGTH_MAX } from './limits.ts'
 
-/** What the provider says about a person. */
+/** The provider's statements about a person. */
 export type Claims = Readonly<Record<string, unknown>>
 
-/**
- * The column of the list that each claim is compared with: its heading, or `name`, `id` and `email` for those
- * that the reader of lists knows.
- */
+/** Maps each claim to the column that it is compared with: a heading, or `name`, `id` or `email`. */
 export type PersonRule = Readonly<Record<string, string>>
 
-/** A voter, and the place in the list, from 0. */
+/** A voter with their index in the list, from 0. */
 export interface Listed extends Voter {
   readonly place: number
 }
@@ -40,7 +37,7 @@ export class People {
   readonly #empty: Listed[] = []
 
   /**
-   * `rule` names columns that the list has; {@link missingColumn} says which one it does not have.
+   * The list must have the columns that `rule` names; check that with {@link missingColumn}.
    * `assignsAddresses` says that people cannot choose their e-mail addresses at the provider.
    */
   constructor(list: VoterList, rule: PersonRule, assignsAddresses = false) {
@@ -58,7 +55,7 @@ export class People {
     }
   }
 
-  /** Returns the person whom all claims fit. */
+  /** Returns the person who matches all claims. */
   find(claims: Claims): Listed | 'several' | undefined {
     if (this.isUnverified(claims)) return undefined
     const key = keyOf(this.#claims.map((claim) => claimText(claims, claim)))
@@ -66,7 +63,7 @@ export class People {
     return another === undefined ? person : 'several'
   }
 
-  /** Whether people are found by an e-mail address that they may have typed into their account themselves. */
+  /** Whether the rule uses an e-mail address that the person may have typed in without verification. */
   isUnverified({ email_verified: verified }: Claims): boolean {
     if (this.#assignsAddresses || !this.#claims.includes('email')) return false
     // Some providers write the claim as a text.
@@ -87,7 +84,9 @@ export class People {
   }
 }
 
-/** Undefined if a text is missing: an empty cell must fit nobody. */
+/**
+ * Joins texts into a key for comparing. Undefined if a text is empty, because an empty cell must never match.
+ */
 function keyOf(texts: readonly string[]): string | undefined {
   const keys = texts.map((text) => cleanName(text).toLowerCase())
   return keys.some((key) => key === '') ? undefined : keys.join('\n')
@@ -117,7 +116,7 @@ function readerOf(
 }
 
 /**
- * The claims with a person's name. All others can name an account, whose look-alike may be another person's.
+ * The claims with a person's name. Any other claim can name an account, where a look-alike is another person.
  */
 const NAME_CLAIMS: ReadonlySet<string> = new Set(['name', 'given_name', 'middle_name', 'family_name'])
 

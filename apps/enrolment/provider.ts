@@ -1,7 +1,4 @@
-/**
- * The identity provider, as a desk talks to it: OpenID Connect's code flow with PKCE, and the provider's
- * public keys.
- */
+/** Talks to the identity provider: runs OpenID Connect's code flow with PKCE, and reads the public keys. */
 import type { JWK } from 'jose'
 import * as oidc from 'openid-client'
 import { isThisMachine } from '../office/mail/server.ts'
@@ -16,17 +13,17 @@ export interface ProviderSettings {
   /** The provider's address, which is also the `iss` of its tokens. */
   readonly issuer: string
   readonly clientId: string
-  /** Undefined if the provider knows this desk without a secret. */
+  /** Undefined if the provider knows this enrolment server without a secret. */
   readonly clientSecret?: string | undefined
   readonly scopes: readonly string[]
-  /** The claims that find a person. Many providers only put them into a token if they are asked for. */
+  /** The claims that identify a person. Many providers put them into a token only on request. */
   readonly claims: readonly string[]
   readonly acr: readonly string[]
 }
 
-/** A log-in on its way to the provider. */
+/** The parameters of a log-in request to the provider. */
 export interface LogInRequest {
-  /** The address of this desk to which the provider answers. */
+  /** The address of this enrolment server to which the provider answers. */
   readonly redirect: string
   readonly nonce: string
   readonly state: string
@@ -35,8 +32,7 @@ export interface LogInRequest {
 }
 
 /**
- * Why there is no token: the provider does not answer, the person did not finish, or the answer makes no
- * sense.
+ * A log-in gave no token: the provider does not answer, the person did not finish, or the answer is invalid.
  */
 export class ProviderError extends Error {
   readonly code: 'provider-down' | 'not-logged-in' | 'token-invalid'
@@ -61,7 +57,7 @@ export class Provider {
     const { claims_parameter_supported: takesClaims } = configuration.serverMetadata()
     const wanted = {
       auth_time: { essential: true },
-      // An address that people have only typed would let them enrol as others.
+      // An unverified address would let a person enrol as somebody else.
       ...(claims.includes('email') && { email_verified: null }),
       ...Object.fromEntries(claims.filter((claim) => claim !== 'sub').map((claim) => [claim, null])),
     }
@@ -81,7 +77,7 @@ export class Provider {
   }
 
   /**
-   * Exchanges the provider's answer for the signed token. `address` is the one that the browser was sent to.
+   * Exchanges the provider's answer for the signed token. `address` is where the provider sent the browser.
    */
   async token(address: URL, { nonce, state, verifier }: Omit<LogInRequest, 'redirect'>): Promise<string> {
     const configuration = await this.#discover()
@@ -131,8 +127,8 @@ export class Provider {
   }
 
   /**
-   * Says what the provider offers: its claims, if it lists them; whether its signatures can be verified by
-   * others; and how many keys it has.
+   * Returns the provider's claims (if it lists them), whether others can verify its signatures, and the
+   * number of its keys.
    */
   async describe(): Promise<{
     readonly claims?: readonly string[]
@@ -173,10 +169,7 @@ function down(cause: unknown): ProviderError {
   return new ProviderError('provider-down', 'the identity provider does not answer', cause)
 }
 
-/**
- * Sends the secret as the provider wants it. `client_secret_basic` is what the standard expects of a provider
- * that says nothing.
- */
+/** Sends the secret in a way that the provider supports. The standard's default is `client_secret_basic`. */
 function authentication(secret: string | undefined): oidc.ClientAuth {
   if (secret === undefined) return oidc.None()
   const [basic, post] = [oidc.ClientSecretBasic(secret), oidc.ClientSecretPost(secret)]

@@ -1,6 +1,6 @@
 /**
- * Reads what a desk has stored, while it runs or when it is stopped. A running desk has its database locked,
- * so a copy is read, which is removed at once: it has names and log-ins.
+ * Reads the stored entries of an enrolment server, whether it runs or not. A running server locks its database, so this
+ * module reads a copy. The copy has names and log-ins, and is removed at once.
  */
 import { randomUUID } from 'node:crypto'
 import { rm, stat } from 'node:fs/promises'
@@ -23,7 +23,7 @@ import type { EnrolmentSettings } from './settings.ts'
 import { placeOf } from './start.ts'
 import { termsOf } from './terms.ts'
 
-/** Calls `use` with the people of the list and the entries of a desk. */
+/** Calls `use` with the people of the list and the entries of an enrolment server. */
 export async function withRecords<T>(
   settings: EnrolmentSettings,
   use: (people: People, book: Book) => Promise<T>,
@@ -52,20 +52,20 @@ export interface Enrolled {
   readonly enrolled: number
   /** People whose entries cancel each other: they must log in again. */
   readonly cancelled: number
-  /** People whom this desk could not tell of their entry by e-mail. */
+  /** People whom this enrolment server could not tell of their entry by e-mail. */
   readonly untold: number
-  /** How far the ballots of the exchanges are, from the opening of the first one on. */
+  /** The progress of the exchanges' ballots. Empty until the first exchange opens. */
   readonly exchanges: CastStates
 }
 
 export interface StatusOptions {
-  /** A new list of the people without an entry, for reminders. */
+  /** A new file for the list of people without an entry, who need reminders. */
   readonly missing?: string
-  /** A new list of the people with an entry, for letters that confirm it. */
+  /** A new file for the list of people with an entry, who get letters that confirm it. */
   readonly letters?: string
 }
 
-/** Counts who has enrolled, and writes lists of people if options ask for them. */
+/** Counts the people who have enrolled, and writes the lists that the options ask for. */
 export async function readStatus(
   settings: EnrolmentSettings,
   { missing, letters }: StatusOptions,
@@ -96,7 +96,7 @@ async function writePeople(path: string, { headings }: People, listed: readonly 
   await writeTable(path, ['name', 'number', 'email', ...headings], rows, 0o600)
 }
 
-/** Writes the evidence of a desk for the other registrars, and returns the number of entries. */
+/** Writes the evidence of an enrolment server for the other registrars, and returns the number of entries. */
 export async function exportEvidence(settings: EnrolmentSettings, out: string): Promise<number> {
   const { data, election, genesis } = settings
   await requireFree(out)
@@ -108,13 +108,13 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
   const terms = termsOf(settings, { network, exchanges })
   const registrars = facts.registrars.map(([publicKey]) => publicKey)
   const names = Object.fromEntries(facts.registrars)
-  // Before the entries are copied, so that the file has all that the desk had at this time.
+  // Take the time before copying, so that the file has every entry that existed at that time.
   const exportedAt = Date.now()
   const head = { terms, electionName, registrar: registrarOf(facts, key), registrars, names, exportedAt }
   return withRecords(settings, (_people, book) => writeEvidence(out, head, book, key))
 }
 
-/** Deletes all entries of a desk, which must be stopped. Returns false if the person does not agree. */
+/** Deletes all entries of an enrolment server, which must be stopped. Returns false if the person does not agree. */
 export async function forgetEntries(
   { data }: EnrolmentSettings,
   prompter: Pick<Prompter, 'agrees'>,

@@ -1,7 +1,7 @@
 /**
- * Tokens that wait for the device of the person who has just logged in. A browser keeps every address in its
- * history, and no page can delete it there. So the address has only a reference, which is valid once and for
- * a short time.
+ * Keeps each token until the device of the person who has just logged in fetches it. A browser keeps every
+ * address in its history, and no page can delete it there. So the address has only a reference to the token,
+ * which is valid once and for a short time.
  */
 import { randomBytes } from 'node:crypto'
 import { REFERENCE_MS, REFERENCES_MAX } from './limits.ts'

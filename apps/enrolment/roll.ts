@@ -1,4 +1,6 @@
-/** Makes the rolls from the evidence of all desks, and writes them with the register: who has which entry. */
+/**
+ * Makes the rolls from the evidence of all enrolment servers. Also writes the registers, which name each entry's owner.
+ */
 import { join } from 'node:path'
 import { toHex } from '../../core/base/index.ts'
 import { publicCredentialsJson, type RollEntry } from '../../core/election/index.ts'
@@ -39,14 +41,14 @@ export interface MakeRollOptions extends VoterOptions {
   readonly registrarName?: (key: string) => string
   /** The hashes of accepted rolls in hexadecimal, by the ids (UUID) of their elections. See `accepted.ts`. */
   readonly accepted?: ReadonlyMap<string, string>
-  /** Further signed files of the desks, from which an accepted roll can have been made. */
+  /** Further signed evidence files, from which an accepted roll may have been made. */
   readonly otherFiles?: readonly string[]
 }
 
 export interface WrittenRoll {
-  /** Whether it is for an exchange that only counts if another one is abandoned. */
+  /** Whether the roll is for an exchange that only counts if another one is abandoned. */
   readonly isReserve: boolean
-  /** The id (UUID) of the election or exchange that it is for. */
+  /** The id (UUID) of the roll's election or exchange. */
   readonly election: string
   readonly voters: number
   readonly roll: string
@@ -59,7 +61,7 @@ export interface MadeRolls {
   readonly isExchange: boolean
   readonly desks: readonly string[]
   readonly enrolled: number
-  /** People with letters. */
+  /** The number of people with letters. */
   readonly byLetter: number
   readonly eligible: number
   readonly rolls: readonly WrittenRoll[]
@@ -67,10 +69,10 @@ export interface MadeRolls {
   readonly empty: readonly string[]
   /** The list of people who are on no roll; undefined if all are on one. */
   readonly missing?: string
-  /** The file with ballots for the registrar's desk; undefined if most desks have each ballot. */
+  /** The file with ballots for the registrar's enrolment server; undefined if most servers have each ballot. */
   readonly ballots?: string
   readonly faults: readonly MergeFault[]
-  /** How the weights can reveal votes, if there is no exchange. */
+  /** How the weights can reveal votes. Missing if the election has an exchange. */
   readonly weights?: WeightReport
 }
 
@@ -91,7 +93,8 @@ export async function makeRolls(
   const exchanges = exchangesOf(choices.merged.terms)
   const isExchange = exchanges.size > 0
   const isWeighted = list.isWeighted && !isExchange
-  // All voters of an exchange have the same weight, which their credentials get.
+  // Entries of an exchange have weight 1. Its voters all have the same weight, which their credentials get
+  // later.
   const entryOf = (credential: Uint8Array, weight: bigint): RollEntry => ({
     credential,
     weight: isExchange ? 1n : weight,
@@ -160,7 +163,7 @@ export async function makeRolls(
   }
 }
 
-/** Writes the ballots that most desks lack, if there are any, and adds a note on them to the faults. */
+/** Writes the ballots that most enrolment servers lack, if there are any, and adds a note on them to the faults. */
 async function withLoneBallots(
   choices: MergedChoices,
   accepted: readonly Found[],

@@ -1,5 +1,5 @@
 /**
- * The settings of an enrolment desk: the file `enrolment.yaml`. docs/log-in.md explains them to registrars.
+ * The settings of an enrolment server: the file `enrolment.yaml`. docs/log-in.md explains them to registrars.
  */
 import { dirname, resolve } from 'node:path'
 import type { Document } from 'yaml'
@@ -28,7 +28,7 @@ const ISSUER = ADDRESS.refine(
   'must begin with https, so that nobody can pretend to be the provider',
 )
 
-/** The office's mail server, and the e-mail that it sends. `{voter}` in the texts stands for the name. */
+/** The office's mail server, and the e-mail to send. `{voter}` in the texts stands for the voter's name. */
 export interface MailSettings {
   readonly host: string
   readonly port: number
@@ -45,7 +45,7 @@ export interface MailSettings {
 /** How people are told of an entry in their name: by e-mail, or by letters that the registrar sends. */
 export type Confirmation = 'post' | MailSettings
 
-/** The settings of a desk. Paths are absolute, and times are in milliseconds since 1970. */
+/** The settings of an enrolment server. Paths are absolute, and times are in milliseconds since 1970. */
 export interface EnrolmentSettings {
   /** The id (UUID) of the election. */
   readonly election: string
@@ -61,11 +61,11 @@ export interface EnrolmentSettings {
   readonly address: string
   readonly certificate?: string
   readonly certificateKey?: string
-  /** The file with the key of the desk. */
+  /** The file with the key of the enrolment server. */
   readonly key: string
   /** The directory with the entries. */
   readonly data: string
-  /** Whom voters ask for help. */
+  /** The contact that voters ask for help. */
   readonly contact?: string
   /** The voters' pages to which a log-in may return. */
   readonly pages: readonly string[]
@@ -79,7 +79,7 @@ export interface EnrolmentSettings {
     /** Whether the provider assigns e-mail addresses, so that they count without being verified. */
     readonly assignsAddresses?: boolean
   }
-  /** The desks of the other registrars. */
+  /** The enrolment servers of the other registrars. */
   readonly desks: readonly { readonly address: string; readonly clientId: string }[]
   readonly voters: VoterOptions & { readonly file: string }
   readonly person: PersonRule
@@ -166,7 +166,7 @@ export async function readSettings(path: string): Promise<EnrolmentSettings> {
   return parseSettings(await readText(path, SETTINGS_BYTES_MAX), path)
 }
 
-/** Parses the text of a file. Relative paths start where the file is. */
+/** Parses the text of a settings file. Relative paths start at the file's directory. */
 export function parseSettings(text: string, path: string): EnrolmentSettings {
   const wrong = (reason: string, line?: number): OfficeError =>
     new OfficeError('settings-invalid', `${path}${line === undefined ? '' : `:${line}`}: ${reason}`)
@@ -179,7 +179,7 @@ export function parseSettings(text: string, path: string): EnrolmentSettings {
   if (!parsed.success) throw wrong(parsed.error.issues.map((issue) => faultText(issue, written)).join('; '))
   const { opens, closes, timeZone, ...settings } = parsed.data
   const timeOf = (name: string, value: string): number => {
-    // Such a time would change with each start.
+    // A relative time would change with each start.
     if (value.startsWith('+')) throw wrong(`${name}: expected a date and a time, not "${value}"`)
     const time = readTime(value, Date.now(), timeZone)
     if (time.ok) return time.value

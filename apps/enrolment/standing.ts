@@ -1,12 +1,12 @@
 /**
- * Decides which entry stands for each person, when the desks do not hold the same ones.
+ * Decides which entry counts for each person, when the enrolment servers hold different entries.
  *
- * A desk gives the nonce to the identity provider, so it can get a person's log-in for tickets of its own. It
- * also sees the tickets of all voters. So an entry replaces or cancels another one only if most desks hold
- * it: then an honest desk has checked it (`book.ts`), and has told the person.
+ * A server gives the nonce to the identity provider, so it can get a person's log-in for tickets of its own. It
+ * also sees the tickets of all voters. So an entry replaces or cancels another one only if most servers hold
+ * it: then an honest server has checked it (`book.ts`), and has told the person.
  *
- * The choice ignores whether tickets are usable. An honest desk keeps only the ballots for the person's
- * number of votes, so a corrected number would otherwise leave the choice to a desk that has kept all
+ * The choice ignores whether tickets are usable. An honest server keeps only the ballots for the person's
+ * number of votes, so a corrected number would otherwise leave the choice to a server that has kept all
  * ballots.
  */
 import type { Listed } from './people.ts'
@@ -19,13 +19,13 @@ export interface Found {
   readonly at: number
   /** When the provider made the token, in seconds since 1970. */
   readonly issuedAt: number
-  /** The client id of the desk through which the person logged in. */
+  /** The client id of the enrolment server through which the person logged in. */
   readonly client: string
   /** The tickets that count for the person's number of votes. */
   readonly tickets: readonly { readonly election: string; readonly credential: string }[]
-  /** Why the tickets of this copy cannot be used. Then `tickets` is empty. */
+  /** Why the tickets of this copy cannot be used. If set, `tickets` is empty. */
   readonly problem?: string
-  /** The public credentials of all tickets, also of those for other numbers of votes. */
+  /** The public credentials of all tickets, including the tickets for other numbers of votes. */
   readonly listed: readonly string[]
   /** Whether a proof binds each ticket to the log-in. */
   readonly isProven: boolean
@@ -35,7 +35,7 @@ export interface Found {
 
 /** An entry with all its copies, which may differ in their tokens and proofs. */
 interface Held extends Found {
-  /** Whether more than half of the desks hold it. */
+  /** Whether more than half of the enrolment servers hold it. */
   readonly isCommon: boolean
 }
 
@@ -80,7 +80,7 @@ const KEY_SHARED =
 interface Standing {
   /** At most one entry for each person, in the order of the list. */
   readonly standing: readonly Found[]
-  /** The entries that most desks hold, whether they count or not. */
+  /** The entries that most enrolment servers hold, whether they count or not. */
   readonly common: readonly Found[]
   readonly faults: readonly ConflictFault[]
 }
@@ -98,7 +98,7 @@ export function standingEntries(entries: readonly Found[], desks: number): Stand
     const { name } = own[0]!.person
     if (conflict !== undefined) conflicts.push({ code: conflict, name })
     if (entry === undefined) continue
-    // One usable copy is enough, so a desk gains nothing by spoiling its own.
+    // One usable copy is enough, so an enrolment server gains nothing by spoiling its own copy.
     const usable = own.filter(({ nonce, problem }) => nonce === entry.nonce && problem === undefined)
     if (usable.length > 0) chosen.push({ ...joined(usable, desks), files: entry.files })
     else conflicts.push({ code: 'entries-unusable', name })
@@ -114,7 +114,7 @@ export function standingEntries(entries: readonly Found[], desks: number): Stand
 }
 
 /**
- * Returns those of `holders` that list a key of another person, each with a note that names both.
+ * Returns each holder that lists another person's key, with a note that names both people.
  *
  * Every entry claims all tickets that it lists, even if the entry does not count. That includes those for
  * other numbers of votes, because all tickets of a device lead to one key. If the entry with the best claim
@@ -144,9 +144,9 @@ export function sharedKeys(
 /**
  * Returns the person with the best claim to a ticket, or two people if their claims tie.
  *
- * A nonce for which any copy has the ticket's proof comes first. Then the earliest token wins: until a
- * device has its token, it shows its nonce to one desk only, and its tickets to none. Then the majority of
- * desks decides. Entries with one nonce do not tie: the first person in the list wins.
+ * A claim comes first if any copy has the ticket's proof for its nonce. Next, the earliest token wins: until
+ * a device has its token, it shows its nonce to only one enrolment server, and its tickets to none. Next, the majority of
+ * servers decides. Entries with the same nonce do not tie: the first person in the list wins.
  */
 function ownersOf(ticket: string, copies: readonly Found[], desks: number): readonly Listed[] {
   const proofs = copies.filter((one) => one.isProven && countingIn(one).includes(ticket))
@@ -166,7 +166,8 @@ function ownersOf(ticket: string, copies: readonly Found[], desks: number): read
 }
 
 /**
- * Joins the copies of an entry. Its time is the latest one that most desks reach, so one desk cannot move it.
+ * Joins the copies of an entry. It gets the latest time for which most enrolment servers have a copy at least as new, so
+ * one server cannot move the time.
  */
 function joined(copies: readonly Found[], desks: number): Held {
   const latestFirst = copies.toSorted((a, b) => b.at - a.at)
@@ -189,7 +190,7 @@ function choose(held: readonly Held[]): { readonly entry?: Held; readonly confli
   if (held.length === 1) return { entry: held[0]! }
   const [latest, next] = held.filter(({ isCommon }) => isCommon).sort((a, b) => b.at - a.at)
   if (latest === undefined) {
-    // Any choice could be the entry of a cheating desk, which would then have the person's vote.
+    // Any choice could be the entry of a cheating enrolment server, which would then have the person's vote.
     const isOneLogIn = held.every(({ at }) => at === held[0]!.at)
     return { conflict: isOneLogIn ? 'log-in-used' : 'entries-disputed' }
   }

@@ -1,4 +1,4 @@
-/** Starts an enrolment desk from its settings and its database. */
+/** Starts an enrolment server from its settings and its database. */
 import { decodeJwt } from 'jose'
 import type { Entry } from '../../client/index.ts'
 import type { Logger } from '../../node/log.ts'
@@ -21,12 +21,12 @@ import { type RunningServer, startServer } from './server.ts'
 import type { EnrolmentSettings } from './settings.ts'
 import { exchangesOf, type Terms, termsOf } from './terms.ts'
 
-/** What a desk is told, beside its settings. */
+/** The data that an enrolment server needs to start. */
 export interface EnrolmentOptions {
   readonly settings: EnrolmentSettings
   /** The network id in hexadecimal. */
   readonly network: string
-  /** The name of the desk's registrar. */
+  /** The name of the enrolment server's registrar. */
   readonly registrar: string
   /** The name of the election, for e-mails. */
   readonly electionName: string
@@ -34,15 +34,15 @@ export interface EnrolmentOptions {
   readonly exchanges?: readonly string[]
   readonly voters: VoterList
   readonly key: DeskSigner
-  /** The secret that the identity provider shares with this desk. */
+  /** The secret that the identity provider shares with this enrolment server. */
   readonly clientSecret?: string | undefined
   readonly mailPassword?: string | undefined
 }
 
 export interface EnrolmentDependencies {
-  /** Hands in the ballots of exchanges. Without it, other desks must. */
+  /** Options for submitting the ballots of exchanges. Without them, other enrolment servers must submit the ballots. */
   readonly casting?: Omit<CasterOptions, 'exchanges'>
-  /** The desk closes it when it stops. */
+  /** The enrolment server closes the database when it stops. */
   readonly database: Database
   readonly logger: Logger
   /** Milliseconds since 1970. */
@@ -60,7 +60,7 @@ export interface RunningEnrolmentServer {
   stop(): Promise<void>
 }
 
-/** Starts a desk. The identity provider and the mail server may be away. */
+/** Starts an enrolment server, even if the identity provider or the mail server is unreachable. */
 export async function startEnrolmentServer(
   options: EnrolmentOptions,
   { database, logger, casting, now = Date.now }: EnrolmentDependencies,
@@ -156,7 +156,7 @@ export async function startEnrolmentServer(
   }
 }
 
-/** Opens the addresses for voters and, if the settings name one, that for the metrics. */
+/** Listens for voters, and for readers of the metrics if the settings name an address for them. */
 async function serve(
   desk: EnrolmentDesk,
   { listen, address, certificate, certificateKey, metrics }: EnrolmentSettings,
@@ -174,7 +174,7 @@ async function serve(
   }
 }
 
-/** Finds the person of an entry that was verified before. */
+/** Returns the index in the list of the person whose entry was verified before. */
 export function placeOf(people: People, { token }: Pick<Entry, 'token'>): number | undefined {
   const person = people.find(decodeJwt(token))
   return person === undefined || person === 'several' ? undefined : person.place

@@ -1,4 +1,7 @@
-/** What all desks of an election must agree on, so that they and all registrars judge an entry alike. */
+/**
+ * The terms on which all enrolment servers of an election must agree, so that they and all registrars judge an entry
+ * alike.
+ */
 
 import type { CertifiedExchange } from '../../client/index.ts'
 import { assert } from '../../core/base/index.ts'
@@ -28,7 +31,7 @@ export interface Terms extends TokenRule {
   readonly exchanges: readonly string[]
 }
 
-/** An exchange with its key, with which ballots are verified. */
+/** An exchange with the key that is needed to verify its ballots. */
 export interface KnownExchange extends Exchange {
   readonly election: string
   readonly belenios: AnyElection
@@ -45,7 +48,7 @@ export function exchangesOf({ exchanges }: Pick<Terms, 'exchanges'>): ReadonlyMa
   )
 }
 
-/** Parses Belenios' JSON of an exchange; undefined if it is none. */
+/** Parses Belenios' JSON of an exchange; undefined if the JSON is no exchange. */
 export function parseExchange(json: string): KnownExchange | undefined {
   const read = parseAnyElection(json)
   if (!read.ok) return undefined
@@ -54,8 +57,9 @@ export function parseExchange(json: string): KnownExchange | undefined {
 }
 
 /**
- * Returns the exchanges of an election as Belenios' JSON; undefined while the trustees are making a key. One
- * that was abandoned later stays, because people have handed in tickets for it together with others.
+ * Returns the exchanges of an election as Belenios' JSON; undefined while the trustees are making a key. An
+ * exchange that was abandoned after its ceremony is included, because people's entries have tickets for it,
+ * too.
  */
 export function preparedExchanges(exchanges: readonly CertifiedExchange[]): readonly string[] | undefined {
   const prepared: string[] = []
@@ -69,7 +73,7 @@ export function preparedExchanges(exchanges: readonly CertifiedExchange[]): read
   return prepared
 }
 
-/** The terms in one form, to compare those of several desks. */
+/** Returns the terms as a canonical text, for comparing the terms of several enrolment servers. */
 export function termsText(terms: Terms): string {
   const { person, audiences, acr, exchanges } = terms
   return JSON.stringify({
@@ -86,7 +90,7 @@ export function termsText(terms: Terms): string {
   })
 }
 
-/** Returns the terms that the settings of a desk state. */
+/** Returns the terms that the settings of an enrolment server state. */
 export function termsOf(
   { election, opensAt, closesAt, person, provider, desks }: EnrolmentSettings,
   {

@@ -1,7 +1,7 @@
 /**
- * Verifies the tokens of an identity provider (OpenID Connect Core 1.0, section 3.1.3.7), also weeks after a
- * log-in: so `exp` does not count, and the keys are those that desks have seen at the provider. Only
- * signatures with public keys count, because other registrars must be able to verify them.
+ * Verifies the tokens of an identity provider (OpenID Connect Core 1.0, section 3.1.3.7). This must work
+ * weeks after a log-in, so `exp` is ignored, and the keys come from the enrolment servers' records. Only signatures with
+ * public keys count, because other registrars must be able to verify them.
  */
 import { createHash } from 'node:crypto'
 import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
@@ -9,13 +9,13 @@ import { fromUtf8, ok, type Refusal, type Result, refuse } from '../../core/base
 import { CLOCK_SKEW_S, FRESH_S, TOKEN_LENGTH_MAX } from './limits.ts'
 import type { Claims } from './people.ts'
 
-/** What a token must state. */
+/** The requirements for a token. */
 export interface TokenRule {
   /** The provider's address, as `URL` writes it. */
   readonly issuer: string
-  /** The client ids of all desks: a log-in at one of them counts at every other one. */
+  /** The client ids of all enrolment servers: a log-in at one of them counts at every other one. */
   readonly audiences: readonly string[]
-  /** The ways of logging in that are strong enough (`acr`). Any, if the list is empty. */
+  /** The ways of logging in that are strong enough (`acr`). An empty list accepts all. */
   readonly acr: readonly string[]
 }
 
@@ -24,7 +24,7 @@ export interface LogIn {
   readonly claims: Claims
   /** When the person proved who they are, in seconds since 1970. */
   readonly at: number
-  /** The client id of the desk through which the person logged in. */
+  /** The client id of the enrolment server through which the person logged in. */
   readonly client: string
 }
 
@@ -72,7 +72,7 @@ export class ProviderKeys {
     return [...this.#keys.values()]
   }
 
-  /** Whether one of the keys can have signed a token. If not, the provider may have a new key. */
+  /** Whether a known key may have signed the token. If not, the provider may have a new key. */
   mayKnow(token: string): boolean {
     const kid = headerOf(token)?.kid
     return this.all.some((key) => kid === undefined || key.kid === undefined || key.kid === kid)
@@ -102,14 +102,14 @@ export class ProviderKeys {
   }
 }
 
-/** Names a key by its content, whatever its `kid` says. */
+/** Returns a hash of a key's content, which ignores its `kid`. */
 export function keyId({ kty, n, e, crv, x, y }: JWK): string {
   return createHash('sha256')
     .update(JSON.stringify([kty, n, e, crv, x, y]))
     .digest('hex')
 }
 
-/** Returns what a token says, without verifying it; nothing if it cannot be read. */
+/** Returns the claims of a token without verifying it; none if the token cannot be read. */
 export function unverifiedClaims(token: string): Claims {
   try {
     return decodeJwt(token)
@@ -154,7 +154,7 @@ export async function verifyToken(
   return ok({ claims, at: Number(at), client })
 }
 
-/** Some providers leave out the `/` at the end of their name. */
+/** Compares two addresses as URLs, because some providers leave out the final `/`. */
 function isAddress(text: unknown, href: string): boolean {
   return typeof text === 'string' && URL.canParse(text) && new URL(text).href === href
 }

@@ -1,6 +1,6 @@
 /**
- * Tries the settings of a desk before voters come: every file, the network, the identity provider, the mail
- * server and the other desks.
+ * Checks the settings of an enrolment server before voters come: every file, the network, the identity provider, the mail
+ * server and the other servers.
  */
 
 import type { DeskNotice } from '../../client/index.ts'
@@ -20,7 +20,7 @@ import { Provider } from './provider.ts'
 import type { EnrolmentSettings } from './settings.ts'
 import { exchangesOf } from './terms.ts'
 
-/** One thing that was tried. A `warning` is for a person to judge: the desk works. */
+/** The result of one check of the settings. After a `warning` the enrolment server works, but a person should look. */
 export interface Finding {
   readonly about: 'files' | 'network' | 'provider' | 'voters' | 'certificate' | 'mail' | 'desks'
   readonly result: 'ok' | 'warning' | 'problem'
@@ -29,7 +29,7 @@ export interface Finding {
 
 type Outcome = Omit<Finding, 'about'>
 
-/** Tries everything, and reports what works and what does not. */
+/** Runs all checks, and returns their results. */
 export async function trySettings(
   settings: EnrolmentSettings,
   prompter: Pick<Prompter, 'signal'>,

@@ -1,5 +1,5 @@
 /**
- * Chooses among several files of one desk. A desk takes no entries after the end, so two final files with
+ * Chooses among several files of one enrolment server. A server takes no entries after the end. So two final files with
  * different entries show that it tells registrars different things, and it is left out. That gives it no new
  * power, because it could also export an empty file. Otherwise its newest file counts.
  */
@@ -14,20 +14,20 @@ export interface EvidenceFile {
   readonly head: EvidenceHead
 }
 
-/** The newest file of each desk, in the order of the registrars' keys. */
+/** The newest file of each enrolment server, in the order of the registrars' keys. */
 export interface Chosen<T> {
   readonly counting: readonly T[]
-  /** Those of desks whose final files differ. */
+  /** The newest files of the enrolment servers whose final files differ. */
   readonly leftOut: readonly T[]
 }
 
-/** Whether the desk itself says that no more entries could come. */
+/** Whether the file says that it was exported when no more entries could come. */
 export function isFinal({ exportedAt, terms }: EvidenceHead): boolean {
   return exportedAt !== undefined && exportedAt >= finalFrom(terms)
 }
 
 /**
- * Chooses the file of each desk. The order of `files` matters only among files without a time: the last one
+ * Chooses the file of each enrolment server. The order of `files` matters only among files without a time: the last one
  * wins.
  */
 export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): Promise<Chosen<T>> {
@@ -53,13 +53,13 @@ async function newest<T extends EvidenceFile>(files: readonly T[]): Promise<T> {
 }
 
 /**
- * An honest desk can export again with corrected settings or newer keys of the provider, so these prove
- * nothing.
+ * Whether two final files with the same terms have different entries. Other differences prove nothing,
+ * because an honest enrolment server can export again with corrected settings or newer keys of the provider.
  */
 async function contradict(files: readonly EvidenceFile[]): Promise<boolean> {
   const byTerms = new Map<string, Set<string>>()
   for (const { path, head } of files) {
-    // This also verifies the signature, so that a forged file cannot put out or replace an honest one.
+    // This also verifies the signature, so that a forged file cannot exclude or replace an honest one.
     const entries = await entriesHash(path)
     const terms = termsText(head.terms)
     if (isFinal(head)) byTerms.set(terms, (byTerms.get(terms) ?? new Set<string>()).add(entries))
@@ -67,7 +67,7 @@ async function contradict(files: readonly EvidenceFile[]): Promise<boolean> {
   return [...byTerms.values()].some(({ size }) => size > 1)
 }
 
-/** Leaves out what a desk notes beside an entry, such as whether it has told the person. */
+/** Hashes the entries of a file, without the notes beside them, such as whether the person was told. */
 async function entriesHash(path: string): Promise<string> {
   const hashes = new Set<string>()
   for await (const kept of readEntries(path)) {

@@ -21,7 +21,7 @@ export async function openBrowser(page: string): Promise<boolean> {
   const opener = desktopOpener(process.platform, process.env)
   if (opener === undefined) return false
   return new Promise((resolve) => {
-    // Its own group, so that Ctrl+C at this terminal does not close the browser.
+    // Use a separate process group, so that Ctrl+C at this terminal does not close the browser.
     const child = spawn(opener, [page], { stdio: 'ignore', detached: true })
     child.once('error', () => resolve(false))
     child.once('spawn', () => resolve(true))

@@ -3,7 +3,7 @@ import { Command as Base, InvalidArgumentError, Option } from 'commander'
 import type { Answers, Context } from './context.ts'
 import { FINALITY_TIMEOUT_S, TIMEOUT_S_MAX } from './limits.ts'
 
-/** Takes the arguments of the command line in order, then the options, then the context. */
+/** The function that runs a command. It takes the arguments in order, then the options, then the context. */
 type Body = (...given: never[]) => unknown
 
 interface Range {
@@ -44,8 +44,8 @@ export class Command extends Base {
   }
 
   network(): this {
-    // Only a home without a file of its peer id needs the passphrase. Every command accepts the
-    // option, so that scripts can always give it.
+    // Only a home without a peer id file needs the passphrase. Every command accepts the option anyway, so
+    // that scripts can always give it.
     return this.#peers().addOption(passphrase('of the keys in the home').hideHelp())
   }
 

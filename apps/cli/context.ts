@@ -1,4 +1,4 @@
-/** What a command gets from the process that runs it. */
+/** The types of the context that a command gets from its process. */
 import type { AuditThreads } from '../office/audit/audit-threads.ts'
 import type { Prompter } from '../office/prompter.ts'
 import type { Screen } from './operating/screen.ts'
@@ -37,8 +37,8 @@ export interface Context extends Surroundings, Output, Prompter {}
 
 /** The options that answer a command's questions beforehand. */
 export interface Answers {
-  /** A file with the passphrase of the present keys, or `-` for standard input. */
+  /** A file with the current passphrase of the keys, or `-` for standard input. */
   readonly passphraseFile?: string
-  /** Whether to do it without asking. */
+  /** Whether to skip the question before an action. */
   readonly yes?: boolean
 }

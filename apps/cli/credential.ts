@@ -1,4 +1,4 @@
-/** Reads the private credential of a voter for commands of voters. */
+/** Reads a voter's private credential for the voters' commands. */
 import { parseLetterLink } from '../../client/index.ts'
 import { OfficeError } from '../office/error.ts'
 import type { Context } from './context.ts'

@@ -1,4 +1,4 @@
-/** How any error becomes one line, a code and an exit code. */
+/** Turns any error into one line, a code and an exit code. */
 
 /**
  * 1: refused, or a check failed. 2: wrong usage. 75 (EX_TEMPFAIL): a daemon ended, and a restart may help.
@@ -7,7 +7,7 @@ export type ExitCode = 1 | 2 | 75
 
 export interface Failure {
   readonly code: string
-  /** One line. */
+  /** The message, in one line. */
   readonly detail: string
   readonly exitCode: ExitCode
 }
@@ -16,7 +16,7 @@ export interface Failure {
 const KNOWN: ReadonlySet<string> = new Set(['OfficeError', 'NodeError', 'StorageError', 'NetworkError'])
 
 /**
- * Errors that a restart of a daemon may cure, as its exit code tells a supervisor. After any other error, a
+ * Errors that a daemon's restart may cure; its exit code tells a supervisor so. After any other error, a
  * person must act first.
  */
 const PASSING: ReadonlySet<string> = new Set([
@@ -48,8 +48,8 @@ export function failureOf(error: unknown, isDaemon = false): Failure {
 }
 
 /**
- * Describes an error that no code of a daemon caught, with its place, because it may not come again. A
- * restart reports a permanent cause.
+ * Describes an uncaught error of a daemon. Includes the place in the code, because the error may not recur.
+ * If the cause is permanent, the restarted daemon reports it.
  */
 export function crashOf(error: unknown): Failure {
   const [place = ''] = (error instanceof Error && /^ +at .*$/m.exec(error.stack ?? '')) || []

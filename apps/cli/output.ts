@@ -1,13 +1,13 @@
 /**
- * Prints what commands say. Progress goes to stderr. Text for people goes to stdout; with `--json`, stdout
- * gets exactly one JSON object at the end. Control characters are removed from all text, so that a name or a
- * peer cannot control the terminal.
+ * Prints the output of commands. Progress goes to stderr. Text for people goes to stdout; with `--json`,
+ * stdout gets exactly one JSON object at the end. Control characters are removed from all text, so that a
+ * name or a peer cannot control the terminal.
  */
 import { assert } from '../../core/base/index.ts'
 import type { Prompter } from '../office/prompter.ts'
 import { printable, toJson } from '../office/text.ts'
 
-/** Where text goes: a stream of the process, or a test's. */
+/** A stream for text: one of the process, or one of a test. */
 export interface Sink {
   write(text: string): unknown
 }

@@ -19,8 +19,8 @@ export interface ProtectionOptions {
 type Sources = Pick<Context, 'stdin' | 'terminal' | 'warn'>
 
 /**
- * Reads the present passphrase of keys. `of` ends the question, such as `the keys in ./home`; `option` names
- * the file.
+ * Reads the current passphrase of keys. `of` names the keys in the question, such as `the keys in ./home`.
+ * `option` is the option for the file.
  */
 export async function presentPassphrase(
   file: string | undefined,

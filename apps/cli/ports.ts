@@ -5,8 +5,8 @@ import { OfficeError } from '../office/error.ts'
 import { FREE_PORTS, MAX_PORT_TRIES } from './limits.ts'
 
 /**
- * Finds different ports that no program listens on. Systems do not use this range for outgoing connections,
- * so they stay free for restarts.
+ * Finds distinct free ports. Systems do not use this range for outgoing connections, so the ports stay free
+ * while a node restarts.
  */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const held = new Map<number, Server>()
@@ -24,7 +24,7 @@ export async function freePorts(count: number): Promise<readonly number[]> {
   }
 }
 
-/** Undefined if the port is taken. */
+/** Listens on a port; undefined if the port is taken. */
 function listen(port: number): Promise<Server | undefined> {
   return new Promise((done) => {
     const server = createServer()

@@ -39,15 +39,12 @@ function onHangUp(act: () => void): void {
 
 /** Runs the command line of this process, and ends it. */
 export async function runProcess(version: string, auditThreads?: AuditThreads): Promise<void> {
-  /**
-   * Rejects with the first error that no code caught, rejected promises included. That ends the run, which
-   * prints the error.
-   */
+  /** Rejects with the first uncaught error or rejection. The run then ends and prints the error. */
   const uncaught = new Promise<never>((_resolve, reject) => {
     process.on('uncaughtException', reject)
   })
   uncaught.catch(() => undefined)
-  // A reader that closes the pipe (`psephos audit x | head`) is not an error. The command ends in order.
+  // A reader that closes the pipe (`psephos audit x | head`) is not an error. The command ends normally.
   for (const stream of [process.stdout, process.stderr]) {
     stream.on('error', (error: NodeJS.ErrnoException) => {
       if (error.code !== 'EPIPE') throw error
@@ -56,7 +53,7 @@ export async function runProcess(version: string, auditThreads?: AuditThreads): 
   const exitCode = await runCommandLine(process.argv.slice(2), {
     stdout: process.stdout,
     stderr: process.stderr,
-    // Most commands do not read it, and creating its stream takes some milliseconds.
+    // Create the stream only when needed: that takes some milliseconds, and most commands do not read it.
     stdin: { [Symbol.asyncIterator]: () => process.stdin[Symbol.asyncIterator]() },
     // The question goes to stderr, because a program may read stdout. So both stdin and stderr must be
     // terminals.

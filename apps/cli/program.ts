@@ -1,4 +1,4 @@
-/** The command line: all commands and their help. Each folder defines its own ones. */
+/** Assembles the command line: all commands and their help. Each folder defines its own commands. */
 import { defineAuditing } from './auditing/commands.ts'
 import { Command } from './command.ts'
 import type { Answers, Context } from './context.ts'
@@ -18,7 +18,7 @@ import { defineRoll } from './roll/commands.ts'
 import { defineTrustee } from './trustee/commands.ts'
 import { defineVoting } from './voting/commands.ts'
 
-/** A function that defines commands, and their names. */
+/** A function that defines commands, followed by the names of these commands. */
 type Definition = readonly [define: (program: Command) => void, ...names: readonly string[]]
 
 const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
@@ -58,8 +58,8 @@ const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
 }
 
 /**
- * Creates the program. When a command starts, it calls `contextOf` with its options. If `wanted` is the name
- * of a command, others may be missing, because defining all of them takes longer than some commands.
+ * Creates the program. When a command starts, it calls `contextOf` with its options. If `wanted` names a
+ * command, other commands may be left out, because defining them all takes longer than some commands run.
  */
 export function createProgram(
   version: string,

@@ -2,19 +2,19 @@
  * Wraps help texts to the width of the terminal, because commander does not wrap the texts that commands add.
  */
 
-/** Lines outside these limits are hard to read. */
+/** Minimum and maximum width of help. Lines outside these limits are hard to read. */
 const COLUMNS_MIN = 60
 const COLUMNS_MAX = 100
 const COLUMNS_USUAL = 80
 
-/** The width of help for a terminal with this number of columns, or without a terminal. */
+/** Returns the width of help for a terminal with this number of columns, or for no terminal. */
 export function helpWidth(columns: number | undefined): number {
   return Math.min(COLUMNS_MAX, Math.max(COLUMNS_MIN, columns ?? COLUMNS_USUAL))
 }
 
 /**
- * Wraps paragraphs, items of lists and rows of two columns that are too long. Commands and JSON to copy stay
- * unchanged.
+ * Wraps overlong paragraphs, list items and rows of two columns. Commands and JSON stay as they are, for
+ * copying.
  */
 export function wrapParagraphs(text: string, columns: number): string {
   const lines: string[] = []
@@ -43,13 +43,10 @@ function brokenItem(line: string, columns: number): readonly string[] {
   return broken(text, columns - below.length).map((part, i) => (i === 0 ? indent + mark : below) + part)
 }
 
-/**
- * Continues the second column below its beginning, or begins it on a line of its own if the first one is
- * wide.
- */
+/** Wraps the second column of a row. If the first column is wide, the second starts on a new line. */
 function brokenRow(line: string, indent: string, columns: number): readonly string[] {
   const [, first = '', second = ''] = /^(.*?\S {2,})(.*)$/.exec(line) ?? []
-  // A table with more columns.
+  // Leave a table with more columns as it is.
   if (second.includes('  ')) return [line]
   const isWide = first.length > columns / 2
   const below = isWide ? `${indent}    ` : ' '.repeat(first.length)

@@ -1,5 +1,5 @@
 /**
- * One run of the command line: takes arguments and streams, returns an exit code, and prints any error as one
+ * Runs the command line once: takes arguments and streams, returns an exit code, and prints any error as one
  * line.
  */
 import { type Command, CommanderError } from 'commander'
@@ -14,7 +14,7 @@ export interface Process extends Surroundings {
   readonly stdout: Sink
   readonly stderr: Sink
   readonly columns?: number
-  /** Rejects with the first error of this process that no code caught. */
+  /** Rejects with the first uncaught error of this process. */
   readonly uncaught?: Promise<never>
 }
 
@@ -100,8 +100,8 @@ function createContext(surroundings: Surroundings, output: Output, answers: Answ
 }
 
 /**
- * Refuses commands of nodes on Windows, which does not make the names of files durable. A validator needs
- * that for what it has signed last.
+ * Refuses a node's commands on Windows, which cannot make a file's name durable. A validator needs that to
+ * record its last signature.
  */
 export function requirePlatform(command: string, platform: NodeJS.Platform): void {
   if (platform === 'win32' && OF_NODES.some((one) => `${command} `.startsWith(`${one} `)))
@@ -115,10 +115,7 @@ function withInner(command: Command): readonly Command[] {
   return [command, ...command.commands.flatMap(withInner)]
 }
 
-/**
- * Commander also throws for help and version, which are no errors. Everything else that it throws is wrong
- * usage.
- */
+/** Handles an error of commander. Help and version are thrown, too, but succeed; all else is wrong usage. */
 function ofCommander(
   error: CommanderError,
   args: readonly string[],

@@ -1,4 +1,4 @@
-/** The error of clerks', registrars' and auditors' work. */
+/** The error class for the work of clerks, registrars and auditors. */
 import type { Refusal, Result } from '../../core/base/index.ts'
 
 export class OfficeError extends Error {
@@ -20,13 +20,13 @@ export function orFail<T>(result: Result<T, Refusal>): T {
   throw new OfficeError(result.error.code, result.error.detail)
 }
 
-/** Like {@link orFail}, for what was read from a file. The error names the file. */
+/** Like {@link orFail}, for the result of reading a file. The error names the file. */
 export function ofFile<T>(file: string, read: Result<T, Refusal>): T {
   if (read.ok) return read.value
   throw new OfficeError(read.error.code, `${file}: ${read.error.detail}`)
 }
 
-/** Throws an error again; if an aborted signal caused it, as `interrupted`. */
+/** Rethrows an error. If an aborted signal caused it, throws `interrupted` instead. */
 export function interrupted(error: unknown): never {
   if (!(error instanceof Error && error.name === 'AbortError')) throw error
   throw new OfficeError('interrupted', 'stopped on request before it was done')

@@ -1,6 +1,6 @@
 /**
  * Builds HTML from untrusted values. A template escapes every value, unless it is HTML from another template.
- * So only this file has to prevent that a hostile name becomes markup.
+ * So only this file has to keep a hostile name from becoming markup.
  */
 import { toBase64 } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
@@ -48,8 +48,8 @@ function escaped(text: string): string {
 }
 
 /**
- * Escapes a text for a field in which its author goes on writing. It comes back as it was, marks of direction
- * included.
+ * Escapes a text for a form field in which its author edits it. Marks of direction stay, so it is not
+ * altered.
  */
 export function typed(text: string): Html {
   return new Html(escaped(text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd')))
@@ -65,7 +65,7 @@ export function listed(names: readonly string[]): Html {
 }
 
 export interface Head {
-  /** BCP 47. */
+  /** A language tag (BCP 47). */
   readonly language: string
   readonly direction: 'ltr' | 'rtl'
   readonly title: string
@@ -86,7 +86,9 @@ export function pageHead({ language, direction, title, style }: Head): Html {
 </head>`
 }
 
-/** Forbids the page to load, send or run anything. The hash allows its one style. */
+/**
+ * Returns a policy that forbids the page to load, send or run anything. A hash allows the page's own style.
+ */
 function policyOf(style: string): string {
   return `default-src 'none'; style-src 'sha256-${toBase64(sha256(style))}='; base-uri 'none'; form-action 'none'`
 }

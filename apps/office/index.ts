@@ -1,4 +1,4 @@
-/** What founders, clerks, registrars, trustees and auditors do, without a terminal and without a page. */
+/** The work of founders, clerks, registrars, trustees and auditors, independent of terminal and pages. */
 
 export { draftPreview } from './drafts/preview.ts'
 export { OfficeError } from './error.ts'

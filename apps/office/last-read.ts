@@ -1,10 +1,10 @@
-/** Keeps what was last read from files, because a page asks for it again and again. */
+/** Caches the last result of reading some files, because a page asks for it again and again. */
 import { stat } from 'node:fs/promises'
 
 export interface LastRead<T> {
   /**
-   * Returns the result of `work`, which reads these files. Calls it again only if a file has changed or the
-   * options differ, or if it has failed. A file that disappears or appears counts as changed.
+   * Returns the result of `work`, which reads these files. Calls `work` again only if a file has changed, the
+   * options differ, or the last call failed. A file that disappears or appears counts as changed.
    */
   read(files: readonly string[], work: () => Promise<T>, options?: unknown): Promise<T>
   forget(): void

@@ -1,95 +1,94 @@
 /** Limits of clerks', registrars' and auditors' work, each with its reason. */
 
-/** A draft. With 64 questions of 256 answers of a kilobyte each, it would not fit into a transaction. */
+/** Maximum size of a draft file. A much larger draft would not fit into a transaction. */
 export const DRAFT_BYTES_MAX: number = 1 << 20
-/**
- * Voters whose credentials one exchange shuffles. A trustee shuffles so many in some seconds, and the ledger
- * mixes at most 16,384 ballots.
- */
+/** Maximum voters of one exchange. A trustee shuffles so many in seconds; the ledger's limit is 16,384. */
 export const EXCHANGE_VOTERS_MAX = 10_000
-/** Among fewer voters of one weight, an exchange hides nobody well. */
+/** Minimum voters of one weight for an exchange to hide them well. */
 export const EXCHANGE_VOTERS_MIN = 20
-/** How long an exchange must be open so that registrars are not asked about voters who have missed it. */
+/**
+ * How long an exchange must be open. If a shorter one lacks voters, registrars are asked before they sign.
+ */
 export const EXCHANGE_FAIR_MS = 86_400_000
-/** How long an election must be open so that registrars are not asked before they sign its roll. */
+/** How long an election must be open. For a shorter one, registrars are asked before they sign its roll. */
 export const VOTING_FAIR_MS = 86_400_000
-/** The least time in which registrars can publish and sign a roll, if programs do it for them. */
+/** How long registrars need at least to publish and sign a roll, if programs do it for them. */
 export const EXCHANGE_SIGNING_MS = 10_000
-/** People need more time to publish and sign a roll. */
+/** How long registrars need to publish and sign a roll by hand. */
 export const HAND_SIGNING_MS = 600_000
-/** A list of 1,048,576 voters with names of 100 characters. */
+/** Maximum size of a list of voters: 1,048,576 names of 100 characters. */
 export const VOTERS_BYTES_MAX: number = 128 * 1024 * 1024
-/** A roll of 1,048,576 entries, each with 64 digits and a weight. */
+/** Maximum size of a roll: 1,048,576 entries, each with 64 digits and a weight. */
 export const ROLL_BYTES_MAX: number = 128 * 1024 * 1024
-/** How many paper voters without an entry in a register an error names. */
+/** Maximum number of paper voters that an error names as missing from a register. */
 export const PAPER_FAULTS_MAX = 10
-/** The count of the paper ballots: 512 choices of ten digits. */
+/** Maximum size of a count of paper ballots: 512 choices of ten digits. */
 export const PAPER_COUNT_BYTES_MAX: number = 64 * 1024
-/** An archive that still fits well into one buffer. */
+/** Maximum size of an archive that is read into one buffer. */
 export const ARCHIVE_BYTES_MAX: number = 2 * 1024 * 1024 * 1024
-/** Above this number of voters, one list is easier to handle than a file for each voter. */
+/** Maximum voters who each get their own file. For more, one list is easier to handle. */
 export const LETTERS_MAX = 10_000
-/** The template of a letter: about twenty pages in any script, although a letter has only one. */
+/** Maximum size of a letter's template: about twenty pages in any script, although a letter has only one. */
 export const TEMPLATE_BYTES_MAX: number = 256 * 1024
-/** The ledger's limit for the name of an election, which the ledger counts in bytes. */
+/** Maximum length of an election's name. The ledger has the same limit, in bytes. */
 export const ELECTION_NAME_LENGTH_MAX = 1024
-/** Where to vote: a web address, or a few lines of text. */
+/** Maximum length of the text that says where to vote: a web address, or a few lines. */
 export const WHERE_LENGTH_MAX = 300
-/** The office that helps voters: its telephone number, address and hours. */
+/** Maximum length of the contact for voters: an office's telephone number, address and hours. */
 export const CONTACT_LENGTH_MAX = 300
-/** Addresses of the voters' page in a letter: more would confuse people. */
+/** Maximum addresses of the voters' page in a letter. More would confuse people. */
 export const PAGES_MAX = 2
 /**
- * Characters of such an address: a line of a letter. The squares of its QR code are then still half a
+ * Maximum length of a page's address: one line of a letter. The squares of its QR code are then still half a
  * millimetre wide.
  */
 export const PAGE_LENGTH_MAX = 80
-/** Letters in a file: what a browser prints in some seconds, and one stack of paper. */
+/** Maximum letters in a file. A browser prints so many in seconds, and they make one stack of paper. */
 export const LETTERS_IN_FILE_MAX = 500
-/** Ballots in a file that people print and count: a ream of paper, and the work of one table. */
+/** Maximum ballots in a file that people print and count: a ream of paper, and the work of one table. */
 export const BALLOTS_IN_FILE_MAX = 500
-/** Letters between two lines of progress: some seconds of work. */
+/** The number of letters between two lines of progress: some seconds of work. */
 export const LETTERS_PROGRESS_EVERY = 2000
 export const VOTER_NAME_LENGTH_MAX = 200
 /**
- * A list of 1,048,576 voters, each with a name of 100 characters, a credential, a weight and a link of 130
- * characters.
+ * Maximum size of a list of credentials: 1,048,576 voters, each with a name of 100 characters, a credential,
+ * a weight and a link of 130 characters.
  */
 export const CREDENTIALS_BYTES_MAX: number = 288 * 1024 * 1024
 /**
- * The entries that voters hand in: 1,048,576 of them in JSON, each with a name of 100 characters, a point and
- * a proof.
+ * Maximum size of the entries that voters hand in: 1,048,576 in JSON, each with a name of 100 characters, a
+ * point and a proof.
  */
 export const ENROLMENTS_BYTES_MAX: number = 512 * 1024 * 1024
-/** How many faulty entries one run names. It only counts the others. */
+/** Maximum faulty entries that one run names. The others are only counted. */
 export const ENROLMENT_FAULTS_MAX = 100
-/** What a workbook may unpack to: a list of a million voters with three columns. */
+/** Maximum size of an unpacked workbook: a list of a million voters with three columns. */
 export const UNPACKED_BYTES_MAX: number = 160 << 20
-/** Rows of a sheet, as in Excel and LibreOffice. */
+/** Maximum rows of a sheet, as in Excel and LibreOffice. */
 export const ROWS_MAX: number = 1 << 20
-/** Columns with text. Registers have some dozens. */
+/** Maximum columns with text. Registers have a few dozen. */
 export const COLUMNS_MAX = 256
 /**
- * Cells of a sheet, empty ones included: a million voters with six columns. Counting them up to here takes a
+ * Maximum cells of a sheet, even empty ones: a million voters with six columns. Counting so many takes a
  * second.
  */
 export const CELLS_MAX: number = 6 << 20
-/** Characters of a cell. Excel has the same limit. */
+/** Maximum length of a cell. Excel has the same limit. */
 export const CELL_LENGTH_MAX = 32_767
-/** The ledger's own limit for a genesis file. */
+/** Maximum size of a genesis file, as in the ledger. */
 export const GENESIS_BYTES_MAX: number = 1 << 20
 export const LOOK_INTERVAL_MS = 300
-/** Milliseconds that a final transaction may take to reach the peers that a command asks: some blocks. */
+/** How long a final transaction may take to reach the peers that a command asks: a few blocks. */
 export const ON_ITS_WAY_MS = 5_000
-/** The settings of a site: some addresses and the office that helps voters. */
+/** Maximum size of a site's settings: some addresses, and the office that helps voters. */
 export const SITE_BYTES_MAX: number = 64 * 1024
 /** How long a site may take to send its description. A person waits for it. */
 export const SITE_TIMEOUT_MS = 15_000
-/** How long a server may take to send one file of its pages, all of them below a megabyte. */
+/** How long a server may take to send one file of its pages. Each file is below a megabyte. */
 export const PAGE_FILE_TIMEOUT_MS = 30_000
-/** Files that a check fetches at once from one server: as many as a browser. */
+/** Maximum files that a check fetches at once from one server, as in a browser. */
 export const PAGE_FILES_AT_ONCE = 6
-/** Other sites to which one after the other may send visitors. */
+/** Maximum redirects from one site to another that a check follows. */
 export const SITES_IN_TURN_MAX = 5
-/** Files in a zip. Above 4 GiB, zips have another format, which not every program opens. */
+/** Maximum total size of the files in a zip. Above 4 GiB, zips need a format that not every program opens. */
 export const ZIP_BYTES_MAX: number = 4 * 1024 * 1024 * 1024 - 1024 * 1024

@@ -1,4 +1,4 @@
-/** Times on the clocks of a time zone, with the rules for summer time that Node.js has (IANA). */
+/** Converts and formats local times, with the rules for summer time that Node.js has (IANA). */
 
 import { calendarTime } from '../../core/base/index.ts'
 import { isoTime } from './text.ts'
@@ -10,7 +10,7 @@ export function machineTimeZone(): string {
 /** Whether Node.js knows a time zone such as `Europe/Athens`. */
 export function isTimeZone(name: string): boolean {
   try {
-    // Offsets such as +02:00 are no zones: nobody can tell from them when summer time begins.
+    // Refuse offsets such as +02:00, because they do not say when summer time begins.
     return (
       new Intl.DateTimeFormat('en', { timeZone: name }) !== undefined && /^(?:UTC|[A-Z]\w+\/.+)$/i.test(name)
     )
@@ -37,14 +37,14 @@ export function localTimeText(ms: number, timeZone: string, language = 'en-GB'):
   return `${date.format(calendarTime(ms))}, ${clock.format(calendarTime(ms))} (${timeZone})`
 }
 
-/** Writes a time on this machine's clocks, for people who sit before it. */
+/** Writes a time in words, in this machine's time zone. */
 export function localTime(ms: number): string {
   return localTimeText(ms, machineTimeZone())
 }
 
 /**
- * Writes a time on this machine's clocks in the same width as others, for tables that name the zone:
- * `2027-05-02 08:00:00`.
+ * Writes a time in this machine's zone with a fixed width, for tables that name the zone: `2027-05-02
+ * 08:00:00`.
  */
 export function clockTime(ms: number): string {
   return isoTime(clockAt(calendarTime(ms), machineTimeZone()))
@@ -53,8 +53,8 @@ export function clockTime(ms: number): string {
 }
 
 /**
- * Returns the moments (ms since 1970) at which a zone's clocks show a time, given as if it were UTC: none,
- * one or two around summer time.
+ * Returns the moments (ms since 1970) at which a zone's clocks show `clock`, a local time given as if it were
+ * UTC. When summer time begins or ends, there can be none or two.
  */
 export function momentsOf(clock: number, timeZone: string): readonly number[] {
   const offsets = new Set([clock - DAY_MS, clock + DAY_MS].map((ms) => clockAt(ms, timeZone) - ms))
@@ -66,7 +66,7 @@ export function momentsOf(clock: number, timeZone: string): readonly number[] {
 
 const DAY_MS = 86_400_000
 
-/** What the clocks show at a moment, as if it were UTC. */
+/** Returns the local time at a moment, as if it were UTC. */
 function clockAt(ms: number, timeZone: string): number {
   const parts = new Intl.DateTimeFormat('en', {
     timeZone,

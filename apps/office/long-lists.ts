@@ -1,6 +1,6 @@
 /**
- * Forms of lists in JSON that another party has written. They stop at the first wrong element. zod would
- * describe each one in about a kilobyte, so a few megabytes of wrong elements would use all memory.
+ * Schemas for lists in JSON from another party. They stop at the first wrong element. zod would describe each
+ * wrong element in about a kilobyte, so a few megabytes of them would use up all memory.
  */
 import * as z from 'zod'
 

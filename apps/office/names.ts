@@ -1,20 +1,17 @@
-/** Names of the holders of offices, shown instead of their keys. */
+/** Finds the names of office holders, to show them instead of their keys. */
 
 import { type CertifiedGenesis, certifiedGenesis, type Trust } from '../../client/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import type { Office } from '../../core/ledger/index.ts'
 
-/**
- * The parties that the genesis file names, for commands that ask no network. Parties that joined later are
- * missing.
- */
+/** Returns the parties in the genesis file, for commands that work offline. Later parties are missing. */
 export function foundersOf({ genesis }: Pick<Trust, 'genesis'>): CertifiedGenesis {
   return certifiedGenesis(genesis, { amendments: [], height: 0, time: genesis.time })
 }
 
 /**
- * The name of the party that holds an office with this key, or held it last; the first 16 digits of the key
- * if no name is known.
+ * Returns the name of the party that holds or last held an office with this key, or else the key's first 16
+ * digits.
  */
 export function nameOf(genesis: Pick<CertifiedGenesis, 'nameOf'>, office: Office, key: Uint8Array): string {
   return genesis.nameOf(office, key) ?? toHex(key).slice(0, 16)

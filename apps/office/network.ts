@@ -1,4 +1,4 @@
-/** Connections to a network, which options name by a node's home, or by the genesis file and peers. */
+/** Connects to a network. The options name it by a node's home, or by the genesis file and peers. */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Client, ClientDependencies, ClientOptions, Trust } from '../../client/index.ts'
 import { clientOf, connect, createClientTransport, validatorAddresses } from '../../client/index.ts'
@@ -114,7 +114,7 @@ export async function openClient(
   return { trust, client: clientOf(reader), transport, close }
 }
 
-/** Addresses of a home's node on this machine. The keys are only opened if no file has the peer id. */
+/** Returns the addresses of a home's node on this machine. Opens the keys only if no file has the peer id. */
 async function ownAddresses(
   { directory, settings, peerId }: PublicHome,
   prompter: Pick<Prompter, 'passphrase'>,

@@ -1,5 +1,6 @@
 /**
- * The keys of administrators and registrars, and connections with the certified party that a key belongs to.
+ * Loads the key of an administrator or registrar, connects to the network, and finds the key's certified
+ * party.
  */
 
 import type { CertifiedGenesis } from '../../client/index.ts'
@@ -13,7 +14,7 @@ import type { Prompter } from './prompter.ts'
 
 export interface OfficeOptions extends NetworkOptions {
   readonly key: string
-  /** Seconds to wait until a transaction is final. */
+  /** How many seconds to wait until a transaction is final. */
   readonly timeout: number
 }
 
@@ -25,8 +26,8 @@ export interface Pen {
 type SigningOffice = 'administrator' | 'registrar'
 
 /**
- * Runs `use` with the key that the options name. Former registrars are accepted, because an election keeps
- * those of its draft; former administrators are not.
+ * Runs `use` with the key that the options name. Accepts former registrars, because an election keeps the
+ * registrars of its draft. Refuses former administrators.
  */
 export async function withOffice<T>(
   office: SigningOffice,

@@ -1,6 +1,6 @@
 /**
- * What a single party can do in an older protocol version, because only other rules of the ledger prevent it.
- * `psephos status`, the draft command and the clerk's desk all show this list.
+ * Lists the attacks that a single party can make in older protocol versions. Only newer rules of the ledger
+ * prevent them. `psephos status`, the draft command and the clerk's desk all show this list.
  */
 import type { CertifiedGovernance } from '../../client/index.ts'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'

@@ -8,12 +8,12 @@ import { GENESIS_FILE, parseSite, SITE_FILE, type Site } from '../../node/web/in
 import { OfficeError, orFail } from './error.ts'
 import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from './limits.ts'
 
-/** What a site says of its network. None of it is trusted before a person has compared the network id. */
+/** A site's description of its network. None of it is trusted before a person has compared the network id. */
 export interface FoundSite {
   /** The address of the site, with `/` at its end. */
   readonly address: string
   readonly genesis: Uint8Array
-  /** Web addresses of nodes, those of the site first. */
+  /** Web addresses of nodes, beginning with the site's own. */
   readonly peers: readonly string[]
   readonly office?: Site['office']
 }

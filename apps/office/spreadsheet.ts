@@ -1,6 +1,6 @@
 /**
- * Writes tables for people, which spreadsheet programs open with the right letters, and in which every text
- * stays a text.
+ * Writes tables for people. Spreadsheet programs open them in the right encoding, and treat every text as
+ * text.
  */
 
 import writeExcelFile from 'write-excel-file/node'
@@ -10,7 +10,7 @@ import { tableFormatOf } from './table-format.ts'
 
 type Cells = readonly string[]
 
-/** Writes a new file in the format that its name says. */
+/** Writes a new file, in the format that the ending of its name gives. */
 export async function writeTable(
   path: string,
   heading: Cells,
@@ -21,11 +21,11 @@ export async function writeTable(
   await writeNewFileOf(path, pieces, mode)
 }
 
-/** Characters that are written at a time. */
+/** The number of characters that are written at a time. */
 const PIECE_LENGTH = 1 << 16
 
 function* csv(heading: Cells, rows: Iterable<Cells>): Generator<string> {
-  // Excel reads a text without this mark in the code page of its country.
+  // Without a byte-order mark, Excel reads the text in the local code page.
   let piece = `\ufeff${csvLine(heading)}\n`
   for (const row of rows) {
     piece += `${csvLine(row)}\n`
@@ -36,7 +36,7 @@ function* csv(heading: Cells, rows: Iterable<Cells>): Generator<string> {
   yield piece
 }
 
-/** Returns an .xlsx file. Numbers can be added up there, and every text stays a text. */
+/** Returns an .xlsx file. Numbers are stored as numbers, and texts as texts. */
 export async function workbook(
   heading: Cells,
   rows: Iterable<readonly (string | number)[]>,
@@ -53,5 +53,5 @@ export async function workbook(
   return new Uint8Array(await writeExcelFile(cells, { columns, stickyRowsCount: 1 }).toBuffer())
 }
 
-/** Characters of the widest column. */
+/** Maximum width of a column, in characters. */
 const MAX_WIDTH = 60

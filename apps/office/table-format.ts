@@ -1,11 +1,14 @@
-/** The formats of tables. Apart from `spreadsheet.ts`, whose library the help of a command does not need. */
+/**
+ * The formats of tables. They are kept out of `spreadsheet.ts`, so that a command's help need not load its
+ * library.
+ */
 import { usageError } from './error.ts'
 
-/** The formats of tables, which are also the ends of their files' names. */
+/** The formats of tables, which are also the endings of their file names. */
 export const TABLE_FORMATS = ['csv', 'xlsx'] as const
 export type TableFormat = (typeof TABLE_FORMATS)[number]
 
-/** Returns the format that the end of a file's name says. */
+/** Returns the format that the ending of a file's name gives. */
 export function tableFormatOf(path: string): TableFormat {
   const format = TABLE_FORMATS.find((one) => path.toLowerCase().endsWith(`.${one}`))
   if (format !== undefined) return format

@@ -22,8 +22,8 @@ export function printable(text: string): string {
 }
 
 /**
- * Formats a text that others chose, or a line that contains one, for a terminal. After a line break, or after
- * blanks up to the end of the line, the rest of the text would look like a sentence of psephos.
+ * Puts a text from another party on one line of a terminal. After a line break or a long run of blanks, the
+ * rest of the text could pass for a message of psephos.
  */
 export function oneLine(text: string): string {
   return printable(text.replace(/(?<=\S)\s{4,}|[\n\t\u2028\u2029]/g, ' '))

@@ -6,11 +6,11 @@ import { OfficeError, orFail } from './error.ts'
 import { LOOK_INTERVAL_MS, ON_ITS_WAY_MS } from './limits.ts'
 import type { Connection } from './network.ts'
 
-/** How often transactions are sent while a peer is busy, and the wait between two attempts. */
+/** Maximum attempts to send transactions while a peer is busy, and how long to wait between two attempts. */
 const BUSY_ATTEMPTS = 20
 const BUSY_WAIT_MS = 500
 /**
- * How often a transaction is sent if a few peers refuse it, and the others are silent or give other reasons.
+ * Maximum attempts to send a transaction that a few peers refuse, while the others are silent or disagree.
  */
 const DOUBT_ATTEMPTS = 4
 
@@ -18,9 +18,9 @@ const DOUBT_ATTEMPTS = 4
 export class DoubtfulRefusal extends OfficeError {}
 
 /**
- * Submits transactions. While a peer is busy, it sends each again until two peers have taken it, because one
- * may lie. It fails with the peers' reason if none takes a transaction. No answer is a proof, so callers read
- * the outcome back.
+ * Submits transactions. While a peer is busy, sends each transaction again until two peers have taken it,
+ * because one peer may lie. Fails with the peers' reason if no peer takes a transaction. The peers' answers
+ * prove nothing, so callers must read the outcome from the chain.
  */
 export async function send(
   { client }: Pick<Connection, 'client'>,
@@ -66,8 +66,8 @@ export async function sendAndWait(
 }
 
 /**
- * Reads until `isThere` accepts the value, for some blocks at most, because the peers asked here may not have
- * what others just made final.
+ * Repeats a read until `isThere` accepts the value, for a few blocks at most. The peers asked here may lag
+ * behind the peers at which another party has just seen it become final.
  */
 export async function lookUntil<T>(read: () => Promise<T>, isThere: (value: T) => boolean): Promise<T> {
   const until = performance.now() + ON_ITS_WAY_MS

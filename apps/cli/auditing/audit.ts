@@ -1,4 +1,4 @@
-/** `psephos audit FILE.bel`. It imports nothing that is not needed before the threads of the audit start. */
+/** `psephos audit FILE.bel`. Imports as little as possible until the audit's threads have started. */
 import { type AuditOptions, auditFile } from '../../office/audit/audit-file.ts'
 import { requireSound } from '../../office/audit/sound.ts'
 import type { Context } from '../context.ts'

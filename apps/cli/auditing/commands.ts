@@ -1,4 +1,4 @@
-/** `export`, `records`, `audit`, `verify`, `compare`. */
+/** Defines the commands `export`, `records`, `audit`, `verify` and `compare`. */
 import type { Command } from '../command.ts'
 import { THREADS_MAX } from '../limits.ts'
 

@@ -50,8 +50,8 @@ function verifiedText({ result, unproven }: AuditReport): string {
 }
 
 /**
- * Lists what the later archive lacks or has changed of the earlier one, and fails then with `board-changed`.
- * The official tool says verify-diff.
+ * Lists the parts of the earlier archive that the later one lacks or has changed. If there are any, fails
+ * with `board-changed`. The official tool calls this verify-diff.
  */
 export async function runCompare(
   earlier: string,

@@ -1,7 +1,7 @@
 /**
- * `psephos credentials check`: checks that a voter's own credential is on the roll that a quorum certified.
- * If it is missing, or if a registrar has put another one in its place, there is still time to correct that
- * before the election opens. The private credential stays on this machine.
+ * `psephos credentials check`: checks that a voter's credential is on the roll that a quorum certified. If
+ * the credential is missing, or a registrar has replaced it, the roll can still be corrected before the
+ * election opens. The private credential stays on this machine.
  */
 
 import type { Client } from '../../../client/index.ts'
@@ -45,7 +45,7 @@ export async function runCheck(
   })
 }
 
-/** What was handed in for an election or exchange that was abandoned is void. */
+/** Returns the error for a credential that is void because its election or exchange was abandoned. */
 function abandoned(what: string, reason = 'no reason is given'): OfficeError {
   return new OfficeError(
     'abandoned',
@@ -53,7 +53,7 @@ function abandoned(what: string, reason = 'no reason is given'): OfficeError {
   )
 }
 
-/** What voters do who are missing on a roll. */
+/** Returns the advice for a voter who is missing from a roll. */
 function complaintText(file: string, enrolled: EnrolmentFile | undefined): string {
   if (enrolled === undefined)
     return 'First check it for typing errors: capital and small letters differ. If it is correct, ask a registrar, and show what you handed in'
@@ -64,7 +64,8 @@ function complaintText(file: string, enrolled: EnrolmentFile | undefined): strin
 }
 
 /**
- * Says how far the roll is. With an exchange, the voter's ticket can be looked up before the roll is made.
+ * Returns the error for an election without an accepted roll. With an exchange, it also looks up the voter's
+ * ticket.
  */
 async function withoutRoll(
   client: Client,

@@ -1,6 +1,6 @@
 /**
- * `credentials generate`, `letters`, `template` and `forget` for registrars; `enrol` and `check` for voters,
- * and `collect` for what they hand in.
+ * Defines the `credentials` commands: `generate`, `tickets`, `letters`, `template`, `forget` and `collect`
+ * for registrars, and `enrol`, `exchange` and `check` for voters.
  */
 
 import { Option } from 'commander'
@@ -12,7 +12,6 @@ import type { Command } from '../command.ts'
 const LINKS =
   "the address of your voters' page: adds a column with each voter's link to it, for your own letters"
 
-/** Defines the commands of registrars. */
 export function defineCredentials(program: Command): void {
   const credentials = program
     .command('credentials')
@@ -151,8 +150,8 @@ The command first says what will be lost, and asks. It keeps the public roll and
 }
 
 /**
- * An option for addresses that can be given several times. It takes one value at a time, so that it does not
- * swallow arguments.
+ * Creates the option `--page`, which can be repeated. It takes one address at a time, so that it does not
+ * swallow the command's arguments.
  */
 function votersPage(text: string): Option {
   return new Option('--page <address>', text).argParser((value: string, before: readonly string[] = []) => [

@@ -1,6 +1,6 @@
 /**
- * The file beside a voter's credential: what was handed in for it after a log-in, and the receipts of the
- * desks. It has no secret.
+ * Reads and writes the file beside a voter's credential. The file has the entry that was sent after a log-in,
+ * and the receipts of the enrolment servers. It has no secret.
  */
 import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -40,37 +40,37 @@ const SHAPE = z.object({
   ),
 })
 
-/** What a voter has handed in for a credential, or was about to. */
+/** The entry that a voter has sent, or was about to send, for a credential. */
 export interface EnrolmentFile extends Pick<PreparedLogIn, 'nonce' | 'hidesWhoVotes'> {
   readonly election: string
-  /** Without the log-in. */
+  /** The entry, without the log-in's token. */
   readonly entry: {
     readonly tickets: readonly { readonly election: string; readonly credential: string }[]
   }
-  /** The registrar whose desk the voter chose. The voter asks there for help. */
+  /** The registrar of the enrolment server that the voter chose. The voter asks this registrar for help. */
   readonly registrar: string
-  /** How to reach that office. */
+  /** How to reach that registrar. */
   readonly contact?: string
   readonly closesAt: number
-  /** The only desk that may see the nonce before the hand-in. Older files do not say it. */
+  /** The only enrolment server that may see the nonce before the entry is sent. Missing in older files. */
   readonly begunAt?: string
   /**
-   * The desk of the log-in, from the hand-in until most desks have stored the entry. The next log-in needs a
-   * new credential.
+   * The enrolment server of the log-in. Set while the entry is sent, and removed once most servers have
+   * stored it. If it is still set, the next log-in needs a new credential.
    */
   readonly failedAt?: string
-  /** Whether a refusal may keep the entry off the roll, although most desks have stored it. */
+  /** Whether a refusal may keep the entry off the roll, although most enrolment servers have stored it. */
   readonly isInDoubt?: boolean
-  /** Empty until a desk has stored the entry. */
+  /** Empty until an enrolment server has stored the entry. */
   readonly receipts: readonly DeskReceipt[]
 }
 
-/** The path of the file for a credential. */
+/** Returns the path of the enrolment file of a credential. */
 export function enrolmentPath(credential: string): string {
   return credential + ENDING
 }
 
-/** Reads the file for a credential; undefined if there is none. */
+/** Reads the enrolment file of a credential; undefined if there is none. */
 export async function readEnrolmentFile(credential: string): Promise<EnrolmentFile | undefined> {
   const path = enrolmentPath(credential)
   const text = await readText(path, FILE_BYTES_MAX).catch((error: unknown) => {
@@ -91,8 +91,8 @@ export function parseEnrolmentFile(text: string): Result<EnrolmentFile, Refusal<
 }
 
 /**
- * Finds the entry of an earlier try for an election, as JSON. It looks in the whole directory of the
- * credential, because a desk's refusal can make the voter try again with another file.
+ * Finds the entry of an earlier try for an election, as JSON. Searches the credential's whole directory,
+ * because a refusal can make the voter try again with another file.
  */
 export async function earlierEntry(credential: string, election: string): Promise<string | undefined> {
   const directory = dirname(credential)

@@ -1,6 +1,6 @@
 /**
  * `psephos credentials exchange`: exchanges a letter's code for a new credential. Not even the office that
- * printed the letter learns whose it is.
+ * printed the letter learns who owns the new credential.
  */
 
 import { PsephosError } from '../../../client/index.ts'

@@ -1,5 +1,6 @@
 /**
- * What `credentials enrol --log-in` does about a hand-in that fails, and so that no credential is sent twice.
+ * Handles failures of `credentials enrol --log-in` to hand in an entry. Ensures that no credential is sent
+ * twice.
  */
 import { rename } from 'node:fs/promises'
 import { type HandedIn, registrarsIn } from '../../../client/index.ts'
@@ -14,7 +15,7 @@ const NEXT = 'Repeat the command with all desks after --log-in: it logs in at th
 export const IN_DOUBT =
   'Enrol again with another --out, and another desk first after --log-in, or your entry may not count'
 
-/** Says what happened and what to do. `help` ends the message. */
+/** Returns the error for an entry that too few enrolment servers have stored. `help` ends the message. */
 export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: string): OfficeError {
   const [{ code, message } = { code: 'receipt-invalid', message: '' }] = refusals
   const reason = reasonOfRefusal(code, message)
@@ -23,7 +24,7 @@ export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: stri
   return new OfficeError(code, `${what}. ${NEXT}${help}`)
 }
 
-/** Says in whose name the desks have stored the entry, and what to do if that is wrong. */
+/** Says in whose name the enrolment servers have stored the entry, and what to do if that is wrong. */
 export function sayEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: Context): void {
   const again =
     'enrol again with another --out and another desk first after --log-in, and tell the registrars'
@@ -37,7 +38,7 @@ export function sayEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: Context):
     )
 }
 
-/** Says that the voter came back with a log-in for another credential. */
+/** Returns the error for a voter who came back with a log-in for another credential. */
 export function otherLogIn(desk: string): OfficeError {
   return new OfficeError(
     'token-invalid',
@@ -47,8 +48,7 @@ export function otherLogIn(desk: string): OfficeError {
 }
 
 /**
- * Counts the hand-in as failed before it begins, so that a run that is stopped leaves no credential to send
- * again.
+ * Marks the hand-in as failed before it begins, so that the credential is not sent again after a stopped run.
  */
 export async function markAsSent(out: string, file: EnrolmentFile, desk: string): Promise<void> {
   const stored = await readEnrolmentFile(out)
@@ -60,7 +60,7 @@ export async function markAsSent(out: string, file: EnrolmentFile, desk: string)
   await writeEnrolmentFile(out, { ...file, failedAt: desk })
 }
 
-/** Ends a run whose credential was handed in by an earlier one. The file does not say in whose name. */
+/** Ends a run whose credential an earlier run has handed in. The file does not say in whose name. */
 export function sayHandedIn(out: string, file: EnrolmentFile, context: Context): void {
   const { election, hidesWhoVotes, closesAt, receipts } = file
   if (file.isInDoubt) context.warn(`a desk has refused your entry, so you may not be enrolled. ${IN_DOUBT}`)
@@ -85,9 +85,9 @@ export function sayHandedIn(out: string, file: EnrolmentFile, context: Context):
 }
 
 /**
- * Makes room for a new credential, because a desk that has seen an entry could hand it in ahead of the voter
- * and then replace it, and a desk that has seen a nonce could have an earlier token for it. The old
- * credential stays on the disk: it may get on the roll.
+ * Renames a credential's files, to make room for a new credential. An enrolment server that has seen an entry could hand
+ * it in ahead of the voter and then replace it. A server that has seen a nonce could have an earlier token for
+ * it. The old credential stays on the disk, because it may still get onto the roll.
  */
 export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: Context): Promise<void> {
   const aside = `${out}.unconfirmed-${nonce.slice(0, 8)}`
@@ -99,7 +99,7 @@ export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: 
   )
 }
 
-/** Orders the desks so that the one after `last` comes first. */
+/** Orders the enrolment servers so that the one after `last` comes first. */
 export function desksAfter(desks: readonly string[], last: string | undefined): readonly string[] {
   const next = last === undefined ? 0 : desks.indexOf(last) + 1
   return [...desks.slice(next), ...desks.slice(0, next)]

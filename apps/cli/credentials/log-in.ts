@@ -1,12 +1,12 @@
 /**
- * `psephos credentials enrol --log-in DESK`: makes a credential, has the voter log in with a browser, and
- * hands the entry in at all enrolment desks.
+ * `psephos credentials enrol --log-in ADDRESS`: makes a credential, lets the voter log in with a browser, and
+ * hands in the entry at all enrolment servers.
  *
- * The private credential is on the disk before anything leaves this machine. A log-in that was interrupted is
- * repeated with the same command. A credential is handed in once: a desk that has seen it could hand it in
- * ahead of the voter, and then replace it. Of two people with one nonce, the one with the earlier token gets
- * on the roll. So a nonce goes to one desk only, and the others learn it after the second in which the token
- * was made.
+ * The private credential is on the disk before anything leaves this machine. The same command repeats an
+ * interrupted log-in. A credential is handed in only once, because a server that has seen it could hand it in
+ * ahead of the voter, and then replace it. If two people have the same nonce, the earlier token gets onto the
+ * roll. So only one server gets the nonce at first. The others learn it after the second in which the token
+ * was made has passed.
  */
 
 import { setTimeout as wait } from 'node:timers/promises'
@@ -59,26 +59,25 @@ import { AGAIN, OR_NEXT, reasonOfRefusal } from './refusals.ts'
 
 export interface LogInOptions extends NetworkOptions {
   readonly election: string
-  /** Addresses of enrolment desks. The voter logs in at the first one that answers. */
+  /** Addresses of enrolment servers. The voter logs in at the first one that answers. */
   readonly logIn: readonly string[]
   readonly out: string
   readonly port?: number
   readonly open?: boolean
 }
 
-/** A desk that answers, and its address. */
+/** An enrolment server that answers, and its address. */
 interface ChosenDesk {
   readonly address: string
   readonly notice: DeskNotice
 }
 
-/** Tokens have their times in whole seconds. After this pause, any new token is later than the voter's. */
+/**
+ * How long to wait so that any new token is later than the voter's. Tokens have their times in whole seconds.
+ */
 const TOKEN_SECOND_MS = 1100
 
-/**
- * Maximum number of addresses taken from a notice. Thousands would use up the connections, and overfill the
- * file.
- */
+/** Maximum addresses taken from a notice. Thousands would use up the connections, and overfill the file. */
 const NAMED_DESKS_MAX = 64
 
 export async function enrolWithLogIn(options: LogInOptions, context: Context): Promise<void> {
@@ -125,7 +124,7 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
   })
 }
 
-/** Finds the first desk that answers and is open for this election. */
+/** Finds the first enrolment server that answers and is open for this election. */
 async function chooseDesk(
   { logIn, election }: LogInOptions,
   network: string,
@@ -140,7 +139,7 @@ async function chooseDesk(
       requireOpen(notice)
       return { address, notice }
     } catch (error) {
-      // No failure at one desk may keep the voter from the others.
+      // A failure at one enrolment server must not keep the voter from the others.
       if (failure !== undefined) warn(reasonOf(failure))
       failure = error
     }
@@ -159,7 +158,7 @@ function requireOpen({ opensAt, closesAt, contact }: DeskNotice): void {
     )
 }
 
-/** Makes the credential and stores it, then what to hand in for it. */
+/** Makes the credential and stores it. Then stores the entry to hand in. */
 async function prepare(
   client: Client,
   { election, out }: LogInOptions,
@@ -185,7 +184,7 @@ async function prepare(
   return file
 }
 
-/** Has the voter log in, again if that helps, until there is a token, and hands the entry in once. */
+/** Lets the voter log in until there is a token, and then hands in the entry once. */
 async function logInAndHandIn(
   { client }: Connection,
   file: EnrolmentFile,
@@ -216,7 +215,7 @@ async function logInAndHandIn(
   }
 }
 
-/** Gets the token for a reference. If the desk no longer has it, the voter logs in again. */
+/** Gets the token for a reference. If the enrolment server no longer has it, the voter logs in again. */
 async function withToken(
   result: LogInResult,
   desk: string,
@@ -247,8 +246,8 @@ async function showDoor(
 }
 
 /**
- * Waits for the next log-in that ends. Without a browser on this machine, a person can paste the address at
- * which the browser of another device ended.
+ * Waits for the result of the next log-in. If this machine has no browser, the voter can log in on another
+ * device and paste the address at which that browser ended.
  */
 async function nextLogIn(
   wayBack: RedirectServer,

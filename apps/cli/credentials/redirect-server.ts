@@ -1,7 +1,7 @@
 /**
- * The way back from a log-in to a command: a small server on this machine, whose page gets a reference to the
- * token in the fragment of its address, and hands it to the command. Browsers send fragments to no server, so
- * no log has it.
+ * Receives the result of a log-in for a command, with a small web server on this machine. The server's page
+ * gets a reference to the token in the fragment of its address, and passes it to the command. Browsers never
+ * send fragments to servers, so the reference appears in no log.
  */
 import { randomBytes } from 'node:crypto'
 import { createServer, type Server, type ServerResponse } from 'node:http'
@@ -9,29 +9,26 @@ import type { AddressInfo } from 'node:net'
 import { guardHttp } from '../../../node/web/index.ts'
 import { OfficeError } from '../../office/error.ts'
 
-/**
- * What a log-in ended with: the provider's token, a reference for which the desk gives it out, or the code of
- * the desk's refusal.
- */
+/** The result of a log-in: the provider's token, a reference to the token, or the code of a refusal. */
 export type LogInResult =
   | { readonly token: string }
   | { readonly reference: string }
   | { readonly refused: string }
 
 export interface RedirectServer {
-  /** Where the desk sends the voter's browser after the log-in. */
+  /** Where the enrolment server sends the voter's browser after the log-in. */
   readonly address: string
-  /** The nonce of the device. Log-ins with another one are refused. */
+  /** The nonce of this device. Log-ins with another nonce are refused. */
   readonly nonce: string
-  /** Resolves to the result of the next log-in that ends. */
+  /** Resolves to the result of the next log-in. */
   next(): Promise<LogInResult>
   close(): void
 }
 
-/** Characters of a token with many claims, and of its name. */
+/** Maximum length of a request's body: a token with many claims, and the name of its field. */
 const BODY_LENGTH_MAX = 32_768
 
-/** The refusal of a log-in that was made for another nonce than that of the device. */
+/** The refusal code for a log-in that was made with another nonce than this device's. */
 export const OTHER_NONCE = 'other-nonce'
 const FOREIGN: LogInResult = { refused: OTHER_NONCE }
 
@@ -40,12 +37,13 @@ export function logInResultIn(text: string, nonce: string): LogInResult | undefi
   const [, name, value] = /#(log-in|log-in-reference|log-in-refused)=([\w.~+/=-]+)\s*$/.exec(text) ?? []
   if (value === undefined) return undefined
   if (name === 'log-in-refused') return { refused: value }
-  // A cheating desk can send the voter through an honest one with its own nonce. It must not get that log-in.
+  // A cheating enrolment server can send the voter through an honest server with its own nonce. It must not get that
+  // log-in.
   if (name === 'log-in') return nonceIn(value) === nonce ? { token: value } : FOREIGN
   return value.startsWith(`${nonce}.`) ? { reference: value.slice(nonce.length + 1) } : FOREIGN
 }
 
-/** The nonce in an ID token (a JSON Web Token, RFC 7519). The desks check the signature. */
+/** Reads the nonce from an ID token (a JSON Web Token, RFC 7519). The enrolment servers check the signature. */
 function nonceIn(token: string): unknown {
   try {
     return JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString()).nonce
@@ -56,7 +54,7 @@ function nonceIn(token: string): unknown {
 
 /** Opens the server for log-ins with this nonce; `port` 0 means any free one. */
 export async function openRedirectServer(nonce: string, port = 0): Promise<RedirectServer> {
-  // Other pages in the browser do not know the path, so they cannot hand in a log-in of somebody else.
+  // Other pages in the browser do not know this path, so they cannot send another person's log-in.
   const path = `/${randomBytes(16).toString('hex')}`
   const results: LogInResult[] = []
   let wake = (): void => {}

@@ -1,4 +1,4 @@
-/** What the refusals of enrolment desks mean for voters. */
+/** Explains the refusals of enrolment servers to voters. */
 import type { DeskFailure } from '../../../client/index.ts'
 
 const REASONS: Readonly<Record<DeskFailure['code'], string>> = {
@@ -27,7 +27,7 @@ const REASONS: Readonly<Record<DeskFailure['code'], string>> = {
 export const AGAIN = 'To try again, open the same address again'
 export const OR_NEXT = '. Or stop the command and repeat it: it then takes the next desk'
 
-/** Says what a refusal means, and what to do. A desk may know more codes than this release. */
+/** Says what a refusal means, and what to do. An enrolment server may send codes that this release does not know. */
 export function reasonOfRefusal(code: string, message: string = code.slice(0, 40)): string {
   return Object.hasOwn(REASONS, code)
     ? REASONS[code as DeskFailure['code']]

@@ -52,7 +52,7 @@ export async function runTickets(file: string, options: TicketsOptions, context:
   context.end({ ok: true, election, voters, exchanges: made })
 }
 
-/** Makes the roll from what voters handed in, or says what is wrong with each entry. */
+/** Makes the roll from the voters' entries, or says what is wrong with each entry. */
 export async function runCollect(
   entries: readonly string[],
   options: CollectOptions,
@@ -103,7 +103,7 @@ function filesText(election: string, roll: string, files?: IssuedFiles): readonl
   ]
 }
 
-/** These commands work offline, and cannot tell who wrote the file of the election. */
+/** Warns that the election's file is unchecked. These commands work offline, and cannot tell who wrote it. */
 function warnOfUnchecked(file: string, context: Context): void {
   context.warn(
     `the name and the times in ${file} are not checked against the network. They must come from your own ` +
@@ -111,7 +111,7 @@ function warnOfUnchecked(file: string, context: Context): void {
   )
 }
 
-/** Writes the letters that `generate` has made credentials for. */
+/** Writes the letters for the credentials that `generate` has made. */
 export async function runLetters(
   directory: string,
   options: LettersOptions,

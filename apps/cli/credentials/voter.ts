@@ -1,6 +1,5 @@
 /**
- * `psephos credentials enrol`: makes a credential that the voter hands in. With a log-in, `log-in.ts` does
- * it.
+ * `psephos credentials enrol`: makes a credential that the voter hands in. `log-in.ts` handles `--log-in`.
  */
 import { createCredential, createEnrolment, enrolmentTexts } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
@@ -13,7 +12,7 @@ import type { Context } from '../context.ts'
 import type { LogInOptions } from './log-in.ts'
 
 export interface EnrolOptions extends Omit<LogInOptions, 'logIn'> {
-  /** The voter's name in the registrar's list. Without a log-in, it is needed. */
+  /** The voter's name in the registrar's list. Required without a log-in. */
   readonly name?: string
   readonly logIn?: readonly string[]
   /** A file for the public part, which is also printed. */

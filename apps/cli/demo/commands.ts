@@ -1,4 +1,4 @@
-/** `demo`. */
+/** Defines the command `demo`. */
 import type { Command } from '../command.ts'
 import { DEMO_MINUTES_MAX, DEMO_VALIDATORS_MAX, DEMO_VOTERS_MAX } from '../limits.ts'
 

@@ -1,6 +1,6 @@
 /**
- * The daemons of a demo. Each is a process of its own that runs `psephos start`. The demo always stops them:
- * first in order, then by force if that takes too long. If the demo's process disappears, their standard
+ * Starts and stops the daemons of a demo. Each is a process that runs `psephos start`. The demo always stops
+ * them: first gracefully, then by force if that takes too long. If the demo's process dies, their standard
  * input ends and they stop by themselves.
  */
 import { type ChildProcess, spawn } from 'node:child_process'

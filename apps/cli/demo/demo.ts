@@ -39,11 +39,11 @@ export interface DemoOptions {
   readonly validators: number
   readonly voters: number
   readonly election?: string
-  /** By default `OUT`. */
+  /** The directory for the demo's files. By default {@link OUT}. */
   readonly out?: string
   /** Whether people can vote in another election afterwards. */
   readonly open?: boolean
-  /** How long they can vote. */
+  /** How long people can vote in that election. */
   readonly minutes: number
 }
 
@@ -71,8 +71,8 @@ export async function runDemo(options: DemoOptions, context: Context): Promise<v
 }
 
 /**
- * Runs a network, its election and the audit; if the demo is open, also an election for people, until
- * somebody stops it.
+ * Runs a network, its election and the audit. With `--open`, also holds an election for people, until
+ * somebody stops the demo.
  */
 async function runNetwork(
   { validators, voters, open = false, minutes, election: file }: DemoOptions,
@@ -146,8 +146,8 @@ async function runElection(stage: Stage): Promise<DemoOutcome> {
 }
 
 /**
- * Audits the archive, prints the result, and returns what `--json` prints. Fails with `demo-failed` if
- * anything is not as it must be.
+ * Audits the archive, prints the result, and returns the output for `--json`. Fails with `demo-failed` if a
+ * check fails.
  */
 async function conclude(outcome: DemoOutcome, context: Context): Promise<object> {
   const { stage, uuid, result, expected } = outcome
@@ -215,8 +215,8 @@ async function electionOfFile(path: string | undefined): Promise<DemoElection> {
 }
 
 /**
- * Calls `use` with the demo's directory. An open demo without `--out` removes its files at the end, but keeps
- * those of a failure for their logs.
+ * Calls `use` with the demo's directory. An open demo without `--out` removes the directory at the end. After
+ * a failure it keeps the directory, because of the logs.
  */
 async function withDirectory(
   { open = false, out }: DemoOptions,
@@ -245,7 +245,7 @@ async function freshDirectory(out: string): Promise<string> {
   }
 }
 
-/** The votes that the audit found, in the form of {@link resultOf}. */
+/** Returns the votes that the audit found, in the form of {@link resultOf}. */
 function auditedResult(outcomes: readonly QuestionOutcome[]): AnyResult {
   return outcomes.map((one) => (one.type === 'Lists' ? (one.votes ?? []).flat() : (one.votes ?? [])))
 }

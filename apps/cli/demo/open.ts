@@ -19,14 +19,14 @@ import { awaitNetwork, insist, pause, STEP_TIMEOUT_S, type Stage } from './stage
 import { awaitResult } from './story.ts'
 import { createVoters } from './voters.ts'
 
-/** The first voters of the roll are the people at this machine. */
+/** The number of voting codes for people at this machine. They are the first voters of the roll. */
 const VISITORS = 5
-/** The other voters, whose ballots the demo casts, so that there is a count to watch. */
+/** The number of simulated voters. The demo casts their ballots, so that there is a count to watch. */
 const NEIGHBOURS = 20
-/** The part of the voting in which the neighbours vote. */
+/** The fraction of the voting time after which all simulated voters have voted. */
 const NEIGHBOURS_UNTIL = 0.6
 
-/** What `--json` says of the open election. */
+/** The output of `--json` about the open election. */
 export interface OpenElection {
   readonly election: string
   readonly closesAt: string
@@ -99,7 +99,9 @@ async function invite({ voting, results, closesAt, minutes }: Invitation, { cont
   )
 }
 
-/** Casts the neighbours' ballots one after the other. An error only means that one of them does not vote. */
+/**
+ * Casts the simulated voters' ballots one after the other. After an error, only that one ballot is missing.
+ */
 async function neighboursVote(
   { context, connection, voters }: Stage,
   { uuid, closesAt }: ElectionDraft,

@@ -32,8 +32,8 @@ export interface DemoTimes {
 }
 
 /**
- * How long, and for how many ballots at least, the cost is measured. The first ballots also warm up the JIT
- * compiler.
+ * How long at least, and with how many ballots at least, the cost is measured. The first ballots also warm up
+ * the JIT compiler.
  */
 const SAMPLE_MS = 200
 const SAMPLE_BALLOTS = 4
@@ -62,7 +62,7 @@ export function measureBallot(questions: readonly AnyQuestion[], choice: Choice,
   return { ...cost, slowness: slownessOf(performance.now() - begin, cpuMs() - cpuAtBegin) }
 }
 
-/** The processor time of this process, without the pauses in which other programs ran. */
+/** Returns the processor time of this process, which excludes the time in which other programs ran. */
 function cpuMs(): number {
   const { user, system } = process.cpuUsage()
   return (user + system) / 1000
@@ -70,9 +70,9 @@ function cpuMs(): number {
 
 /**
  * Estimates the factor by which other programs slow down work that took `elapsedMs` and had a core for
- * `withCoreMs`. A ratio below 1.25 counts as 1, because the demo's own daemons cause that much. Of a larger
- * ratio, only half of the part above 1 counts, because much of an election is waiting. If an election is
- * still not ready in time, the demo holds another one.
+ * `withCoreMs`. A ratio below 1.25 counts as 1, because the demo's own daemons cause that much. Above that,
+ * only half of the slowdown counts, because an election spends much time waiting. If an election is still not
+ * ready in time, the demo holds another one.
  */
 export function slownessOf(elapsedMs: number, withCoreMs: number): number {
   const ratio = elapsedMs / Math.max(1, withCoreMs)
@@ -86,11 +86,14 @@ const SAFETY = 2.5
 /** Processor time of a daemon in one step of the key ceremony, without its multiplications: a few blocks. */
 const CEREMONY_STEP_MS = 150
 /**
- * Multiplications for one dealing on each validator, without those for its points: signatures, and the shares
- * that are opened.
+ * Multiplications that each validator needs for a dealing's signatures and opened shares, apart from its
+ * points.
  */
 const DEALING_MULTIPLICATIONS = 20
-/** The margin for dealings. It is smaller, because their multiplications are counted and not estimated. */
+/**
+ * The margin for dealings. It is smaller than {@link SAFETY}, because their multiplications are counted
+ * exactly.
+ */
 const DEALING_SAFETY = 1.5
 /** The time to check one entry of the roll, on each validator. */
 const PREPARE_VOTER_MS = 3
@@ -117,10 +120,10 @@ export function planTimes(size: DemoSize, cost: BallotCost): DemoTimes {
 }
 
 /**
- * The time that a key ceremony needs before the opening so that no trustee is left out. Each step may take a
- * third of the time that is left until the opening. Let each of the four steps take s, and the dealings w
- * more. Then the third step has enough time if the total is at least 2s + 3(s + w), and the fourth, which
- * opens the dealings, if it is at least 6s + 2w.
+ * Returns the time that a key ceremony needs before the opening, so that no trustee is left out. Each step
+ * may take a third of the time that is left until the opening. Let each of the four steps take s, and the
+ * dealings w more. Then the third step has enough time if the total is at least 2s + 3(s + w), and the
+ * fourth, which opens the dealings, if it is at least 6s + 2w.
  */
 export function ceremonyMs(
   { validators, cores }: Pick<DemoSize, 'validators' | 'cores'>,

@@ -20,10 +20,10 @@ import { publishRoll, signRoll } from '../../office/voters/roll-transactions.ts'
 import { measureBallot, planTimes } from './plan.ts'
 import { insist, isOver, isPassing, STEP_TIMEOUT_S, type Stage, seconds } from './stage.ts'
 
-/** The largest factor by which a demo extends the times of an election before it gives up. */
+/** Maximum factor by which a demo extends the times of an election before it gives up. */
 const PATIENCE_MAX = 64
 
-/** Factors by which an election gets more time than planned; they are multiplied. */
+/** Factors by which an election gets more time than planned. They are multiplied with each other. */
 export interface Allowance {
   /** Above 1 if the network is slower than its heartbeat. */
   readonly slowness: number
@@ -145,7 +145,7 @@ async function awaitKey({ context, connection }: Stage, uuid: string): Promise<v
   context.progress(`ceremony: the key is made; ${thresholdText(read)} can decrypt`)
 }
 
-/** What the members publish, in the order of the steps. */
+/** The parts that the members of a ceremony publish, in the order of the steps. */
 const PARTS = [
   ['certificate', 'certificates'],
   ['commitment', 'commitments'],

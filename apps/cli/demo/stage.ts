@@ -1,4 +1,4 @@
-/** What the steps of a demo share: their surroundings, timeouts and retries, and the pace of the network. */
+/** The parts that all steps of a demo share: the context, timeouts, retries, and the pace of the network. */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { decodeStatus } from '../../../network/index.ts'
@@ -18,10 +18,7 @@ export interface Stage {
   readonly voters: readonly DemoVoter[]
 }
 
-/**
- * How long a step may take before the demo gives up. Each takes seconds on a quiet machine, and minutes on a
- * busy one.
- */
+/** How long a step may take. A step takes seconds on a quiet machine, and minutes on a busy one. */
 export const STEP_TIMEOUT_S = 600
 const AGAIN_MS = 500
 /** Errors that a busy machine causes, because an answer comes late or not at all. */
@@ -56,14 +53,16 @@ export function seconds(ms: number): string {
   return Math.max(0, ms / 1000).toFixed(0)
 }
 
-/** Blocks over which the pace is measured, and the largest slowness that is taken into account. */
+/**
+ * The number of blocks over which the pace is measured, and the maximum slowness that is taken into account.
+ */
 const PACE_BLOCKS = 2
 const SLOWNESS_MAX = 10
 const HEIGHT_INTERVAL_MS = 100
 
 /**
- * Resolves when every daemon has finalised a block, to how many times slower than its heartbeat the network
- * is: 1 or more.
+ * Waits until every daemon has finalised a block. Returns how many times slower than its heartbeat the
+ * network is, at least 1.
  */
 export async function awaitNetwork(
   stage: Pick<Stage, 'context' | 'connection' | 'testnet'>,

@@ -1,6 +1,6 @@
 /**
- * The course of a demo's election from its opening to its result. It only uses what a real election uses:
- * signed transactions, certified reads, and exports that must end in the certified board.
+ * Runs a demo's election from its opening to its result. It uses only the means of a real election: signed
+ * transactions, certified reads, and exports that must end in the certified board.
  */
 import { type CertifiedElection, trusteeViews } from '../../../client/index.ts'
 import { createAnyBallot } from '../../../core/election/any/index.ts'
@@ -19,7 +19,7 @@ export interface Voting {
   readonly halfWay: Uint8Array
 }
 
-/** Ballots in one submission, which the peers verify before they answer. */
+/** Maximum ballots in one submission. The peers verify them before they answer. */
 const BALLOTS_AT_ONCE = 8
 const LOOK_INTERVAL_MS = 500
 

@@ -1,4 +1,7 @@
-/** The voters of a demo: their choices, who votes twice, and the expected result. */
+/**
+ * Simulates the voters of a demo: makes their choices, lets some vote twice, and computes the expected
+ * result.
+ */
 import { compareBytes } from '../../../core/base/index.ts'
 import type { Random } from '../../../core/crypto/index.ts'
 import {
@@ -46,7 +49,7 @@ export function createVoters(
 
 /**
  * Computes the result that the election must have: each voter's last choice, multiplied by the weight.
- * Rankings and grades stand there one by one.
+ * Rankings and grades are listed one by one.
  */
 export function countInTheClear(questions: readonly AnyQuestion[], voters: readonly DemoVoter[]): AnyResult {
   return questions.map((question, q) => {
@@ -58,12 +61,12 @@ export function countInTheClear(questions: readonly AnyQuestion[], voters: reado
   })
 }
 
-/** Whether two results are the same. The order of rankings and grades says nothing. */
+/** Whether two results are the same, ignoring the order of rankings and grades. */
 export function isSameResult(a: AnyResult, b: AnyResult): boolean {
   return toJson(resultJson(a)) === toJson(resultJson(b))
 }
 
-/** The votes for each choice, and the rankings and grades of the ballots in ascending order. */
+/** Returns the votes for each choice, and the ballots' rankings and grades in ascending order. */
 export function resultJson(result: AnyResult): readonly (readonly unknown[])[] {
   return result.map((row) => {
     const counts = row.filter((votes) => typeof votes === 'bigint').map(toInteger)
@@ -88,7 +91,7 @@ function randomAnswers({ answers, blank, min, max }: Question, random: Random): 
   return blank ? [votesBlank ? 1 : 0, ...row] : row
 }
 
-/** One list, and some of its candidates. */
+/** Picks one list, and some of its candidates. */
 function randomList({ answers }: ListsQuestion, random: Random): readonly number[] {
   const chosen = below(answers.length, random)
   return answers.flatMap(([, ...candidates], i) => {
@@ -98,7 +101,7 @@ function randomList({ answers }: ListsQuestion, random: Random): readonly number
   })
 }
 
-/** Grades or points for all answers, or a ranking of some of them. */
+/** Picks grades or points for all answers, or a ranking of some of them. */
 function randomNumbers(question: NumbersQuestion, random: Random): readonly number[] {
   const { answers } = question
   const { method, settings } = statedMethod(question) ?? {}
@@ -121,8 +124,8 @@ function subset(size: number, count: number, random: Random): ReadonlySet<number
 }
 
 /**
- * Draws a uniform number from 0 to limit-1. Values from the last multiple of `limit` on are drawn again,
- * which is rare because `limit` is far below 2^32.
+ * Draws a uniform number from 0 to limit-1. To avoid bias, values from the last multiple of `limit` upwards
+ * are drawn again. That is rare, because `limit` is far below 2^32.
  */
 function below(limit: number, random: Random): number {
   const end = 2 ** 32 - (2 ** 32 % limit)

@@ -1,4 +1,4 @@
-/** `psephos desk`. */
+/** Defines the command `desk`. */
 import type { Command } from '../command.ts'
 
 export function defineDesk(program: Command): void {

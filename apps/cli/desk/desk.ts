@@ -15,11 +15,11 @@ interface DeskCommand {
   readonly background?: boolean
 }
 
-/** What `--json` says of an open desk. */
+/** The output of `--json` about an open desk. */
 interface OpenDesk {
   readonly url: string
   readonly folder: string
-  /** Whether it was open before. */
+  /** Whether another process already had the desk open. */
   readonly isOther: boolean
 }
 
@@ -36,7 +36,7 @@ export async function runDesk(
   await desk.stop()
 }
 
-/** Says how to use the desk, or shows it. */
+/** Prints how to use the desk, and opens it in the browser if asked to. */
 async function tell(
   { url, folder, isOther }: OpenDesk,
   { open, background }: Required<Omit<DeskCommand, 'port'>>,
@@ -57,7 +57,7 @@ async function tell(
   context.end({ ok: true, ready: true, url, folder, isOther })
 }
 
-/** Opens the desk in a process of its own, which goes on when this one ends. */
+/** Opens the desk in a separate process, which outlives this one. */
 async function openBehind(
   folder: string | undefined,
   port: number | undefined,
@@ -68,7 +68,7 @@ async function openBehind(
   const child = spawn(
     program,
     [...first, 'desk', ...(folder === undefined ? [] : [resolve(folder)]), ...options],
-    // Not the present directory: it could not be removed, or its disk ejected, while the desk is open.
+    // Use the home directory, because the current one could not be removed or ejected while the desk is open.
     { cwd: homedir(), detached: true, windowsHide: true, stdio: ['ignore', 'pipe', 'ignore'] },
   )
   const failed = once(child, 'error').then(([error]) => {

@@ -78,7 +78,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
   context.end({ ok: true, election: draft.uuid, height, ...times, ...(weights && { weights }) })
 }
 
-/** The exchanges that were drafted with an election. */
+/** Draws a table of the exchanges that were drafted with an election. */
 function tableOf(exchanges: readonly ListedExchange[]): string {
   return table([
     ['exchange', 'weight', 'group', 'opens', 'closes'],

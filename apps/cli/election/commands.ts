@@ -1,4 +1,4 @@
-/** `election draft`, `list`, `show`, `result` and `paper`. */
+/** Defines the commands `election draft`, `list`, `show`, `result` and `paper`. */
 import type { Command } from '../command.ts'
 
 export function defineElection(program: Command): void {

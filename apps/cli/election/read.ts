@@ -1,5 +1,5 @@
 /**
- * `psephos election list`, `show` and `result`: what a quorum certified about elections, and about polls over
+ * `psephos election list`, `show` and `result`: print certified facts about elections, and about polls over
  * several electorates.
  */
 import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } from '../../../client/index.ts'
@@ -83,9 +83,7 @@ export async function runShow(id: string, options: NetworkOptions, context: Cont
   })
 }
 
-/**
- * Says who can decrypt. Electorates can differ in that, so a sentence that is not true of all names its own.
- */
+/** Says who can decrypt. A sentence that is not true of all electorates names those to which it applies. */
 function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis): readonly string[] {
   const all = electorates.map(({ name, read }) => ({ name, lines: custodyText(custodyOf(read, genesis)) }))
   return [...new Set(all.flatMap(({ lines }) => lines))].map((line) => {
@@ -148,6 +146,6 @@ function proofsText({ draft, mixing }: ElectionRecord): string {
 const EXCHANGED =
   'The validators verified every shuffle and decryption. `psephos roll exchange` verifies them again, and writes the roll of the election.'
 const VERIFIED = 'This command verified the decryptions and computed the result from them.'
-/** The proofs of a mixnet are too large for a record. */
+/** The command cannot verify a mixnet, because its proofs are too large for the election's record. */
 const MIXED =
   'The validators verified every shuffle and decryption; this command only verified their signatures, and counted the rankings and grades.'

@@ -1,4 +1,4 @@
-/** `enrolment key`, `check`, `run`, `status`, `export`, `roll` and `forget`. */
+/** Defines the commands `enrolment key`, `check`, `run`, `status`, `export`, `roll` and `forget`. */
 import type { Command } from '../command.ts'
 
 export function defineEnrolment(program: Command): void {

@@ -10,7 +10,9 @@ interface Configured {
   readonly config: string
 }
 
-/** Runs the desk, prints one line when it is open, and resolves when it has stopped in order. */
+/**
+ * Runs the enrolment server, prints one line when it is open, and resolves when it has stopped gracefully.
+ */
 export async function runDesk(
   { config, logLevel = 'info' }: Configured & { readonly logLevel?: LogLevel },
   context: Context,

@@ -1,4 +1,7 @@
-/** `testnet`, `init`, `genesis create`, `show` and `join`, `keys create`, `protect` and `unprotect`. */
+/**
+ * Defines the commands `testnet`, `init`, `genesis create`, `show` and `join`, and `keys create`, `protect`
+ * and `unprotect`.
+ */
 import { Option } from 'commander'
 import type { Command } from '../command.ts'
 import { PROTOCOL_VERSION_MAX, TESTNET_REGISTRARS_MAX, TESTNET_VALIDATORS_MAX } from '../limits.ts'

@@ -84,7 +84,7 @@ function change(
   return protectKey(key ?? '', office ?? 'registrar', protection, ask)
 }
 
-/** Says which keys the options name; fails if that is unclear. */
+/** Describes the keys that the options name; fails if the options are ambiguous. */
 function nameOf({ home, key, office }: KeysOptions): string {
   if (home !== undefined && key === undefined && office === undefined) return `the keys in ${home}`
   if (key !== undefined && office !== undefined && home === undefined) return key

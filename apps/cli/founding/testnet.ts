@@ -33,12 +33,11 @@ export interface TestnetOptions extends Pick<Answers, 'passphraseFile'> {
   readonly basePort?: number
   /** Whether each node also listens on WebSockets, for browsers. */
   readonly websockets?: boolean
-  /** Whether each node also serves the web pages, and the pages ask the other nodes, too. */
+  /** Whether each node also serves the web pages. The pages then ask all nodes. */
   readonly pages?: boolean
   readonly name: string
   /**
-   * The protocol version with which it begins. Default: the newest one, because all its nodes run this
-   * release.
+   * The network's first protocol version. Default: the newest one, because all its nodes run this release.
    */
   readonly protocol?: number
 }
@@ -192,7 +191,7 @@ function siteAt(listen: string): string {
   return `http://${listen}/`
 }
 
-/** The settings of one of several sites, which names all others as its hosts. */
+/** Returns the settings of one site, which name all other sites as its hosts. */
 function pagesSettings(sites: readonly string[], place: number): PagesSettings {
   const hosts = sites.filter((_, other) => other !== place)
   return { listen: new URL(sites[place] ?? '').host, hosts }

@@ -1,10 +1,13 @@
-/** The addresses in a measure. The ledger checks only their characters, so a validator checks the rest. */
+/**
+ * Checks and prints the addresses in a measure. The ledger checks only their characters, so a validator
+ * checks the rest.
+ */
 import { equalBytes } from '../../../core/base/index.ts'
 import type { Genesis, Measure } from '../../../core/ledger/index.ts'
 import { peerAt, usableAddresses } from '../../../network/multiaddrs.ts'
 import { OfficeError } from '../../office/error.ts'
 
-/** One line for each address in a measure. */
+/** Returns one line for each address in a measure. */
 export function addressLines(measure: Measure): readonly string[] {
   if (measure.kind !== 'offices') return []
   return measure.changes.flatMap(
@@ -13,7 +16,7 @@ export function addressLines(measure: Measure): readonly string[] {
 }
 
 /**
- * Fails if nodes would skip an address in the measure, or if it has the peer id of a validator that stays.
+ * Fails if nodes would skip an address in the measure, or if an address has a remaining validator's peer id.
  */
 export function requireUsableAddresses(measure: Measure, { validators }: Pick<Genesis, 'validators'>): void {
   if (measure.kind !== 'offices') return

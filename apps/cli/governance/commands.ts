@@ -1,4 +1,4 @@
-/** `governance list`, `show`, `propose` and `approve`. */
+/** Defines the commands `governance list`, `show`, `propose` and `approve`. */
 import { Argument } from 'commander'
 import { type Command, wholeNumber } from '../command.ts'
 import { HEIGHT_MAX } from '../limits.ts'

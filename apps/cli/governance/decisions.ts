@@ -1,6 +1,6 @@
 /**
- * The decisions of the validators as text and as JSON: with names instead of keys, and with the last heights
- * at which validators can act.
+ * Describes the validators' decisions as text and as JSON, with names instead of keys, and with the last
+ * heights at which validators can act.
  */
 
 import { type CertifiedGenesis, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
@@ -57,13 +57,13 @@ export function councilJson(council: Council): object {
   }
 }
 
-/** Decided measures that are not in force yet, except an upgrade. */
+/** Returns the decided measures that are not in force yet, except an upgrade. */
 function comingOf(council: Council): readonly Decided[] {
   const { amendments, height } = council.read
   return amendments.filter(({ measure }) => measure.from > height).map((one) => decidedView(one, council))
 }
 
-/** Validators that contradicted themselves, and so can no longer take part in decisions. */
+/** Returns the validators that contradicted themselves, and so can no longer take part in decisions. */
 function convictedOf(council: Council): readonly ReturnType<typeof convictedView>[] {
   const isSeated = ({ validator }: Conviction): boolean =>
     council.read.keys.some((key) => equalBytes(key, validator))
@@ -143,7 +143,7 @@ function measureText(measure: Measure, council: Council): string {
   }
 }
 
-/** Names a party only once if it joins or leaves several offices. */
+/** Describes changes of offices. Names a party only once, even if it joins or leaves several offices. */
 function officesText(changes: readonly OfficeChange[], council: Council): string {
   const groups = new Map<string, OfficeChange[]>()
   for (const change of changes) {
@@ -162,7 +162,7 @@ function whoText({ office, leaving, joining }: OfficeChange, { genesis }: Counci
   return before === joining.name ? `${before} gets a new key` : `${joining.name} takes the place of ${before}`
 }
 
-/** Gives a reason for a departure: a conviction as validator, which anybody can check by its evidence. */
+/** Adds the reason if a leaving validator was convicted. Anybody can check a conviction by its evidence. */
 function reasonText(changes: readonly OfficeChange[], { convictions }: Council): string {
   const conviction = convictions.find(({ validator }) =>
     changes.some(({ leaving }) => leaving !== undefined && equalBytes(leaving, validator)),
@@ -172,7 +172,7 @@ function reasonText(changes: readonly OfficeChange[], { convictions }: Council):
   return ` (the old key contradicted itself at height ${conviction.slot.height}: evidence ${evidence})`
 }
 
-/** Says how far away a height is. The network reaches it later only if it makes no blocks for a while. */
+/** Says how long at most the network needs to reach a height, unless it stops making blocks for a while. */
 function inTime(at: number, { genesis }: Council): string {
   const blocks = at - genesis.height
   return `in ${blocks} blocks, ${durationText(blocks * genesis.next.parameters.heartbeatMs)} at most`
@@ -246,7 +246,7 @@ function convictedText(convicted: ReturnType<typeof convictedView>): string {
   ].join('\n')
 }
 
-/** Describes all that an approval of the motion agrees to. */
+/** Describes everything to which a validator agrees by approving the motion. */
 export function proposalLines({ measure }: OpenMotion, council: Council): readonly string[] {
   const changes = measure.kind === 'offices' ? measure.changes : []
   const keys = changes.flatMap(({ office, joining }) =>

@@ -76,8 +76,8 @@ export async function runGovernanceApprove(
 }
 
 /**
- * Warns of a measure that applies later than by default, and asks at a terminal. Only an upgrade can be
- * moved.
+ * Warns if a measure applies later than by default, and asks at a terminal. Except for an upgrade, the height
+ * cannot be changed afterwards.
  */
 async function confirmDelay(measure: Measure, { genesis }: Council, context: Context): Promise<void> {
   const { from } = measure

@@ -1,5 +1,5 @@
 /**
- * Builds measures from what people know: a card, a name or a parameter. A measure that could never be decided
+ * Builds measures from the user's input: a card, a name or a parameter. A measure that could never be decided
  * is refused here, before anything is sent, with advice on what to do instead. The ledger applies its own
  * rules later (`core/ledger/governance/measure-rules.ts`).
  */
@@ -103,8 +103,8 @@ function seatFault(
 }
 
 /**
- * Builds the measure by which a party leaves the given offices; by default an institution leaves as validator
- * and trustee, others leave their one office.
+ * Builds the measure by which a party leaves the given offices. By default, an institution leaves as
+ * validator and trustee, and any other party leaves its only office.
  */
 export function leavingOf(name: string, offices: readonly Office[] | undefined, decided: Genesis): Intended {
   const held = OFFICES.filter((office) => holdersOf(decided, office).some((holder) => holder.name === name))
@@ -147,7 +147,7 @@ export function parameterOf(name: keyof Parameters, value: number, { parameters 
     : ok({ kind: 'parameters', values: { [name]: value } })
 }
 
-/** Returns the height of a measure that leaves the other validators time to approve it. */
+/** Returns the default height of a measure, which leaves the other validators time to approve it. */
 export function defaultHeight(height: number, next: Genesis): number {
   return height + 1 + (1 + APPROVAL_NOTICES) * noticeBlocks(next)
 }

@@ -92,8 +92,8 @@ async function propose(
  * approvals. Not called with `--at`.
  */
 function requireNew(measure: Measure, motions: readonly OpenMotion[]): void {
-  // A party could propose its own removal for a year from now, and would have the others sent to approve
-  // that.
+  // Ignore later motions: a party could propose its own removal for next year, and this would tell others to
+  // approve it.
   const same = motions.find(
     ({ measure: open }) => open.from <= measure.from && isSame({ ...open, from: 0 }, { ...measure, from: 0 }),
   )

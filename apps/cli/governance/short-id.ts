@@ -1,7 +1,7 @@
 /**
- * Approvals by the first digits of an id. A validator can make two motions whose ids begin alike, let the
- * others read the harmless one, and replace it when it has expired. The state forgets expired motions, so the
- * command looks for them in the blocks. A person also confirms the measure.
+ * Guards approvals by the first digits of an id. A validator can make two motions whose ids begin alike, let
+ * the others read the harmless one, and replace it when it has expired. The state forgets expired motions, so
+ * the command looks for them in the blocks. A person also confirms the measure.
  */
 
 import type { Client } from '../../../client/index.ts'

@@ -1,4 +1,4 @@
-/** `light sync`, `watch`, `show` and `check`. */
+/** Defines the commands `light sync`, `watch`, `show` and `check`. */
 import type { Command } from '../command.ts'
 import { TRUSTING_DAYS_MAX } from '../limits.ts'
 

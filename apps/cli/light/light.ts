@@ -32,7 +32,7 @@ import { LIGHT_WATCH_MS } from '../limits.ts'
 export interface LightOptions extends NetworkOptions {
   /** The directory that keeps verified headers. Without it, nothing is kept. */
   readonly store?: string
-  /** In days. */
+  /** How long a head stays trusted, in days. */
   readonly trustingPeriod?: number
 }
 
@@ -47,7 +47,7 @@ export async function runLightSync(options: LightOptions, context: Context): Pro
     const { head, from, peers, blocks, requests, bytes } = result
     const now = Date.now()
     tellDoubts(result, now, context)
-    // Peers that have sent a head may still not answer the question about names. Then keys are shown.
+    // Peers that have sent a head may fail to send the validators' names. Then the output shows keys instead.
     const genesis = await client.genesis()
     const rows = peers.map(({ peer, height, time }) => [peer, height, durationText(now - time)])
     context.say(

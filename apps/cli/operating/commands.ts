@@ -1,4 +1,4 @@
-/** `start`, `status`, `top`, `config`, `backup`, `restore`, `db`, `repair`. */
+/** Defines the commands `start`, `status`, `top`, `config`, `backup`, `restore`, `db` and `repair`. */
 import type { Command } from '../command.ts'
 
 export function defineNode(program: Command): void {

@@ -1,6 +1,5 @@
 /**
- * Checks who owns a home. A node cannot read files that root writes into its home, and would not start any
- * more.
+ * Checks who owns a home. If root writes files into a home, the node cannot read them and no longer starts.
  */
 import { stat } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
@@ -15,10 +14,7 @@ export async function requireOwner(home: string): Promise<void> {
   )
 }
 
-/**
- * Advice for root after it has created a home in another user's directory; undefined if there is nothing to
- * do.
- */
+/** Returns advice for root after creating a home in another user's directory; undefined if none is needed. */
 export async function ownerAdvice(home: string): Promise<string | undefined> {
   const parent = dirname(resolve(home))
   return (await ownerOtherThanRoot(parent)) === undefined

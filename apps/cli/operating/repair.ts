@@ -21,7 +21,7 @@ export interface RepairOptions {
   readonly thorough?: boolean
 }
 
-/** Reports, and repairs with `--yes` or if the person at the terminal agrees. */
+/** Prints the findings. Repairs the home if `--yes` is given or the person at the terminal agrees. */
 export async function runRepair(options: RepairOptions, context: Context): Promise<void> {
   if (options.alone === true && options.signedUpTo !== undefined)
     throw usageError(
@@ -65,7 +65,7 @@ export async function runRepair(options: RepairOptions, context: Context): Promi
   }
 }
 
-/** The findings for programs: sound, missing, damaged or full. */
+/** Returns the state of each part for `--json`: sound, missing, damaged or full. */
 function statesOf({ isRestored: _, ...findings }: Repair['findings']): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(findings).map(([name, { is }]) => [name, is]))
 }

@@ -1,4 +1,6 @@
-/** A node's report as text: first what the node does and which nodes it is waiting for, then tables. */
+/**
+ * Formats a node's report as text: first the node's activity and the nodes that it waits for, then tables.
+ */
 
 import { proposerOf } from '../../../consensus/index.ts'
 import { durationText, listText } from '../../../core/base/index.ts'
@@ -78,7 +80,7 @@ export function words(report: Report): string {
   return [`${where}. ${doing}`, ...amissLines(report)].join('\n')
 }
 
-/** Lists problems, one per line; the one that the node waits for comes first. */
+/** Lists problems, one per line. A problem that blocks the node comes first. */
 export function amissLines({ waiting, situations }: Report): readonly string[] {
   const others = situations.filter(({ text }) => text !== waiting).map(({ text }) => `Note: ${text}`)
   return waiting === undefined ? others : [`It waits: ${waiting}`, ...others]
@@ -119,7 +121,7 @@ export function roundsTable({ consensus, validators }: Report): string | undefin
   ])
 }
 
-/** Whether the node is ready and, if not, which checks fail. */
+/** Says whether the node is ready and, if not, which checks fail. */
 export function healthLine({ checks }: Report): string {
   const failing = checks.filter(({ ok }) => !ok).map(({ name }) => name)
   return failing.length === 0 ? 'ready' : `not ready: ${failing.join(', ')}`

@@ -1,4 +1,4 @@
-/** The report of a node about itself: how commands request and read it. Nothing in it is certified. */
+/** Requests and reads a node's report about itself. Nothing in the report is certified. */
 import * as z from 'zod'
 import type { HeightReport } from '../../../consensus/index.ts'
 import { concatAll, fromJson } from '../../../core/base/index.ts'
@@ -12,7 +12,7 @@ const TEXT = z.string()
 const NUMBER = z.number()
 const FLAG = z.boolean()
 
-/** Requires fields of `T` that all have one type. The compiler checks their names. */
+/** Gives several fields of `T` the same schema. The compiler checks their names. */
 function all<T>(type: z.ZodType, ...names: readonly (keyof T & string)[]): Record<string, z.ZodType> {
   return Object.fromEntries(names.map((name) => [name, type]))
 }
@@ -94,7 +94,7 @@ const REPORT = z.looseObject({
   waiting: TEXT.optional(),
 })
 
-/** Bytes of a report with 256 validators, 256 peers, and elections that wait for 256 trustees. */
+/** Maximum size of a report: 256 validators, 256 peers, and elections that wait for 256 trustees. */
 const REPORT_BYTES_MAX = 4 * 1024 * 1024
 
 export async function askReport(transport: Transport, peer: string): Promise<Report> {

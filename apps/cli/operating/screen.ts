@@ -1,7 +1,7 @@
 /**
- * Takes over the whole terminal for a while: the alternate screen of ANSI terminals, which restores the
- * earlier content, single key presses, and the terminal's size. The terminal is restored however the process
- * ends, except by SIGKILL.
+ * Takes over the whole terminal for a while. Uses the alternate screen of ANSI terminals, reads single key
+ * presses, and follows the terminal's size. The terminal is restored however the process ends, except by
+ * SIGKILL.
  */
 import type { ReadStream, WriteStream } from 'node:tty'
 

@@ -17,7 +17,7 @@ export interface DaemonOptions extends Answers {
   readonly home: string
   readonly peer?: readonly string[]
   readonly logLevel?: LogLevel
-  /** Stop when standard input ends, so that a daemon ends with its parent process. */
+  /** Whether to stop when standard input ends, so that a daemon ends with its parent process. */
   readonly stopWithStdin?: boolean
 }
 
@@ -25,7 +25,7 @@ export interface StartOptions extends DaemonOptions, ObserveOptions {
   readonly observe?: boolean
 }
 
-/** Runs the daemon, prints one line when it is ready, and resolves when it has stopped in order. */
+/** Runs the daemon, prints one line when it is ready, and resolves when it has stopped gracefully. */
 export async function runStart(options: StartOptions, context: Context): Promise<void> {
   if (options.observe !== true) refuseObserveOptions(options)
   const open = (ask: AskPassphrase): Promise<Home> => openObserver(options, context, ask)
@@ -67,6 +67,6 @@ async function atEnd(stdin: AsyncIterable<unknown>): Promise<void> {
   try {
     for await (const _ of stdin);
   } catch {
-    // A broken pipe is also an end.
+    // A broken pipe also ends the input.
   }
 }

@@ -1,7 +1,4 @@
-/**
- * `psephos status`: shows what a node reports about itself, with a description first. Nothing in it is
- * certified.
- */
+/** `psephos status`: shows a node's report about itself. Nothing in the report is certified. */
 import { join } from 'node:path'
 import { isWebAddress, type Transport } from '../../../network/index.ts'
 import { readHome } from '../../../node/home/home.ts'
@@ -22,7 +19,9 @@ export async function runStatus(options: NetworkOptions, context: Context): Prom
   context.end({ ok: true, ...report, risks: risksOf(report.protocol.version) })
 }
 
-/** Runs `use` with a function that fetches a new report at each call, over one connection while it lasts. */
+/**
+ * Runs `use` with a function that fetches a new report at each call. It reuses the connection if possible.
+ */
 export async function withNode<T>(
   options: NetworkOptions,
   context: Context,

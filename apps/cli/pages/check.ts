@@ -7,7 +7,7 @@ import { slowProgress } from '../../office/prompter.ts'
 import { count, indent } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
-/** Characters of a header's value that a line shows. */
+/** Maximum length of a header's value in the output. */
 const VALUE_LENGTH = 300
 
 export async function runPagesCheck(
@@ -44,7 +44,7 @@ export async function runPagesCheck(
 function serverText(server: ServerReport, release: string): string {
   const { address, unreachable, differences, site } = server
   if (unreachable !== undefined) return `${address}\n  DOES NOT ANSWER: ${unreachable}`
-  // Nearly all files of another release differ, which says nothing more.
+  // In another release nearly all files differ, so listing them adds nothing.
   const isOther = differences.some(({ what }) => what === 'release')
   const shown = differences.filter(({ what }) => !isOther || !['content', 'missing', 'header'].includes(what))
   const lines = shown.flatMap(({ text, header }) => [

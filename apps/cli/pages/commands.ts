@@ -1,4 +1,4 @@
-/** `pages export` and `pages check`. */
+/** Defines the commands `pages export` and `pages check`. */
 import type { Command } from '../command.ts'
 
 export function definePages(program: Command): void {

@@ -1,4 +1,4 @@
-/** `roll exchange`, `check`, `publish`, `sign`, `strike` and `voted`. */
+/** Defines the commands `roll exchange`, `check`, `publish`, `sign`, `strike` and `voted`. */
 import type { Command } from '../command.ts'
 
 const WITHOUT_ABANDONED = [

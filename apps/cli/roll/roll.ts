@@ -83,7 +83,7 @@ function standingText(
 
 type Act = (uuid: string, file: string, options: SigningOptions, context: Context) => Promise<void>
 
-/** Returns a command that does something with a roll, and then says how the roll stands. */
+/** Returns a command that publishes or signs a roll, and then prints the roll's state. */
 const reporting =
   (act: typeof signRollFile): Act =>
   async (uuid, file, options, context) =>

@@ -1,4 +1,4 @@
-/** `trustee init`, `run`, `allow`, `backup` and `restore`. */
+/** Defines the commands `trustee init`, `run`, `allow`, `backup` and `restore`. */
 import type { Command } from '../command.ts'
 import { POLL_S, POLL_S_MAX } from '../limits.ts'
 

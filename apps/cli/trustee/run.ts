@@ -1,6 +1,5 @@
 /**
- * `psephos trustee run` and `allow`: a trustee without a validator, and the permissions that any trustee asks
- * for.
+ * `psephos trustee run` and `allow`: run a trustee without a validator, and permit any trustee to decrypt.
  */
 
 import { toHex } from '../../../core/base/index.ts'
@@ -16,8 +15,8 @@ import { requireOwner } from '../operating/owner.ts'
 import { type DaemonOptions, prepareDaemon } from '../operating/start.ts'
 
 /**
- * Runs the trustee, prints one line when it is at work, and resolves when it has stopped in order. `poll` has
- * the seconds between two polls of the elections.
+ * Runs the trustee, prints one line when it is ready, and resolves when it has stopped gracefully. `poll` is
+ * the number of seconds between two polls of the elections.
  */
 export async function runTrustee(
   options: DaemonOptions & { readonly poll: number },
@@ -35,8 +34,8 @@ export async function runTrustee(
 }
 
 /**
- * Allows the trustee to decrypt a tally about which it asks, or lists those tallies. Files connect the two,
- * because the database is locked.
+ * Allows the trustee to decrypt a tally for which it asks permission, or lists those tallies. The command and
+ * the trustee communicate through files, because the database is locked.
  */
 export async function runAllow(
   election: string | undefined,

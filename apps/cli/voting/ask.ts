@@ -11,7 +11,7 @@ import { type Choice, isBlank, readCandidates, readChoice, readGrade, readRankin
 
 type Progress = Pick<Context, 'progress'>
 
-/** Returns the answers as `Choice.answers` of `psephos/client` has them. */
+/** Asks all questions, and returns the answers in the form of `Choice.answers` of `psephos/client`. */
 export async function askAnswers(
   questions: readonly AnyQuestion[],
   terminal: Terminal,
@@ -75,7 +75,7 @@ function askNumbers(question: NumbersQuestion, terminal: Terminal, context: Prog
   return askEach(answers, method ?? UNKNOWN, terminal, context)
 }
 
-/** What is known of a question whose counting method is not known here. */
+/** The rules for a question whose counting method this release does not know. */
 const UNKNOWN: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'> = {
   grades: [],
   most: 255,

@@ -17,8 +17,8 @@ import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 const ENDING = '.ballot'
 
 /**
- * `psephos/ballots` in the user's directory for program state: the XDG state directory, or the local
- * application data on Windows.
+ * Returns the path of `psephos/ballots` in the XDG state directory, or in the local application data on
+ * Windows.
  */
 function ballotDirectory(): string {
   const { XDG_STATE_HOME, LOCALAPPDATA } = process.env

@@ -1,4 +1,4 @@
-/** `vote`, `receipt verify` and `check`, `challenge check`. */
+/** Defines the commands `vote`, `receipt verify`, `receipt check` and `challenge check`. */
 import type { Command } from '../command.ts'
 
 export function defineVoting(program: Command): void {

@@ -1,4 +1,4 @@
-/** `psephos receipt check` and `verify`: whether a ballot still counts, and what a receipt proves offline. */
+/** `psephos receipt check` and `verify`: ask whether a ballot still counts, and verify a receipt offline. */
 
 import type { BallotName, ReceiptContent, Standing, Trust } from '../../../client/index.ts'
 import { isBallotName, parseBallotName, verifyReceipt } from '../../../client/index.ts'

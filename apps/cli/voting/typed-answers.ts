@@ -1,6 +1,6 @@
 /**
- * Reads answers as voters type them at a terminal. Each function returns numbers as `Choice.answers` of
- * `psephos/client` has them, or says what is wrong.
+ * Reads answers as voters type them at a terminal. Each function returns numbers in the form of
+ * `Choice.answers` of `psephos/client`, or a text that says what is wrong.
  */
 import type { QuestionMethod } from '../../../client/index.ts'
 import type { ListsQuestion, Question } from '../../../core/election/index.ts'
@@ -103,22 +103,19 @@ export function readGrade(
     : `Type a whole number from 0 to ${most}.`
 }
 
-/** Whether a voter types "blank", and no answer has this name. */
+/** Whether the voter typed "blank", and no answer has that name. */
 export function isBlank(answers: readonly string[], text: string): boolean {
   return nameKey(text) === 'blank' && numberOf(answers, text) === undefined
 }
 
-/**
- * The parts between commas, or between blanks if there are only numbers. A text that is a whole name has one
- * part.
- */
+/** Splits a text at commas, or at blanks if it has only numbers. A text that is a whole name is not split. */
 function partsOf(answers: readonly string[], text: string): readonly string[] {
   if (numberOf(answers, text) !== undefined) return [text]
   const areNumbers = /^[\d\s]*$/.test(text.normalize('NFKC'))
   return text.split(areNumbers ? /\s+/ : /[,;、>，；＞]/).filter((part) => part.trim() !== '')
 }
 
-/** The answer with this name or number. A name that fits several answers chooses none. */
+/** Finds the answer with this name or number. A name that fits several answers finds none. */
 function numberOf(answers: readonly string[], text: string): number | undefined {
   const alike = [...answers.keys()].filter((i) => nameKey(answers[i]!) === nameKey(text))
   const named = alike.length > 1 ? alike.filter((i) => answers[i] === text.trim()) : alike

@@ -35,7 +35,7 @@ export interface VoteOptions extends NetworkOptions, Answers {
   readonly ignoreEarlier?: boolean
 }
 
-/** Answers in JSON. The largest ballot has 512 choices. */
+/** Maximum size of the answers in JSON. The largest ballot has 512 choices. */
 const ANSWERS_BYTES_MAX = 16_384
 
 export async function runVote(uuid: string, options: VoteOptions, context: Context): Promise<void> {
@@ -49,7 +49,7 @@ export async function runVote(uuid: string, options: VoteOptions, context: Conte
   for (const path of [options.receipt, options.challenge]) if (path !== undefined) await requireFree(path)
   const credential = await readCredential(options.credential, uuid, context)
   const vote = async ({ client, trust }: Connection): Promise<void> => {
-    // With given answers, this runs beside the encryption, so that it costs no round trip.
+    // If the answers are given, show the trustees while encrypting, which saves a round trip.
     const telling = tellCustody(client, uuid, context)
     if (given === undefined) await telling
     const answers = given ?? (await askAnswers(await questionsOf(client, uuid), terminal!, context))
@@ -123,8 +123,8 @@ async function prepare(
 }
 
 /**
- * Asks the person at the terminal, after the commitment was printed. Without a terminal, the ballot is
- * challenged.
+ * Asks whether to cast or challenge the ballot, after its commitment was printed. Without a terminal, the
+ * ballot is challenged.
  */
 async function isChallenged({ commitment }: PreparedBallot, { terminal }: Context): Promise<boolean> {
   if (terminal === undefined) return true
@@ -169,8 +169,8 @@ async function endCast(
   const ballotId = fromBase64(tracker) ?? new Uint8Array(32)
   const name = ballotName({ networkId: options.networkId, uuid, ballotId })
   if (options.qr) {
-    // Drawn in its light modules, for dark terminals, and with medium error correction, because people
-    // photograph screens at an angle.
+    // Draw the light modules, for dark terminals. Use medium error correction, because people photograph
+    // screens at an angle.
     const code = encodeQR(name, 'ascii', { ecc: 'medium', border: 2 }).trimEnd()
     context.say(
       `\n${code}\n\n${name}\n`,

@@ -1,6 +1,6 @@
 /**
- * Recounts an archive and checks every proof in it, offline. The code for this is loaded while threads start
- * and the file is read.
+ * Recounts an archive and checks every proof in it, offline. The audit's code is loaded while the threads
+ * start and the file is read.
  */
 import { statSync } from 'node:fs'
 import { readInput, requireFree } from '../files.ts'
@@ -22,13 +22,13 @@ export interface AuditOptions {
 }
 
 /**
- * Archives up to this size are read whole, which is faster. Of a larger one, each thread reads only the parts
- * that it needs.
+ * Maximum size of an archive that is read whole, which is faster. In a larger archive, each thread reads only
+ * the parts that it needs.
  */
 const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
 
 /**
- * Uses the threads that were `started` beforehand if they are as many as it needs, and otherwise stops them.
+ * Audits an archive file. Uses the threads in `started` if their number is right, and otherwise stops them.
  */
 export async function auditFile(
   file: string,
@@ -56,7 +56,7 @@ export async function auditFile(
     threads.stop()
     throw error
   })
-  // Other threads do this when they have started.
+  // If there are other threads, they call this once they have started.
   if (threads.count === 0) compileLate()
   // The size of a pipe is unknown until it is read, so its threads start only now.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads

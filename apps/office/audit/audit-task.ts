@@ -1,4 +1,4 @@
-/** The task of an audit's threads, and how they divide its ballots. */
+/** The tasks of an audit's threads, and the division of the ballots among them. */
 import {
   BALLOTS_AT_ONCE,
   BALLOTS_WITH_HINTS,
@@ -15,7 +15,7 @@ export interface AuditTask {
   readonly work: Omit<BallotWork, 'archive'>
   /** One number in shared memory: how many groups of ballots the threads have taken. */
   readonly taken: Int32Array
-  /** A file of hints, which makes the audit faster. */
+  /** A file of hints that make the audit faster. */
   readonly hints?: SharedFile | undefined
 }
 
@@ -30,17 +30,20 @@ export interface MadeHints {
 export interface RollTask {
   readonly archive: SharedArchive
   readonly place: FilePlace
-  /** The number of this thread, from 0, and of all. */
+  /** The index of this thread, from 0, and the number of threads. */
   readonly share: number
   readonly of: number
 }
 
-/** What a thread gets to do: at first perhaps a share of the roll, then ballots, after which it ends. */
+/**
+ * An order for a thread: optionally a share of the roll first, then the ballots. After those, the thread
+ * ends.
+ */
 export type Order =
   | { readonly kind: 'roll'; readonly task: RollTask }
   | { readonly kind: 'ballots' | 'hints'; readonly task: AuditTask }
 
-/** What a thread answers to an order of this kind. */
+/** A thread's answer to an order. */
 export interface Answer {
   readonly kind: Order['kind']
   readonly found: BadCredential | undefined | BallotsSeen | MadeHints

@@ -1,6 +1,6 @@
 /**
- * The threads of an audit. Starting a thread takes about as long as starting Node.js, so a command starts
- * them first, and they wait for their task.
+ * Starts the threads of an audit. Starting a thread takes about as long as starting Node.js, so a command
+ * starts them first, and they wait for their task.
  */
 import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'
@@ -9,10 +9,13 @@ import { startThread } from '../../../node/thread.ts'
 import type { Answer, AuditTask, MadeHints, Order } from './audit-task.ts'
 import type { SharedArchive } from './file-source.ts'
 
-/** Cores that verify by default. */
+/** The default number of cores that verify. */
 export const DEFAULT_THREADS: number = availableParallelism()
 
-/** An audit of a smaller archive (some hundred ballots) ends before threads have started. */
+/**
+ * Minimum size of an archive for using threads. An audit of some hundred ballots ends before they have
+ * started.
+ */
 const THREADS_FROM_BYTES = 500_000
 
 export interface AuditThreads {
@@ -20,25 +23,25 @@ export interface AuditThreads {
   /** Resolves when all threads have ended, normally or with an error. */
   readonly ended: Promise<unknown>
   /**
-   * Has all threads check the credentials of a roll together. `take` gets the first bad one, after all have
-   * answered.
+   * Lets all threads check a roll's credentials together. When all have answered, `take` gets the first bad
+   * one.
    */
   checkRoll(archive: SharedArchive, place: FilePlace, take: (bad: BadCredential | undefined) => void): void
-  /** Gives all threads the same task, which is the last one. Their findings arrive in any order. */
+  /** Gives all threads their last task, which is to examine ballots. Their findings arrive in any order. */
   examine(task: AuditTask, take: (seen: BallotsSeen) => void): void
-  /** The same for hints. */
+  /** Like `examine`, but the threads make hints. */
   makeHints(task: AuditTask, take: (made: MadeHints) => void): void
   stop(): void
 }
 
-/** The number of other threads that an archive is worth. `cores` includes the one of this thread. */
+/** Returns how many extra threads pay off for an archive. `cores` includes the core of this thread. */
 export function threadsFor(archiveBytes: number, cores: number = DEFAULT_THREADS): number {
   return archiveBytes > THREADS_FROM_BYTES ? cores - 1 : 0
 }
 
 /**
- * If the process ends after the audit (`isOnlyTask`), the threads call `compileLate`, which applies to all of
- * it.
+ * Starts the threads. If the process ends after the audit (`isOnlyTask`), they call `compileLate`, which
+ * affects the whole process.
  */
 export function startAuditThreads(archiveBytes: number, cores?: number, isOnlyTask = false): AuditThreads {
   const count = threadsFor(archiveBytes, cores)

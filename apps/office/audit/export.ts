@@ -26,7 +26,7 @@ export interface Exported {
   readonly proofs: string | undefined
   readonly bytes: number
   readonly record: ElectionRecord
-  /** Whether it extends an earlier archive in the same file. */
+  /** Whether the archive extends an earlier one in the same file. */
   readonly isUpdate: boolean
 }
 

@@ -4,7 +4,7 @@ import { type ByteSource, readingAhead } from '../../../core/election/audit/inde
 import { OfficeError } from '../error.ts'
 import { unreadable } from '../files.ts'
 
-/** Bytes to read ahead. */
+/** How many bytes to read ahead. */
 const AHEAD_BYTES: number = 1024 * 1024
 
 export function withFile<T>(path: string, use: (source: ByteSource) => T): T {
@@ -36,7 +36,7 @@ export function fileSource(
 
 /** Reads exactly `length` bytes; fails if the file became shorter. */
 function readAt(path: string, file: number, at: number, length: number): Uint8Array<ArrayBuffer> {
-  // Memory that is not cleared first, because all of it is overwritten.
+  // The memory need not be cleared first, because all of it is overwritten.
   const bytes = new Uint8Array(Buffer.allocUnsafeSlow(length).buffer)
   for (let done = 0; done < length; ) {
     let count: number
@@ -62,12 +62,12 @@ export interface SharedFile {
 export type SharedArchive = Uint8Array | SharedFile
 
 /**
- * Bytes that a thread reads from a file at once: only a few ballots, because another thread may take the next
+ * Maximum bytes that a thread reads at once: only a few ballots, because another thread may take the next
  * ones.
  */
 const PIECE_BYTES: number = 64 * 1024
 
-/** Reads the archive as one of several threads. */
+/** Returns a source from which one of several threads reads the archive. */
 export function sourceOfShared(archive: SharedArchive): ByteSource {
   return archive instanceof Uint8Array
     ? { length: archive.length, read: (at, length) => archive.subarray(at, at + length) }

@@ -11,14 +11,14 @@ import { type MadeHints, nextBallots } from './audit-task.ts'
 import { startAuditThreads } from './audit-threads.ts'
 import { openShared, sourceOfShared } from './file-source.ts'
 
-/** The file for the hints of an archive: `election.hints` beside `election.bel`. */
+/** Returns the path for the hints of an archive: `election.hints` beside `election.bel`. */
 export function hintsPath(archive: string): string {
   return `${archive.replace(/\.bel$/, '')}.hints`
 }
 
 /**
- * Writes the hints of an archive beside it, and returns their path. Undefined if the questions of the
- * election have none.
+ * Writes the hints of an archive beside it, and returns their path. Undefined if the election's questions
+ * have no hints.
  */
 export async function writeHints(
   archive: string,
@@ -57,7 +57,7 @@ export async function writeHints(
     }
     await threads.ended
     await flush()
-    // If a thread failed, its hints are missing.
+    // Make the hints that a failed thread has left out.
     while (written < ballots) {
       const to = Math.min(written + BALLOTS_AT_ONCE, ballots)
       made.set(written, { from: written, to, hints: maker.make(written, to) })

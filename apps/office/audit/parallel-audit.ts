@@ -1,6 +1,6 @@
 /**
- * An audit on several cores. This thread opens the archive while the others check the roll. Then all examine
- * ballots: each thread takes the next few when it is free, so all of them end at about the same time, even if
+ * Runs an audit on several cores. This thread opens the archive while the others check the roll. Then all
+ * examine ballots. Each thread takes the next few when it is free, so all end at about the same time, even if
  * one started late.
  */
 import type { Audit, AuditReport, BallotsSeen, Progress } from '../../../core/election/audit/index.ts'
@@ -42,7 +42,7 @@ export async function auditWith(
   const allSeen = new Promise<void>((resolve) => {
     onEnd = resolve
   })
-  /** What was found before the roll was judged. */
+  /** Findings about ballots that arrived before the roll was judged. */
   let early: BallotsSeen[] | undefined = []
   const take = (seen: BallotsSeen): void => {
     if (early !== undefined) {
@@ -69,7 +69,7 @@ export async function auditWith(
     rollElsewhere: true,
     onWork: ({ archive: _, ...work }) => threads.examine({ archive: all, work, taken, hints }, take),
   })
-  // The others have checked another roll if the archive is damaged.
+  // If the archive is damaged, the other threads may have checked the wrong roll.
   if (roll === undefined || audit.roll?.at !== roll.at) judgeRollHere()
   const stopIfAsked = (): void => {
     if (signal?.aborted) threads.stop()

@@ -1,21 +1,19 @@
-/** The file of factor proofs beside an archive. */
+/** Reads and writes the file of factor proofs beside an archive. */
 import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { readInput, replaceFile, unwritable } from '../files.ts'
 
-/**
- * Maximum length that is read. The audit refuses a shorter file that is still too long; its code loads later.
- */
+/** Maximum size that is read. The audit has a lower limit of its own, but its code loads later. */
 const PROOFS_BYTES_MAX: number = 1024 * 1024
 
-/** The file for the proofs of an archive: `election.proofs` beside `election.bel`. */
+/** Returns the path for the proofs of an archive: `election.proofs` beside `election.bel`. */
 export function proofsPath(archive: string): string {
   return `${archive.replace(/\.bel$/, '')}.proofs`
 }
 
 /**
- * Writes the proofs beside an archive, and returns their path. If there are none, removes the file of an
- * earlier archive with this name, which an audit would take for this one's.
+ * Writes the proofs beside an archive, and returns their path. If there are none, removes any older file at
+ * that path, because an audit would use it.
  */
 export async function writeProofs(
   archive: string,

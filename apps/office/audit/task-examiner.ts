@@ -4,7 +4,7 @@ import { systemRandom } from '../../../node/random.ts'
 import type { AuditTask } from './audit-task.ts'
 import { fileSource, sourceOfShared } from './file-source.ts'
 
-/** What is read at once of a file of hints: those of a group of ballots with a few choices. */
+/** Maximum bytes read at once from a file of hints: enough for a group of ballots with a few choices. */
 const HINTS_PIECE_BYTES: number = 256 * 1024
 
 export function examinerOf({

@@ -1,6 +1,6 @@
 /**
- * A temporary file for an archive that a command examines and does not keep. On most systems the file loses
- * its name at once, so the system removes it even if the process is killed.
+ * A temporary file for an archive that a command examines and does not keep. On most systems the file is
+ * unlinked at once, so the system removes it even if the process is killed.
  */
 import { mkdtemp, open, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -10,7 +10,7 @@ import { OfficeError } from '../error.ts'
 import type { SharedFile } from './file-source.ts'
 
 export interface TemporaryFile extends ArchiveSink {
-  /** The written bytes, for all threads of this process. */
+  /** Returns the file in a form that all threads of this process can read. */
   readonly shared: () => SharedFile
 }
 

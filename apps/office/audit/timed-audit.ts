@@ -14,7 +14,7 @@ import { type SharedArchive, sourceOfShared } from './file-source.ts'
 import { auditWith, type Beside } from './parallel-audit.ts'
 import { type QuestionResult, resultsJson, resultsText } from './results.ts'
 
-/** What `psephos audit --json` prints. */
+/** The output of `psephos audit --json`. */
 export interface AuditSummary {
   readonly ok: boolean
   readonly election: string
@@ -22,7 +22,10 @@ export interface AuditSummary {
   readonly checks: readonly { readonly name: string; readonly ok: boolean; readonly detail?: string }[]
   /** The trustees whose decryptions came without a factor proof. Absent if there are none. */
   readonly unproven?: readonly number[]
-  /** The decrypted rankings and grades that no honest device writes, if a decryption is unproven. */
+  /**
+   * If a decryption is unproven: the number of decrypted rankings and grades that no honest device would
+   * write.
+   */
   readonly irregular?: number
   /** The result, if every check passed. */
   readonly results?: readonly QuestionResult[]
@@ -76,7 +79,9 @@ export async function timedAudit(
 
 const UNPROVEN = 'Not every decryption is fully proven: read the note on A16.'
 
-/** `hasPaper`: whether people also voted on paper. An archive alone does not say that. */
+/**
+ * Formats an audit for people. `hasPaper` says whether people also voted on paper, which no archive shows.
+ */
 export async function auditText({ report, summary }: TimedAudit, hasPaper?: boolean): Promise<string> {
   const { ok, result, counted } = report
   return [
@@ -91,7 +96,7 @@ export async function auditText({ report, summary }: TimedAudit, hasPaper?: bool
   ].join('\n\n')
 }
 
-/** What an audit found besides failures and parts that do not exist yet. */
+/** Returns the notes of the checks that passed, except those about parts that do not exist yet. */
 function notesOf(checks: readonly AuditCheck[]): readonly string[] {
   const notes = checks.filter(({ ok, detail }) => ok && detail !== undefined && !isNotYet(detail))
   return notes.length === 0

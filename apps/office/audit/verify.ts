@@ -52,7 +52,7 @@ export function verifyElection(
   })
 }
 
-/** The error for a record that a quorum certified although it is not sound. */
+/** Returns the error for a record that a quorum certified although it is not sound. */
 export function auditFailure(problem: string): OfficeError {
   return new OfficeError(
     'audit-failed',
@@ -60,7 +60,7 @@ export function auditFailure(problem: string): OfficeError {
   )
 }
 
-/** The first failed check, or else in what the archive differs from the certified record. */
+/** Describes the first failed check, or else a difference between the archive and the certified record. */
 export function problemOf(
   { record }: Pick<CertifiedExport, 'record'>,
   { report }: TimedAudit,

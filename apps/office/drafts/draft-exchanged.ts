@@ -1,6 +1,6 @@
 /**
- * Drafts an election together with its exchanges. The exchanges come first, so that nobody ever reads the
- * election without them: a device would hand in a credential whose owner registrars know.
+ * Drafts an election together with its exchanges. The exchanges are sent first, so that no device ever reads
+ * the election without them. Such a device would hand in a credential whose owner the registrars know.
  */
 import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../core/election/any/index.ts'
@@ -30,7 +30,7 @@ export interface ExchangedDraft {
   readonly exchanges: readonly ElectionDraft[]
 }
 
-/** What a draft file says. */
+/** The content of a draft file with exchanges. */
 export interface ExchangedFile {
   readonly draft: ElectionDraft
   /** Whether the file names the uuid. */
@@ -79,7 +79,7 @@ export async function planAll(
   })
 }
 
-/** Exchanges are decrypted like rankings. */
+/** Fails if the network has no mixnet. Exchanges need one, because they are decrypted like rankings. */
 async function requireMixnet({ client }: Connection): Promise<void> {
   const version = versionIn(orFail(await client.governance()))
   if (rulesOf(RELEASE, version)?.hasAllQuestions !== true)
@@ -89,7 +89,10 @@ async function requireMixnet({ client }: Connection): Promise<void> {
     )
 }
 
-/** The times of an exchange that an interrupted command has drafted. Later ones must have the same. */
+/**
+ * Returns the times of an exchange that an interrupted command has drafted. Later exchanges need the same
+ * times.
+ */
 async function draftedTimes(
   { client }: Connection,
   { uuid }: ElectionDraft,
@@ -104,8 +107,8 @@ async function draftedTimes(
 }
 
 /**
- * Drafts whatever does not exist yet, and waits until everything is final. Returns the height of the
- * election.
+ * Drafts the exchanges and the election unless they exist, and waits until all are final. Returns the height
+ * of the election.
  */
 export async function draftExchanged(
   connection: Connection,
@@ -145,7 +148,8 @@ export async function draftExchanges(
   const missing: ElectionDraft[] = []
   for (const { election, exchanges } of all) {
     const open = exchanges.filter(({ uuid }) => !known.has(uuid))
-    // Devices may have handed in credentials whose owners registrars know.
+    // Refuse to add exchanges later: devices may already have handed in credentials whose owners the
+    // registrars know.
     if (open.length > 0 && known.has(election.uuid))
       throw new OfficeError(
         'election-exists',

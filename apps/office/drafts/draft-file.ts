@@ -40,7 +40,7 @@ const FILE = z.strictObject({
   exchange: z.undefined({ error: 'only `psephos election draft` drafts exchanges' }).optional(),
 })
 
-/** What is needed to read a draft file. */
+/** The context that is needed to read a draft file. */
 export interface DraftSurroundings {
   readonly genesis: Genesis
   /** Milliseconds since 1970. "+10m" counts from this time, and the opening must be later. */

@@ -18,7 +18,7 @@ import { idTaken, knownUuids, sendDrafts } from './send-drafts.ts'
 
 /** A poll before it is drafted. */
 export interface PlannedPoll extends IdentifiedPoll {
-  /** Names of the electorates, in the order of the drafts. */
+  /** The names of the electorates, in the order of the drafts. */
   readonly names: readonly string[]
   /** The exchanges of each electorate; none if registrars can see who votes. */
   readonly exchanged: readonly ExchangedDraft[]
@@ -31,7 +31,7 @@ export interface DraftedPoll {
   readonly electorates: readonly {
     readonly name: string
     readonly election: string
-    /** Its exchanges, in the order of their numbers. */
+    /** The electorate's exchanges, in the order of their numbers. */
     readonly exchanges?: readonly ElectionDraft[]
   }[]
 }
@@ -65,7 +65,7 @@ export function pollPreview({ names, exchanged }: PlannedPoll, timeZone: string)
   ]
 }
 
-/** Lines about each electorate. Those that are the same for all stand there once, without a name. */
+/** Returns lines about each electorate. A line that is the same for all appears once, without a name. */
 function byElectorate(
   names: readonly string[],
   exchanged: readonly ExchangedDraft[],
@@ -119,7 +119,7 @@ export async function draftPoll(
   }
 }
 
-/** Fails if an election had the poll's id first, and so keeps it. */
+/** Fails if an election already has the poll's id. */
 async function requireOwnId({ client }: Connection, id: string, pen: Pen): Promise<void> {
   const election = await client.election(id)
   if (!election.ok || (await pollOf(client, id)) !== undefined) return
@@ -132,7 +132,7 @@ async function requireOwnId({ client }: Connection, id: string, pen: Pen): Promi
 }
 
 /**
- * Fails if an existing electorate is not this one. A poll's id does not cover its parties or its description.
+ * Fails if an existing electorate differs from this draft. A poll's id does not cover parties or description.
  */
 async function requireSame({ client }: Connection, draft: ElectionDraft, pen: Pen): Promise<void> {
   const { record } = orFail(await client.election(draft.uuid))

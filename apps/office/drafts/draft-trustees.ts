@@ -1,5 +1,5 @@
 /**
- * The trustees of a draft file. Trustees of the network are given by name, others by their card:
+ * Reads the trustees of a draft file. Trustees of the network are given by name, others by their card:
  * `{"name", "publicKey"}` as `psephos trustee init` prints it, or the signed card of `psephos init`. If the
  * file has no `trustees`, the default is all trustees of the network that are not mandatory. A trustee in
  * both lists is an error.
@@ -12,8 +12,7 @@ import type { ElectionDraft, Genesis, Party } from '../../../core/ledger/index.t
 import { type TrusteeCard, trusteeOf } from '../../../node/home/card.ts'
 
 /**
- * A trustee in a file: the name of one of the network's, or the card of another. The signature of a signed
- * card is not verified yet.
+ * A network trustee's name, or an outside trustee's card. The signature of a signed card is not verified yet.
  */
 export type TrusteeItem = string | TrusteeCard | { readonly office: 'validator' }
 
@@ -82,7 +81,10 @@ function partiesOf(
   return twice === undefined ? ok(parties) : refuse('draft-invalid', `"${field}": ${twice}`)
 }
 
-/** Finds a party by its key or its name. The key comes first, because a name can look like another's key. */
+/**
+ * Finds a party by its key or its name. Keys are tried first, because a name can look like another party's
+ * key.
+ */
 export function partyCalled(text: string, parties: readonly Party[]): Party | undefined {
   return parties.find((one) => toHex(one.publicKey) === text) ?? parties.find((one) => one.name === text)
 }
@@ -106,8 +108,8 @@ function cardParty(field: string, item: Exclude<TrusteeItem, string>): Result<Pa
     )
   const { name, publicKey } = card
   const key = fromHex(publicKey.toLowerCase(), PUBLIC_KEY_BYTES)
-  // Half of all mistyped keys are invalid, so this check finds them now. Otherwise the trustee would be
-  // missing in the key ceremony.
+  // Half of all mistyped keys are invalid, so this check finds them early. Otherwise the trustee would be
+  // missing from the key ceremony.
   return key !== undefined && isStrictPublicKey(key)
     ? ok({ name, publicKey: key })
     : refuse(

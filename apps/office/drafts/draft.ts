@@ -35,13 +35,13 @@ import { saveTranslations } from './translations.ts'
 export interface DraftOptions extends OfficeOptions, VoterOptions {
   /** The list of voters, whose weights are checked while they can still be changed. */
   readonly voters?: string
-  /** Whether to show the draft only. */
+  /** Whether to only show the draft. */
   readonly dryRun?: boolean
 }
 
 /** A draft that is final. */
 export interface Drafted {
-  /** The first draft of a poll: its questions and times are those of all. */
+  /** The draft. For a poll, its first draft, which has the same questions and times as all others. */
   readonly draft: ElectionDraft
   readonly weights?: WeightReport
   /** The height at which an election was final. */
@@ -51,7 +51,7 @@ export interface Drafted {
   readonly poll?: DraftedPoll
 }
 
-/** Stands for the uuid of a draft that names none and has exchanges, until its contents are known. */
+/** A placeholder for the uuid of a draft with exchanges, until the uuid is derived from the contents. */
 const UNNAMED = '11111111111111'
 
 /**
@@ -135,7 +135,7 @@ export async function draftFromFile(
   })
 }
 
-/** Says who can decrypt. Names the electorates of a poll if that differs between them. */
+/** Says who can decrypt. If the electorates of a poll differ in that, names each of them. */
 function custodyPreview(
   drafts: readonly ElectionDraft[],
   custody: (draft: ElectionDraft) => Custody,

@@ -1,6 +1,4 @@
-/**
- * The drafts of an election's exchanges, and what an administrator has to know of them before they are fixed.
- */
+/** Builds the drafts of an election's exchanges, and the preview and warnings for the administrator. */
 import { bigEndian, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
@@ -13,15 +11,15 @@ import type { ExchangeFields } from './exchange-field.ts'
 import type { ExchangePlan, ExchangeSize } from './exchange-plan.ts'
 import { durationText } from './preview.ts'
 
-/** Characters of an election's name in that of its exchange, so that both fit the ledger's limit. */
+/** Maximum length of the election's name inside an exchange's name, which must fit the ledger's limit. */
 const NAME_CHARACTERS_MAX = 200
-/** Characters of a uuid, as Belenios has them. */
+/** The length of a uuid in Belenios. */
 const UUID_LENGTH = 14
 
 /**
- * The uuid of an election with exchanges whose draft names none. It follows from the contents of the file, so
- * that the same command, repeated after an interruption, drafts the same exchanges. This needs absolute times
- * in the file.
+ * Derives the uuid of an election with exchanges from the contents of its file, if the file names none. So
+ * the same command, repeated after an interruption, drafts the same exchanges. This needs absolute times in
+ * the file.
  */
 export function uuidOfContents(
   draft: ElectionDraft,
@@ -33,7 +31,7 @@ export function uuidOfContents(
   return base58Digits(bigEndian(sha256(`psephos/exchanged/1|${text}`)), UUID_LENGTH)
 }
 
-/** Everything in a draft as text, to compare it with another one. */
+/** Returns a whole draft as text, for comparing it with another one. */
 export function contentOf({ questions, ...draft }: ElectionDraft): string {
   const isBytes = (value: unknown): value is Uint8Array => value instanceof Uint8Array
   const fields = Object.entries(draft).sort(([a], [b]) => (a < b ? -1 : 1))
@@ -41,8 +39,8 @@ export function contentOf({ questions, ...draft }: ElectionDraft): string {
 }
 
 /**
- * The drafts of all exchanges, in the order of their numbers: first those that are held in any case, then
- * those in reserve.
+ * Builds the drafts of all exchanges in the order of their numbers: first the regular ones, then the
+ * reserves.
  */
 export function exchangeDrafts(
   election: ElectionDraft,
@@ -68,7 +66,7 @@ export function exchangeDrafts(
   })
 }
 
-/** An exchange is called after its election, and after what tells it from the other exchanges. */
+/** Names an exchange after its election, and adds the weight, group and reserve that set it apart. */
 function exchangeName(
   election: string,
   { weight, group, groups, isReserve }: Exchange,
@@ -86,7 +84,7 @@ function exchangeName(
   return `${name} (${parts.join(', ')})`
 }
 
-/** Says in the order of time what happens before the election opens. */
+/** Lists the steps before the election opens, in the order of time. */
 export function exchangePreview(
   { first, reserve }: ExchangePlan,
   { opensAt }: ElectionDraft,
@@ -113,7 +111,7 @@ export function exchangePreview(
   ]
 }
 
-/** Says among how many others each voter hides. */
+/** Says how many voters are shuffled together. */
 export function sizesPreview({ sizes }: Pick<ExchangePlan, 'sizes'>): readonly string[] {
   return sizes.map((size) => `   ${sizeText(size, sizes.length > 1)}`)
 }
@@ -123,7 +121,7 @@ function sizeText({ weight, voters, groups }: ExchangeSize, isWeighted: boolean)
   return `${who}: ${groups === 1 ? 'shuffled together' : `shuffled in ${groups} groups`}`
 }
 
-/** What can go wrong with a plan that the ledger accepts. */
+/** Returns warnings about a plan that the ledger accepts, but that can go wrong. */
 export function exchangeWarnings(plan: ExchangePlan): readonly string[] {
   const { sizes, safeOpensAt, safeExchangeAt, signingMs } = plan
   const few = sizes.filter(({ voters }) => voters !== undefined && voters < EXCHANGE_VOTERS_MIN)

@@ -1,7 +1,7 @@
 /**
- * The field `exchange` of a draft file: whether voters exchange their tickets for credentials before the
- * election, so that nobody learns who voted. In a poll, each electorate has exchanges of its own, and can say
- * how many voters it has.
+ * Reads the field `exchange` of a draft file. It says whether voters exchange their tickets for credentials
+ * before the election, so that nobody learns who voted. In a poll, each electorate has its own exchanges, and
+ * can say how many voters it has.
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
@@ -29,27 +29,27 @@ export interface WrittenTimes {
 interface Sizes {
   /** The number of voters, if all have the same weight. */
   readonly voters?: number | undefined
-  /** The weights, also with the number of voters of each. */
+  /** A list of the weights, or the number of voters for each weight. */
   readonly weights?: readonly number[] | Readonly<Record<string, number>> | undefined
 }
 
-/** What a draft file says about its exchanges, once its form is checked. */
+/** The field `exchange` of a draft file, after its form is checked. */
 export interface ExchangeFields extends WrittenTimes, Sizes {
   readonly reserve?: boolean | WrittenTimes | undefined
 }
 
-/** A draft file without what it says about exchanges. */
+/** A draft file, split into the settings of its exchanges and the rest. */
 export interface DividedFile {
   readonly draft: unknown
   /** Undefined if there are no exchanges. */
   readonly exchange?: ExchangeFields
-  /** The same for each electorate of a poll, in the order of the file. */
+  /** The settings for each electorate of a poll, in the order of the file. */
   readonly ofElectorates?: readonly ExchangeFields[]
 }
 
 type FieldRefusal = Refusal<'draft-invalid'>
 
-/** Takes the field out of the value of a draft file, and out of its electorates. */
+/** Removes the field `exchange` from a parsed draft file and from its electorates, and returns both parts. */
 export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal> {
   if (typeof json !== 'object' || json === null || !('exchange' in json)) return ok({ draft: json })
   const { exchange: written, ...draft } = json
@@ -74,7 +74,7 @@ export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal
 }
 
 /**
- * Takes the sizes out of an electorate. They replace those of the poll, and the times are the same for all.
+ * Takes the numbers of voters out of an electorate. They replace the poll's numbers; the times are shared.
  */
 function ofElectorate(
   electorate: unknown,

@@ -1,7 +1,7 @@
 /**
- * The draft file of a poll: the draft of an election with a list of `electorates`. Each is a name, or an
- * object with a name and its own registrars, trustees and thresholds. Questions, texts and times are the same
- * for all.
+ * Reads the draft file of a poll: the draft of an election with a list of `electorates`. Each is a name, or
+ * an object with a name and its own registrars, trustees and thresholds. Questions, texts and times are the
+ * same for all.
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
@@ -9,7 +9,7 @@ import type { ElectionDraft, IdentifiedPoll, PollNames } from '../../../core/led
 import { checkDraft, pollDrafts, pollFault } from '../../../core/ledger/index.ts'
 import { type DraftSurroundings, readDraft } from './draft-file.ts'
 
-/** The fields that an electorate may have of its own; they are those of a draft. */
+/** The fields of a draft that an electorate may set for itself. */
 const OWN = z.strictObject({
   name: z.string(),
   registrars: z.unknown(),
@@ -31,7 +31,7 @@ const POLL = z.looseObject({
   ),
 })
 
-/** A poll whose elections have no uuids yet. These also depend on the administrator and the network. */
+/** A poll whose elections have no uuids yet. The uuids also depend on the administrator and the network. */
 export interface PollDraft {
   readonly names: PollNames
   readonly drafts: readonly ElectionDraft[]
@@ -42,7 +42,7 @@ export function isPollFile(json: unknown): boolean {
   return typeof json === 'object' && json !== null && 'electorates' in json
 }
 
-/** Parses the JSON value of a poll file; an error in an electorate names it. */
+/** Parses the JSON value of a poll file. An error names the electorate that it concerns. */
 export function readPollDraft(
   json: unknown,
   surroundings: DraftSurroundings,

@@ -8,7 +8,7 @@ import { localTimeText } from '../local-time.ts'
 import { tieLines } from '../records/ties.ts'
 import { oneLine } from '../text.ts'
 
-/** Returns lines with all texts, rules and times of a draft. Times are those of the clocks in the zone. */
+/** Returns lines with all texts, rules and times of a draft. Times are local to `timeZone`. */
 export function draftPreview(draft: ElectionDraft, timeZone: string): readonly string[] {
   const { name, description, questions, opensAt, closesAt } = draft
   return [
@@ -34,13 +34,13 @@ function questionPreview(question: AnyQuestion, number: string): readonly string
   ]
 }
 
-/** A line for each grade, because the name of one can look like a list of several. */
+/** Returns a line for each grade, because one grade's name can look like a list of several. */
 function gradeLines(question: AnyQuestion): readonly string[] {
   const grades = (isNumbers(question) && statedMethod(question)?.grades) || []
   return grades.map((grade, i) => `   grade ${i + 1} of ${grades.length}: ${oneLine(grade)}`)
 }
 
-/** A line for each answer. The candidates of a list stand below it. */
+/** Returns a line for each answer. The candidates of a list are indented below it. */
 export function answerLines(question: AnyQuestion): readonly string[] {
   if (exchangeIn([question]) !== undefined) return []
   if (!isLists(question)) return question.answers.flat().map((answer) => `   - ${oneLine(answer)}`)
@@ -50,7 +50,7 @@ export function answerLines(question: AnyQuestion): readonly string[] {
   ])
 }
 
-/** How a method is called in a sentence. */
+/** The name of each method inside a sentence. */
 const METHOD_NAMES: Readonly<Record<Method, string>> = {
   'instant-runoff': 'instant runoff',
   stv: 'STV',
@@ -80,7 +80,7 @@ function countingText(question: NumbersQuestion): string {
     : `rank the answers; ${counted}`
 }
 
-/** What an administrator has to know of a draft before it is fixed, besides its texts. */
+/** Returns the notes that an administrator must read before drafting rankings or grades. */
 function notesOn(questions: readonly AnyQuestion[]): readonly string[] {
   return questions.some(isNumbers)
     ? [

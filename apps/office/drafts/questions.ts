@@ -1,5 +1,5 @@
 /**
- * The questions of a draft file. Besides Belenios' own form, people write what they mean:
+ * Reads the questions of a draft file. Besides Belenios' own form, it takes these shorter ones:
  *
  *     { question, answers, min, max, blank }           voters choose some of the answers
  *     { question, answers, method, ... }               voters rank or grade them; `method` is one of `psephos count`, and needs its seats, grades or points
@@ -23,7 +23,7 @@ const COUNTED = z.strictObject({
   tieOrder: z.array(z.string()).optional(),
   blank: z.boolean().default(true),
 })
-/** A question that voters answer with a number for each answer, as people write it. */
+/** The short form of a question in which voters give each answer a number. */
 type CountedQuestion = z.infer<typeof COUNTED>
 
 const LISTS = z.strictObject({
@@ -31,13 +31,13 @@ const LISTS = z.strictObject({
   lists: z.array(z.strictObject({ name: z.string(), candidates: z.array(z.string()).min(1) })).min(2),
 })
 
-/** The most points for an answer if the draft names none. */
+/** Maximum points for an answer, unless the draft sets another maximum. */
 const SCORE_POINTS = 10
 const SEATED: readonly string[] = ['stv', 'scottish-stv']
 /** Methods whose ballots have a grade for each answer. */
 const GRADED: readonly string[] = ['majority-judgment', 'majority-judgment-belenios']
 
-/** Reads the questions of a draft, and finds texts that voters could not tell apart or could not read. */
+/** Reads the questions of a draft. Refuses empty texts, and answers that voters could not tell apart. */
 export function readQuestions(
   json: readonly unknown[],
 ): Result<readonly AnyQuestion[], Refusal<'draft-invalid'>> {
@@ -53,7 +53,7 @@ export function readQuestions(
   return fault === undefined ? questions : refuse('draft-invalid', fault)
 }
 
-/** The question in Belenios' form, or what is wrong with it. */
+/** Converts a question to Belenios' form, or returns a text that says what is wrong. */
 function beleniosForm(question: unknown): object | string | undefined {
   if (typeof question !== 'object' || question === null) return question as undefined
   if ('method' in question) {
@@ -100,8 +100,8 @@ function issueOf({ issues }: z.ZodError): string {
 }
 
 /**
- * Finds questions and answers that voters could not tell apart or could not read. The ledger accepts them,
- * but nobody can change a draft.
+ * Finds empty texts, and answers that voters could not tell apart. The ledger would accept them, and a draft
+ * cannot be corrected.
  */
 function faultOfTexts(questions: readonly AnyQuestion[]): string | undefined {
   for (const [i, { question, answers }] of questions.entries()) {

@@ -28,7 +28,7 @@ export function signDraft(
   return signTransaction(trust.networkId, body, privateKey) as SignedDraft
 }
 
-/** The uuids of all elections of the network. */
+/** Returns the uuids of all elections of the network. */
 export async function knownUuids({ client }: Pick<Connection, 'client'>): Promise<ReadonlySet<string>> {
   return new Set(orFail(await client.elections()).elections.map(({ uuid }) => uuid))
 }
@@ -67,7 +67,9 @@ async function requireUntaken({ client }: Connection, drafts: readonly SignedDra
   }
 }
 
-/** Compares a record with the draft that was sent, because another draft with the same uuid can be first. */
+/**
+ * Fails unless the record has the draft that was sent. Another draft with the same uuid may have come first.
+ */
 function requireOwn(record: ElectionRecord, sent: SignedDraft): void {
   const { draft, administrator } = record
   if (equalBytes(transactionId({ ...sent, draft, administrator }), transactionId(sent))) return

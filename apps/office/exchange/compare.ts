@@ -149,7 +149,7 @@ export function requireOwnTickets(record: ElectionRecord, { file, entries }: Omi
   const { uuid, questions } = record.draft
   const stated = exchangeIn(questions)
   if (stated === undefined) return
-  // The ledger cannot strike off such a ticket if its owner votes on paper.
+  // If the owner of another group's ticket votes on paper, the ledger cannot strike it off.
   const strays = entries.filter(({ credential }) => groupOf(credential, stated.groups) !== stated.group)
   if (strays.length > 0)
     throw new OfficeError(

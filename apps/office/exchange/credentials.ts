@@ -1,6 +1,6 @@
 /**
- * The roll that follows from the exchanges of an election. Anybody can compute it: from the archives of the
- * exchanges, whose last events a quorum certified, and in which every proof is verified again.
+ * Computes the roll that follows from the exchanges of an election. Anybody can do this. It reads the
+ * archives of the exchanges, whose last events a quorum certified, and verifies every proof in them again.
  */
 
 import type { CertifiedExchange } from '../../../client/index.ts'
@@ -36,16 +36,16 @@ export interface ListedExchangeOptions extends ExchangeOptions {
 /** An exchange that was held, and the sizes that anybody can compare: tickets >= ballots >= credentials. */
 export interface HeldExchange extends ExchangeView {
   readonly uuid: string
-  /** Voters on the roll of the exchange. */
+  /** The number of voters on the roll of the exchange. */
   readonly tickets: number
-  /** Of them, those who handed in a credential. */
+  /** How many of these voters handed in a credential. */
   readonly ballots: number
   readonly credentials: number
 }
 
 /** The roll of an election, computed from its exchanges. */
 export interface ExchangedRoll {
-  /** In the order of a roll. */
+  /** The entries, sorted as in a roll. */
   readonly entries: readonly RollEntry[]
   readonly isWeighted: boolean
   readonly exchanges: readonly HeldExchange[]
@@ -79,8 +79,8 @@ export async function exchangedRoll(
       ballots: certified.record.voted,
       credentials: exchanged.length,
     })
-    // A voter of a reserve can hand in a credential that an earlier exchange has made public. It keeps its
-    // owner's weight: with the other one, the result could show the owner's vote.
+    // A voter of a reserve can hand in a credential that an earlier exchange has made public. The credential
+    // keeps its first owner's weight. With the other weight, the result could reveal the owner's vote.
     const { closesAt } = draft
     for (const credential of exchanged) {
       const key = toHex(credential)
@@ -90,13 +90,15 @@ export async function exchangedRoll(
     }
   }
   const credentials = [...claims.values()].map(({ credential, weight }) => ({ credential, weight }))
-  // If there are no credentials at all, no option helps.
+  // With no credentials at all, do not suggest --without-abandoned: it would not help.
   if (credentials.length > 0) requireBallots(held, options, prompter)
   const entries = credentials.sort((a, b) => compareCredentials(a.credential, b.credential))
   return { entries, isWeighted: all.some(({ weight }) => weight !== 1n), exchanges: held }
 }
 
-/** An exchange without ballots keeps all its voters out, like one that was abandoned. */
+/**
+ * Fails if an exchange has tickets but no ballots. Like an abandoned exchange, it keeps all its voters out.
+ */
 function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions, prompter: Prompter): void {
   const texts = held
     .filter(({ tickets, ballots }) => tickets > 0 && ballots === 0)
@@ -114,14 +116,13 @@ function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions,
   for (const text of texts) prompter.warn(text)
 }
 
-/** The Belenios credentials hash of such a roll. */
+/** Returns the Belenios credentials hash of a roll. */
 export function rollHash({ entries, isWeighted }: Pick<ExchangedRoll, 'entries' | 'isWeighted'>): Uint8Array {
   return payloadHash(publicCredentialsJson(entries, isWeighted))
 }
 
 /**
- * For each weight and group, the exchange that has a result: the first one, or its reserve if that was
- * abandoned.
+ * Returns the tallied exchange of each weight and group: the first one, or its reserve if it was abandoned.
  */
 function heldAmong(
   uuid: string,
@@ -157,10 +158,7 @@ function heldAmong(
     })
 }
 
-/**
- * Says how many people and credentials there are at each step. Each number can only be as large as the one
- * before.
- */
+/** Says how many people and credentials there are at each step. No number can exceed the one before. */
 export function sizesText({ exchanges, entries }: ExchangedRoll, eligible?: number): string {
   const sum = (of: 'tickets' | 'ballots'): number => exchanges.reduce((all, one) => all + one[of], 0)
   const steps = [
@@ -172,7 +170,7 @@ export function sizesText({ exchanges, entries }: ExchangedRoll, eligible?: numb
   return steps.join(' >= ')
 }
 
-/** What a command prints of the sizes with `--json`. */
+/** Returns the sizes for the output of `--json`. */
 export function sizesView(
   { exchanges, entries }: ExchangedRoll,
   eligible?: number,

@@ -2,10 +2,10 @@
  * Compares the people of an exchange with those of the election's other exchanges, so that no person has
  * tickets in two groups. An exchange and its reserve are one group.
  *
- * The people of another exchange are known from its register, if that is given, or from the time when this
- * registrar signed its roll. The folder `KEY.people` has a file for each such roll, with an HMAC under the
- * key for each person, and a file with its tickets. Its file `compared` has a line for each set of rolls in
- * which this registrar found no person twice.
+ * The people of another exchange are known from its register, if that is given, or from the notes that this
+ * registrar made when signing its roll. The folder `KEY.people` has a file for each such roll, with an HMAC
+ * under the key for each person, and a file with its tickets. Its file `compared` has a line for each set of
+ * rolls in which this registrar found no person twice.
  *
  * Only an accepted roll makes an exchange known: a roll that is only published can still be replaced.
  */
@@ -59,7 +59,7 @@ export async function otherExchanges(
   return all.filter(({ read }) => read.record.draft.uuid !== draft.uuid)
 }
 
-/** Returns the hash of the accepted roll, or those of the rolls that can still be accepted. */
+/** Returns the hash of the accepted roll, or else the hashes of the rolls that can still be accepted. */
 export function hashesOf({ roll, rolls }: ElectionRecord): readonly Uint8Array[] {
   return (roll === undefined ? rolls : [roll]).map(({ hash }) => hash)
 }
@@ -78,8 +78,8 @@ function isVouched({ roll, rolls }: ElectionRecord, hash: Uint8Array, signer: Si
 }
 
 /**
- * Sets apart the registers that have exactly the tickets of another exchange's roll, and finds their people.
- * One registrar alone can publish a copy of any roll there. Such a copy is left out, and
+ * Separates the registers that have exactly the tickets of another exchange's roll, and finds their people. A
+ * single registrar can publish a copy of any roll in another exchange. Such a copy is ignored, and
  * {@link requireOneGroupEach} warns that its exchange was not compared.
  */
 export function splitRegisters(
@@ -144,7 +144,8 @@ function markOf({ pen }: Signer, { election }: Exchange, voter: Voter): string {
 }
 
 /**
- * Notes who has a ticket of this roll, and the rolls `compared`, unless the folder of the key is read-only.
+ * Saves the ticket holders of this roll, and the names of the `compared` rolls, unless the key's folder is
+ * read-only.
  */
 export async function noteHolders(
   signer: Signer,
@@ -161,7 +162,10 @@ export async function noteHolders(
   await replaceFile(comparedPath(signer.key), [...lines].join('\n'), 0o600)
 }
 
-/** Reads the noted people of these exchanges. A note is not whole if the list has changed for one of them. */
+/**
+ * Reads the saved ticket holders of these exchanges. `isWhole` is false if one of them has changed in the
+ * list.
+ */
 async function notedHolders(
   signer: Signer,
   others: readonly CertifiedExchange[],
@@ -184,20 +188,20 @@ async function notedHolders(
   return noted
 }
 
-/** What a roll's people are compared with. */
+/** The other groups with which a roll's people are compared. */
 export interface OtherGroups {
   readonly others: readonly CertifiedExchange[]
   /** The people in the registers of other exchanges that were given. */
   readonly given: readonly Holders[]
   readonly list: readonly Voter[]
   readonly signer: Signer | undefined
-  /** Only warns of people in two groups. */
+  /** Whether to only warn of people in two groups. */
   readonly despiteExchange: boolean
 }
 
 /**
- * Fails if a person or a ticket is in two groups, and warns of the exchanges whose people are not known.
- * Returns the names of the rolls in which no person is twice.
+ * Fails if a person or a ticket is in two groups, and warns of the exchanges whose people are unknown.
+ * Returns the names of the rolls that were compared without finding a person twice.
  */
 export async function requireOneGroupEach(
   own: Holders,
@@ -233,10 +237,7 @@ export async function requireOneGroupEach(
   return twice === undefined ? compared : []
 }
 
-/**
- * Warns the signer of an election's roll who has not compared the people of all the exchanges that it comes
- * from.
- */
+/** Warns a registrar who signs an election's roll without having compared the people of all its exchanges. */
 export async function warnOfUncomparedGroups(
   client: Client,
   uuid: string,
@@ -279,8 +280,8 @@ function twiceText(all: readonly Holders[]): string | undefined {
 }
 
 /**
- * Names a ticket that is in two groups. The ledger opens it in the first, whichever voter the registrars
- * mean.
+ * Names a ticket that is in two groups. The ledger would open it in the first group, even if the registrars
+ * mean the voter of the other.
  */
 function sharedText(all: readonly Holders[]): string | undefined {
   const first = new Map<string, Holders>()

@@ -7,7 +7,7 @@ import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
 /** The people on a registrar's own list. */
 export type Listed = readonly { readonly weight: bigint }[]
 
-/** Describes each group whose exchange was abandoned, and its reserve too. */
+/** Describes each group whose exchange and reserve were both abandoned. */
 export function abandonedTexts(all: readonly CertifiedExchange[], listed?: Listed): readonly string[] {
   return all.flatMap((first) => {
     if (first.isReserve) return []
@@ -26,7 +26,10 @@ export function abandonedTexts(all: readonly CertifiedExchange[], listed?: Liste
   })
 }
 
-/** Describes the weights on the list, and the groups of other weights, for which no exchange counts. */
+/**
+ * Describes the voters who have no valid exchange: whole weights from the list, and single groups of a
+ * weight.
+ */
 export function uncountedTexts(all: readonly CertifiedExchange[], listed?: Listed): readonly string[] {
   const texts = weightsWithoutExchange(all, listed ?? []).map(
     (weight) =>

@@ -53,8 +53,8 @@ export async function writeExchangedRoll(
 }
 
 /**
- * Finds more tickets than people, in all or of one weight. If there is no such excess, the total weight of
- * the roll is at most that of the list.
+ * Finds an excess of tickets over people, in total or for one weight. Without such an excess, the roll's
+ * total weight is at most the list's.
  */
 function excessOver(
   voters: readonly { readonly weight: bigint }[],

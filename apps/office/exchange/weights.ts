@@ -1,4 +1,4 @@
-/** Finds voters whom no exchange of an election takes, because it has none for their number of votes. */
+/** Finds voters for whose number of votes the election has no exchange. */
 import type { Exchange } from '../../../core/election/any/index.ts'
 
 /**

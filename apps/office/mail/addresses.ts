@@ -1,7 +1,10 @@
-/** E-mail addresses as people write them into lists, and as mail servers name them in returned messages. */
+/** Finds e-mail addresses in the cells of lists, and in messages that mail servers return. */
 import { ADDRESS_LENGTH_MAX } from './limits.ts'
 
-/** A local part and a domain with a dot. Quoted local parts are valid (RFC 5321), but nobody has them. */
+/**
+ * A local part and a domain with a dot. Quoted local parts are valid (RFC 5321), but are not used in
+ * practice.
+ */
 const ADDRESS = /^[^\s@<>()[\]\\,;:"\p{C}]+@(?:[\p{L}\p{M}\p{N}-]+\.)+[\p{L}\p{M}\p{N}-]{2,}$/u
 
 /**
@@ -15,8 +18,7 @@ export function addressIn(cell: string): string | undefined {
 }
 
 /**
- * Returns the same text for two spellings of an address. In theory capitals count before the `@`; in practice
- * they do not.
+ * Returns a key for comparing addresses. It ignores capitals, although in theory they count before the `@`.
  */
 export function addressKey(address: string): string {
   return address.normalize('NFC').toLowerCase()
@@ -26,7 +28,7 @@ export function addressKey(address: string): string {
 export function addressesIn(text: string): ReadonlySet<string> {
   // Returned messages can break long lines with `=` (RFC 2045, 6.7).
   const whole = text.replace(/=\r?\n/g, '')
-  // Splitting takes the same short time for every text; a search for whole addresses would not.
+  // Split into words, which is fast for any text. A search for whole addresses can be very slow.
   const words = whole.split(/[\s<>()[\]\\,;:"']+/).filter((word) => word.includes('@'))
   return new Set(
     words.flatMap((word) => {

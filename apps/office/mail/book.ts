@@ -1,7 +1,7 @@
 /**
- * The book of all e-mails of an election: a file that only grows, with one JSON object a line. An entry is on
- * the disk before the e-mail leaves and after the server has answered. So a desk that is killed leaves at
- * most one e-mail in doubt, and two desks with the same folder send none twice.
+ * The book of all e-mails of an election: an append-only file with one JSON object a line. An entry is
+ * written to the disk before the e-mail leaves, and another after the server has answered. So a killed desk
+ * leaves at most one e-mail in doubt, and two desks with the same folder send none twice.
  */
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
@@ -31,19 +31,19 @@ export type NewEntry = MailEntry extends infer Entry
     : never
   : never
 
-/** The books that were opened, by path, so that each page reads only what is new. */
+/** The open books by path, so that each page reads only the new entries. */
 const books = new Map<string, MailBook>()
 
 export class MailBook {
   readonly #path: string
   #record = new MailRecord()
-  /** The file that was read, and how far. */
+  /** The inode of the file that was read, and the number of bytes read. */
   #file = 0n
   #length = 0
   #isBrokenOff = false
   #turn: Promise<unknown> = Promise.resolve()
 
-  /** The file is made with the first entry. */
+  /** The file is created when the first entry is written. */
   constructor(path: string) {
     this.#path = path
   }
@@ -55,11 +55,11 @@ export class MailBook {
     return book
   }
 
-  /** Reads the book, also what another desk has written meanwhile. */
+  /** Reads the book, including entries that another desk has written meanwhile. */
   read(): Promise<MailRecord> {
     return this.#next(async () => {
       const file = await open(this.#path, 'r').catch(() => undefined)
-      // It is destroyed after the election.
+      // The file is deleted after the election.
       if (file === undefined) [this.#record, this.#length] = [new MailRecord(), 0]
       else await this.#readNew(file).finally(() => file.close())
       return this.#record
@@ -76,7 +76,7 @@ export class MailBook {
       const file = await open(this.#path, 'a+', 0o600).catch(unwritable)
       try {
         await this.#readNew(file)
-        // A line that a power cut has broken off gets an end, and is no entry.
+        // End a line that a power cut has left incomplete. Readers skip it.
         const start = this.#isBrokenOff ? '\n' : ''
         const line = JSON.stringify({ ...entry, at: Date.now() })
         await file.appendFile(`${start}${line}\n`).catch(unwritable)
@@ -89,10 +89,7 @@ export class MailBook {
     })
   }
 
-  /**
-   * Notes that an e-mail is about to leave. Returns false if it does not wait any more, because another pass
-   * was faster.
-   */
+  /** Notes that an e-mail is about to leave. Returns false if another pass has claimed the e-mail first. */
   async claim(mailing: Mailing, voter: string, run: string): Promise<boolean> {
     const record = await this.note({ what: 'sending', mailing, voter, run })
     const state = record.stateOf(mailing, voter)
@@ -108,7 +105,7 @@ export class MailBook {
   async #readNew(file: FileHandle): Promise<void> {
     const { size, ino } = await file.stat({ bigint: true })
     if (size > BOOK_BYTES_MAX) throw new OfficeError('file-too-large', `${this.#path} is too large`)
-    // Somebody has put back a copy.
+    // The file was replaced, for example by a backup.
     if (ino !== this.#file || size < this.#length) [this.#record, this.#length] = [new MailRecord(), 0]
     this.#file = ino
     const bytes = Buffer.alloc(Number(size) - this.#length)
@@ -124,8 +121,8 @@ export class MailBook {
     try {
       json = JSON.parse(line)
     } catch {
-      // The line was broken off before its e-mail left, or before its answer was noted. The entries around it
-      // tell which.
+      // Skip an incomplete line. Its e-mail had not left yet, or its answer was not noted; the other entries
+      // show which.
       return
     }
     const entry = ENTRY.safeParse(json)

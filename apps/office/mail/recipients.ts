@@ -1,5 +1,5 @@
 /**
- * The voters of an election as recipients of e-mails. Their addresses stand in the register, which has no
+ * Reads the voters of an election as recipients of e-mails. Their addresses are in the register, which has no
  * secret, so only e-mails with voting codes need the private credentials.
  */
 import { access } from 'node:fs/promises'
@@ -17,7 +17,7 @@ import type { Person } from '../voters/directory.ts'
 import { addressIn } from './addresses.ts'
 
 export interface Recipient extends Person {
-  /** The public credential in hexadecimal, by which the book of e-mails knows this voter. */
+  /** The public credential in hexadecimal, which identifies the voter in the book of e-mails. */
   readonly voter: string
   /** Where e-mails go; undefined if the list has no valid address. */
   readonly address?: string
@@ -32,7 +32,7 @@ export function registerIn(directory: string): Promise<string> {
   )
 }
 
-/** A page asks every second how far a mailing is. */
+/** Caches the recipients, because a page asks every second how far a mailing is. */
 const last = lastRead<readonly Recipient[]>()
 
 /**
@@ -74,7 +74,7 @@ async function readRegister(path: string): Promise<readonly Recipient[]> {
   )
 }
 
-/** The voter with the address in a cell, if it is valid. */
+/** Returns the voter with the address from a cell, or without an address if the cell has no valid one. */
 function recipientAt({ address: _, ...voter }: Recipient, cell: string): Recipient {
   const address = addressIn(cell)
   return address === undefined ? voter : { ...voter, address }
@@ -100,8 +100,8 @@ export class Codes {
   }
 
   /**
-   * Returns the private credential that belongs to a public one. Public credentials are derived one by one,
-   * and both files usually have the same order, so that each search ends at the next line.
+   * Returns the private credential that belongs to a public one. It derives public credentials only as far as
+   * needed. Both files usually have the same order, so each search ends at the next line.
    */
   async of({ voter }: Pick<Recipient, 'voter'>): Promise<string> {
     while (!this.#found.has(voter) && this.#next < this.#holders.length) {

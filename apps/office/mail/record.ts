@@ -1,7 +1,6 @@
 /**
- * What happened to the e-mails of an election: a record that follows from the entries of its book, one after
- * the other. Nobody knows whether an e-mail was delivered, so the last good state is "handed over" to the
- * office's mail server.
+ * The state of an election's e-mails, computed from the entries of its book in order. The desk cannot know
+ * whether an e-mail was delivered, so the best state is "handed over" to the office's mail server.
  */
 import type { Mailing } from './text.ts'
 
@@ -19,7 +18,7 @@ export type MailEntry = { readonly at: number } & (
     }
   | { readonly what: 'handed' | 'returned'; readonly mailing: Mailing; readonly voter: string }
   | {
-      /** The server does not take it at all, or not now; or the clerk wants to send it (again). */
+      /** The server refuses the e-mail for good or for now, or the clerk wants to send it again. */
       readonly what: 'refused' | 'waiting'
       readonly mailing: Mailing
       readonly voter: string
@@ -32,7 +31,7 @@ export type MailEntry = { readonly at: number } & (
       readonly voters: number
     }
   | {
-      /** The mailing is sent once more, for the time that `round` counts. */
+      /** The mailing is sent once more. `round` counts the repetitions. */
       readonly what: 'anew'
       readonly mailing: Mailing
       readonly round: number
@@ -43,7 +42,7 @@ export type MailEntry = { readonly at: number } & (
 )
 
 /**
- * How the e-mail of one mailing to one voter stands. `sending` without a running pass means: perhaps sent.
+ * The state of one e-mail to one voter. If it is `sending` while no pass runs, the e-mail may have been sent.
  */
 export interface MailState {
   readonly what: 'waiting' | 'sending' | 'handed' | 'refused' | 'returned'
@@ -69,23 +68,23 @@ export class MailRecord {
   readonly #addresses = new Map<string, string>()
   readonly #tries = new Map<string, number>()
 
-  /** The state of a mailing for a voter. */
+  /** Returns the state of a mailing for a voter. */
   stateOf(mailing: Mailing, voter: string): MailState {
     return this.#states.get(mailing)?.get(voter) ?? WAITING
   }
 
-  /** How often the desk has tried to send a mailing to a voter. */
+  /** Returns how often the desk has tried to send a mailing to a voter. */
   triesOf(mailing: Mailing, voter: string): number {
     return this.#tries.get(`${mailing} ${voter}`) ?? 0
   }
 
-  /** How often the mailing was begun anew. */
+  /** Returns how often the mailing was begun anew. */
   roundOf(mailing: Mailing): number {
     return this.#rounds.get(mailing) ?? 0
   }
 
   /**
-   * How many e-mails of a mailing have left or failed, and how many there are. Both are 0 until it begins.
+   * Returns how many e-mails of a mailing have left or failed, and their total. Both are 0 until it begins.
    */
   progressOf(mailing: Mailing): { readonly settled: number; readonly voters: number } {
     const states = [...(this.#states.get(mailing)?.values() ?? [])]
@@ -93,13 +92,13 @@ export class MailRecord {
     return { settled, voters: this.#begun.get(mailing) ?? 0 }
   }
 
-  /** Whether the mailing was sent, and nobody waits or has perhaps got it. */
+  /** Whether the mailing was sent, and none of its e-mails is waiting or in doubt. */
   isDone(mailing: Mailing): boolean {
     const { settled, voters } = this.progressOf(mailing)
     return voters > 0 && settled >= voters && settled === this.#states.get(mailing)?.size
   }
 
-  /** The voters to whom e-mails do not get through, by their public credentials. */
+  /** The voters whose last e-mail failed, by their public credentials. */
   get failures(): ReadonlyMap<string, Failure> {
     return this.#failures
   }
@@ -142,7 +141,7 @@ export class MailRecord {
 
   #setState({ mailing, voter, ...entry }: Extract<MailEntry, { mailing: Mailing; voter: string }>): void {
     const { at: _, ...state } = entry
-    // The first pass that notes an e-mail sends it. A second desk sees that it was later.
+    // The first pass that claims an e-mail sends it. The claim of a second desk is ignored.
     if (state.what === 'sending' && this.stateOf(mailing, voter).what !== 'waiting') return
     if (state.what === 'sending') this.#tries.set(`${mailing} ${voter}`, this.triesOf(mailing, voter) + 1)
     const states = this.#states.get(mailing) ?? new Map<string, MailState>()

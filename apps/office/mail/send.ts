@@ -15,27 +15,26 @@ import type { Mailing, MailText } from './text.ts'
 export interface MailingJob {
   readonly mailing: Mailing
   readonly book: MailBook
-  /** Whom to write to. Those whose e-mail does not wait are left out ({@link waitingAmong}). */
+  /** The recipients. Only those whose e-mail is waiting get one ({@link waitingAmong}). */
   readonly recipients: readonly Recipient[]
-  /** Whether this is only an e-mail to single voters again, and not the mailing. */
+  /** Whether this only resends the e-mail to single voters, instead of running the mailing. */
   readonly isSingle?: boolean
-  /** Writes the e-mail to one of them. */
+  /** Writes the e-mail to one recipient. */
   readonly mailTo: (recipient: Recipient) => Promise<MailText>
   readonly server: MailServer
   readonly password: string
 }
 
-/** Ends a pass early. */
+/** The signals that end a pass early. */
 export interface Ends {
-  /** After the e-mail in flight. */
+  /** Ends the pass after the e-mail in flight. */
   readonly pause: AbortSignal
-  /** Within seconds, because the program stops. */
+  /** Ends the pass within seconds, because the program stops. */
   readonly stop: AbortSignal
 }
 
 /**
- * Returns the voters who still get the mailing. Nobody is written to without an address, or at one to which
- * e-mails do not get through.
+ * Returns the voters who are still to get the mailing, except those without an address or with a failing one.
  */
 export function waitingAmong(
   recipients: readonly Recipient[],
@@ -50,7 +49,10 @@ export function waitingAmong(
   )
 }
 
-/** Sends what waits. Fails if the server is in trouble; then nothing is lost, and a next call goes on. */
+/**
+ * Sends the waiting e-mails. Fails if the server is in trouble; nothing is lost then, and the next call goes
+ * on.
+ */
 export async function sendMailing(job: MailingJob, { pause, stop }: Ends): Promise<void> {
   const { mailing, book, recipients, server, password } = job
   const record = await book.read()
@@ -71,7 +73,7 @@ export async function sendMailing(job: MailingJob, { pause, stop }: Ends): Promi
   }
 }
 
-/** One pass over the voters who wait. */
+/** One pass over the voters whose e-mails are waiting. */
 class Pass {
   readonly #job: MailingJob
   readonly #signal: AbortSignal
@@ -116,7 +118,7 @@ class Pass {
       throw error
     })
     if (outcome.what === 'handed') await book.note({ what: 'handed', mailing, voter })
-    // An e-mail that is perhaps sent keeps the state "sending", until the clerk decides.
+    // An e-mail that may have been sent keeps the state "sending" until the clerk decides.
     else if (outcome.what !== 'unknown')
       await book.note({
         what: outcome.what === 'refused' ? 'refused' : 'waiting',
@@ -128,7 +130,10 @@ class Pass {
     return outcome.what
   }
 
-  /** Ends the pass if the trouble is the server's, and not that of single addresses. */
+  /**
+   * Counts failures in a row, and ends the pass if they show a problem of the server, not of single
+   * addresses.
+   */
   #count(outcome: Outcome): void {
     const { host } = this.#job.server
     const isRefused = outcome.what === 'refused' || outcome.what === 'later'

@@ -1,7 +1,4 @@
-/**
- * The office's own mail server: its settings, a connection to it, and what its answers mean for one e-mail
- * (RFC 5321).
- */
+/** Connects to the office's mail server, sends e-mails, and interprets the server's answers (RFC 5321). */
 import { isIP } from 'node:net'
 import { Readable } from 'node:stream'
 import MailComposer from 'nodemailer/lib/mail-composer'
@@ -10,26 +7,25 @@ import { OfficeError } from '../error.ts'
 import { ANSWER_TIMEOUT_MS, CONNECT_TIMEOUT_MS, REASON_LENGTH_MAX, STOP_TIMEOUT_MS } from './limits.ts'
 import type { MailText } from './text.ts'
 
-/** How to reach the server, and what stands in each e-mail. The password is no part of it. */
+/** The settings of the mail server and of the sender, without the password. */
 export interface MailServer {
   readonly host: string
   readonly port: number
-  /** From the beginning (`tls`), after the greeting (`starttls`), or never. */
+  /** When encryption begins: at once (`tls`), after the greeting (`starttls`), or never. */
   readonly encryption: 'starttls' | 'tls' | 'none'
   /** Empty if the server asks for no password. */
   readonly user: string
   /** The sender's address and name. */
   readonly from: string
   readonly name: string
-  /** Where answers go; empty for the sender's address. */
+  /** The address for replies; empty for the sender's address. */
   readonly replyTo: string
-  /** E-mails a minute. */
+  /** The number of e-mails a minute. */
   readonly pace: number
 }
 
 /**
- * What became of an e-mail. The server has certainly not taken one that is `lost`, but perhaps one that is
- * `unknown`.
+ * The outcome of sending an e-mail. If it is `lost`, the server has not taken it; if `unknown`, it may have.
  */
 export type Outcome =
   | { readonly what: 'handed' }
@@ -38,15 +34,12 @@ export type Outcome =
 
 type SMTPError = SMTPConnection.SMTPError
 
-/** Whether a server runs on this machine, so that nobody can listen on the way to it. */
+/** Whether a server runs on this machine, so that the connection cannot be tapped. */
 export function isThisMachine(host: string): boolean {
   return host.toLowerCase() === 'localhost' || (isIP(host) === 4 && host.startsWith('127.')) || host === '::1'
 }
 
-/**
- * Returns how to connect. Only a server on this machine may be without the encryption that the clerk has
- * chosen.
- */
+/** Returns the options for connecting. STARTTLS is skipped only for a server on this machine. */
 export function connectionOptions({ host, port, encryption }: MailServer): SMTPConnection.Options {
   const isOptional = encryption === 'starttls' && isThisMachine(host)
   return {
@@ -69,7 +62,8 @@ export class MailConnection {
   private constructor(server: MailServer) {
     this.#server = server
     this.#smtp = new SMTPConnection(connectionOptions(server))
-    // Errors reach the call that waits for an answer. Without a listener, others would end the process.
+    // A call that waits for an answer gets the errors. Errors at other times would end the process without
+    // this listener.
     this.#smtp.on('error', () => {})
   }
 
@@ -111,8 +105,8 @@ export class MailConnection {
   }
 
   /**
-   * Sends an e-mail to one address. Fails if the server refuses the sender, so that all other e-mails would
-   * fail, too.
+   * Sends an e-mail to one address. Fails if the server refuses the sender, because all e-mails would then
+   * fail.
    */
   async send(to: string, { subject, text }: MailText, signal?: AbortSignal): Promise<Outcome> {
     const { from, name, replyTo } = this.#server
@@ -122,7 +116,7 @@ export class MailConnection {
       subject,
       text,
       ...(replyTo !== '' && { replyTo: { name: '', address: replyTo } }),
-      // Absence notes should not answer (RFC 3834).
+      // Ask for no out-of-office replies (RFC 3834).
       headers: { 'Auto-Submitted': 'auto-generated' },
       disableFileAccess: true,
       disableUrlAccess: true,
@@ -156,7 +150,7 @@ export class MailConnection {
     return { what: responseCode >= 400 && responseCode < 500 ? 'later' : 'refused', reason }
   }
 
-  /** Says goodbye. */
+  /** Ends the connection with QUIT. */
   close(): void {
     if (this.#smtp.destroyed) return
     this.#smtp.quit()
@@ -177,7 +171,7 @@ export class MailConnection {
   }
 }
 
-/** The server's words, in one line. */
+/** Returns the server's response in one line. */
 function reasonOf({ response, message }: SMTPError): string {
   return (response || message).replace(/[\s\p{C}]+/gu, ' ').slice(0, REASON_LENGTH_MAX)
 }
@@ -192,7 +186,7 @@ function senderError({ host, from }: MailServer, error: SMTPError): OfficeError 
     : new OfficeError('mail-sender-refused', `${host} takes no e-mails from ${from}: ${reason}`, error)
 }
 
-/** Errors of certificates, as Node.js names them. */
+/** Matches the codes that Node.js gives to errors of certificates. */
 const CERTIFICATE = /CERT|SELF_SIGNED|UNABLE_TO_(?:GET|VERIFY)/
 
 function connectionError({ host, port }: MailServer, error: SMTPError): OfficeError {

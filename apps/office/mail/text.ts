@@ -1,13 +1,13 @@
 /**
- * What e-mails to voters say: plain text with a few fields in braces. A field's value is never read again, so
- * a voter called "{code}" gets no code.
+ * The texts of e-mails to voters: plain text with a few fields in braces. Fields are filled in once, so a
+ * voter called "{code}" gets no code.
  */
 import { cleanName } from '../voters/names.ts'
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './limits.ts'
 
 /**
- * What can be sent to the voters: a notice before the vote, the voting codes themselves, a reminder to
- * everybody, and one to those who have not voted.
+ * The kinds of mailing: a notice before the vote, the voting codes, a reminder to everybody, and a reminder
+ * to those who have not voted.
  */
 export const MAILINGS = ['notice', 'codes', 'reminder', 'absent'] as const
 export type Mailing = (typeof MAILINGS)[number]
@@ -29,27 +29,27 @@ export interface MailFields {
   readonly link?: string
 }
 
-/** What is wrong with a text that a clerk has written. */
+/** A fault in a text that a clerk has written. */
 export type TextFault = 'missing' | 'long' | 'code-missing' | 'code-outside' | 'unknown-field'
 
 const FIELD = /\{(voter|code|link)\}/g
 
 /**
- * Prepares another party's words for the text of an e-mail. A field in them would be filled in, so the name
- * of an election could put each voter's code into a web address.
+ * Disables the fields in another party's text. Otherwise they would be filled in, and the name of an election
+ * could put each voter's code into a web address.
  */
 export function withoutFields(words: string): string {
   return words.replace(FIELD, '($1)')
 }
 
-/** Makes the name of an election fit for a sentence: it adds no fields and no paragraphs. */
+/** Prepares an election's name for use in a sentence, so that it adds no fields and no paragraphs. */
 export function quotedName(name: string): string {
   return withoutFields(name.replace(/[\s\p{Cc}]+/gu, ' ').trim())
 }
 
 /**
- * Checks a text by its parts. `quoted`, such as the name of the election, may have other words in braces.
- * The fields that get filled in count wherever they stand.
+ * Checks the subject and the text of an e-mail. Unknown words in braces are allowed inside `quoted`, such as
+ * the election's name. Real fields count wherever they are.
  */
 export function faultsOf(
   mailing: Mailing,
@@ -64,7 +64,7 @@ function faultOfSubject(subject: string, quoted: string): TextFault | undefined 
   if (subject.trim() === '') return 'missing'
   if (subject.length > SUBJECT_LENGTH_MAX) return 'long'
   const fields = fieldsOf(subject, quoted)
-  // Telephones show subjects while they are locked.
+  // A subject must not have the code, because locked telephones show subjects.
   if (fields.some((field) => field === 'code' || field === 'link')) return 'code-outside'
   return fields.every((field) => field === 'voter') ? undefined : 'unknown-field'
 }

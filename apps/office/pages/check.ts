@@ -1,6 +1,6 @@
 /**
- * Compares the pages that web servers send with those of this release. The settings of a site may differ, and
- * the headers that follow from them.
+ * Compares the pages that web servers send with the pages of this release. A site's settings may differ, and
+ * so may the headers that depend on them.
  */
 
 import { parsePageAddress } from '../../../client/index.ts'
@@ -14,14 +14,14 @@ import { type Answer, fetchPageFile } from './fetch.ts'
 import { headerFaults } from './headers.ts'
 import { MANIFEST_FILE, ownRelease, releasedFiles, releaseIn } from './release.ts'
 
-/** What a server's pages are like. */
+/** The result of checking one server's pages. */
 export interface ServerReport {
   readonly address: string
-  /** Why there is no answer. Then nothing else is known. */
+  /** Why the server gave no answer. If set, nothing else is known. */
   readonly unreachable?: string
   /** The release that the server names. */
   readonly release?: string
-  /** The settings, which are not compared with anything. */
+  /** The site's settings. They are not compared with the release. */
   readonly site?: Site
   readonly differences: readonly Difference[]
 }
@@ -48,10 +48,7 @@ export async function checkServer(
   }
 }
 
-/**
- * Follows redirects from the address to the pages. A server that sends visitors to another site differs from
- * one that has the pages.
- */
+/** Follows redirects from the address to the pages. Each redirect to another site counts as a difference. */
 async function findPages(
   address: string,
   signal: AbortSignal,
@@ -117,7 +114,7 @@ function settingsFaults(site: Site, genesis: Uint8Array): readonly Difference[] 
   return [{ what: 'settings', files: [SITE_FILE, GENESIS_FILE], text }]
 }
 
-/** Fetches and compares the files, some at once. */
+/** Fetches and compares the files, several at a time. */
 async function compareFiles(
   files: readonly SiteFile[],
   base: URL,
@@ -130,13 +127,13 @@ async function compareFiles(
   const either = AbortSignal.any([signal, stop.signal])
   const work = async (): Promise<void> => {
     for (const file of waiting) {
-      // People open the folder, not the file.
+      // Ask for the folder instead of index.html, as a visitor would.
       const url = new URL(file.name === 'index.html' ? './' : file.name, base)
       faults.push(compareFile(file, await fetchPageFile(url, file.content.length, either)))
       onFile(faults.length, files.length)
     }
   }
-  // If the server stops answering, the other files do not wait for it, too.
+  // If the server stops answering, abort the other requests, too.
   await Promise.all(Array.from({ length: PAGE_FILES_AT_ONCE }, work)).finally(() => stop.abort())
   return faults.sort((a, b) => (a.name < b.name ? -1 : 1))
 }
@@ -148,8 +145,8 @@ function compareFile({ name, content, headers }: SiteFile, answer: Answer): File
 }
 
 /**
- * Returns how the settings of several servers contradict each other. The id of a network is the hash of its
- * genesis file, so that file is the same, too.
+ * Says if several servers belong to different networks. A network's id is the hash of its genesis file, so
+ * equal ids mean equal files.
  */
 export function contradictions(reports: readonly ServerReport[]): readonly string[] {
   const known = reports.flatMap(({ address, site }) => (site === undefined ? [] : [{ address, site }]))

@@ -1,4 +1,4 @@
-/** What can differ between a server's pages and a release, and what each difference means for people. */
+/** Describes the differences between a server's pages and a release, and their consequences for visitors. */
 import { listText } from '../../../core/base/index.ts'
 import { count } from '../text.ts'
 import type { HeaderFault } from './headers.ts'
@@ -12,14 +12,14 @@ export interface Difference {
   readonly header?: HeaderFault
 }
 
-/** What is wrong with one file. */
+/** The faults of one file. */
 export interface FileFault {
   readonly name: string
   readonly is: 'missing' | 'other' | 'same'
   readonly headers: readonly HeaderFault[]
 }
 
-/** What a missing or weaker header means. */
+/** The consequence of each missing or weaker header. */
 const MEANINGS: Readonly<Record<string, string>> = {
   'content-security-policy': 'a mistake or an attack could bring foreign code into the page',
   'cross-origin-opener-policy': 'a site that opens the page keeps a hold on its window',

@@ -11,7 +11,7 @@ import type { Prompter } from '../prompter.ts'
 import { MANIFEST_FILE, releasedFiles } from './release.ts'
 import { MARK, serverFiles } from './server-files.ts'
 
-/** What is known of the site. Each option replaces what the home says. */
+/** The options that describe the site. Each one replaces the home's setting. */
 export interface ExportOptions {
   /** A home whose setting `pages` names the nodes and the office. */
   readonly home?: string
@@ -23,15 +23,15 @@ export interface ExportOptions {
   readonly office?: string
   readonly telephone?: string
   readonly email?: string
-  /** Web addresses of enrolment desks. */
+  /** Web addresses of enrolment servers. */
   readonly enrolment?: readonly string[]
 }
 
-/** What an export did, or would do. */
+/** The changes that an export made, or would make. */
 export interface Exported {
   readonly done: boolean
   readonly site: Site
-  /** Names of files that were missing, that had another content, and that already had this one. */
+  /** The names of the files that are new, replaced, and unchanged. */
   readonly created: readonly string[]
   readonly replaced: readonly string[]
   readonly unchanged: readonly string[]
@@ -145,14 +145,14 @@ function officeOf(
   const name = office ?? own?.name
   if (name === undefined && (telephone ?? email) !== undefined)
     throw usageError('name the office that voters reach there: --office NAME')
-  // Another office has another telephone number.
+  // If the options name another office, do not take the telephone number and e-mail address from the home.
   const rest = office === undefined || office === own?.name ? own : undefined
   return name === undefined
     ? undefined
     : { name, telephone: telephone ?? rest?.telephone, email: email ?? rest?.email }
 }
 
-/** The options that give a setting. */
+/** The option for each setting. */
 const OPTIONS: Readonly<Record<string, string>> = {
   address: '--address',
   hosts: '--host',

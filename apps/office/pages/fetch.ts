@@ -3,7 +3,7 @@ import { concatAll } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
 import { PAGE_FILE_TIMEOUT_MS } from '../limits.ts'
 
-/** What a server sent. */
+/** A server's answer. */
 export interface Answer {
   readonly status: number
   readonly headers: Headers
@@ -11,11 +11,11 @@ export interface Answer {
   readonly url: URL
   /** The address on another site to which the server sends visitors. */
   readonly elsewhere?: URL
-  /** Undefined if it is longer than the limit. */
+  /** The body; undefined if it is longer than the limit. */
   readonly content?: Uint8Array
 }
 
-/** Redirects after which a browser also gives up, or nearly. */
+/** Maximum redirects within a site. Browsers give up at a similar number. */
 const REDIRECTS_MAX = 10
 
 /** Fetches one file. Fails with `site-unreachable` if there is no answer in time. */
@@ -51,7 +51,7 @@ async function contentOf(response: Response, bytesMax: number): Promise<Pick<Ans
   return { content: concatAll(pieces) }
 }
 
-/** What an error's text shows, and what it means. The first match counts. */
+/** Patterns in an error's text, and their meanings. The first match counts. */
 const REASONS: readonly (readonly [shown: RegExp, meaning: string])[] = [
   [/ENOTFOUND|EAI_AGAIN/, 'no host has this name; check the spelling, and the connection to the internet'],
   [/ECONNREFUSED/, 'no web server runs there'],

@@ -27,11 +27,11 @@ const STRICTER: readonly string[] = ['upgrade-insecure-requests', 'block-all-mix
 const SCRIPT = /^(?:text|application)\/(?:x-)?javascript$/
 
 const COMPARISONS: Readonly<Record<string, Comparison>> = {
-  // Several policies hold together, so one that is right suffices.
+  // Browsers enforce all policies together, so one correct policy is enough.
   'content-security-policy': (expected, found) =>
     found.split(',').some((policy) => directivesOf(policy) === directivesOf(expected)),
   'permissions-policy': (expected, found) => {
-    // If a name comes twice, the last one holds.
+    // If a name appears twice, its last value counts.
     const values = new Map(listOf(found).map((item) => [item.split('=')[0], item]))
     return listOf(expected).every((item) => values.get(item.split('=')[0]) === item)
   },
@@ -66,7 +66,7 @@ export function headerFaults(
   return [...faults, ...unwanted]
 }
 
-/** A policy with its directives and their values in order. */
+/** Normalises a policy by sorting its directives and their values. */
 function directivesOf(policy: string): string {
   return policy
     .split(';')
@@ -83,7 +83,7 @@ function listOf(value: string): readonly string[] {
   return value.split(',').map((item) => item.replace(/\s/g, '').toLowerCase())
 }
 
-/** The seconds of `max-age`; -1 without it. */
+/** Returns the seconds of `max-age`; -1 if it is missing. */
 function maxAgeOf(value: string): number {
   return Number(/\bmax-age\s*=\s*"?(\d+)/i.exec(value)?.[1] ?? -1)
 }

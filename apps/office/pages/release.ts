@@ -1,6 +1,5 @@
 /**
- * The pages of this release, as the build made them, and the manifest that names the release
- * (`scripts/build/pages.ts`).
+ * Reads the built pages of this release, and the manifest that names the release (`scripts/build/pages.ts`).
  */
 import { fromJson, reasonOf } from '../../../core/base/index.ts'
 import { type SiteFile, type SiteOptions, siteFiles } from '../../../node/web/index.ts'

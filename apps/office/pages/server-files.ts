@@ -1,16 +1,15 @@
 /**
- * The headers of an exported site, written for the web servers that many institutions have: a `.htaccess` for
- * Apache, a `_headers` file as Netlify and Cloudflare Pages read it, and lines for the configuration of
- * nginx.
+ * Writes the headers of an exported site for common web servers: a `.htaccess` for Apache, a `_headers` file
+ * for Netlify and Cloudflare Pages, and lines for the configuration of nginx.
  */
 import type { SiteFile } from '../../../node/web/index.ts'
 
-/** Begins each of these files, so that a later export knows which it may replace. */
+/** The first line of each generated file. A later export replaces only files that have it. */
 export const MARK = '# Written by psephos pages export.'
 
 /** Names of headers that differ between files, or that servers add by themselves. */
 const OF_FILES: readonly string[] = ['content-type', 'cache-control']
-/** The names of files that never change, because a hash of the content is in the name. */
+/** Matches the names of files that never change, because the name has a hash of the content. */
 const HASHED = '-[A-Z0-9]{8}\\.\\w+$'
 const COMPRESSED = 'text/css text/javascript application/javascript application/json image/svg+xml'
 
@@ -45,7 +44,10 @@ AddCharset utf-8 .html .js .css .json .svg
 `
 }
 
-/** Each file has one rule of its own for caching, because hosts join the values of several rules. */
+/**
+ * Writes `_headers`. Each file gets exactly one rule for caching, because hosts join the values of several
+ * rules.
+ */
 function headersFile(all: readonly SiteFile[], common: HeaderList, path: string): string {
   const places = all.flatMap(({ name, headers }) => {
     const caching = `  cache-control: ${headers['cache-control']}`
@@ -59,7 +61,10 @@ ${places.join('\n')}
 `
 }
 
-/** A location with headers of its own does not take over the outer ones, so all are repeated. */
+/**
+ * Writes `nginx.conf`. A location with its own headers does not inherit the outer ones, so it repeats them
+ * all.
+ */
 function nginx(common: HeaderList, long: string, short: string): string {
   const lines = (caching: string, indent = ''): string =>
     [...common, ['cache-control', caching] as const]

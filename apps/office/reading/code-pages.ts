@@ -1,9 +1,8 @@
 /**
- * The code pages of text that is not Unicode, with the alphabets of the languages that they were made for. A
- * page whose letters fit none of its languages is not the page of a text.
+ * The code pages of text that is not Unicode, with the alphabets of their languages. If a text decoded with a
+ * page fits none of the page's languages, that page is wrong.
  */
 
-/** A code page. */
 export interface CodePage {
   /** The name that `--encoding` takes, and `TextDecoder` if `high` is not set. */
   readonly name: string
@@ -11,16 +10,19 @@ export interface CodePage {
   readonly high?: string
   /** The letters beyond a to z of each language, in lower case. */
   readonly alphabets: readonly string[]
-  /** Matches what these languages do not write, but a wrong reading of another page has. */
+  /** Matches letter sequences that these languages never have, but that decoding with a wrong page gives. */
   readonly misfit?: RegExp
-  /** Whether few files are in it, so that another page wins if both fit. */
+  /** Whether the page is rarely used, so that another page wins if both fit. */
   readonly isRare?: boolean
 }
 
-/** õ stands before e in Portuguese, ñ before a vowel in Spanish, and ï beside one in French. */
+/**
+ * Matches misplaced letters: õ needs an e after it (Portuguese), ñ a vowel after it (Spanish), and ï a vowel
+ * beside it (French).
+ */
 const NOT_WESTERN = /õ(?!e)|ñ(?![aeiouáéíóú])|(?<![aeiou])ï(?![aeiou])/i
 /**
- * ń does not stand before a vowel in Polish, nor ă before o or e in Romanian, nor ő and ů beside another
+ * Matches misplaced letters: ń before a vowel (Polish), ă before o or e (Romanian), and ő or ů beside a
  * vowel.
  */
 const NOT_CENTRAL = /ń[aeiouyó]|ă[oe]|[őů][aeiou]|[aeiou][őů]/i
@@ -87,8 +89,8 @@ export const SINGLE_BYTE_PAGES: readonly CodePage[] = [
 ]
 
 /**
- * Pages with two bytes for most characters. `usual` matches the pairs of bytes (as one character each,
- * written in Latin-1) that encode the characters that names and addresses consist of.
+ * Pages with two bytes for most characters. `usual` matches the byte pairs, read as Latin-1, of the
+ * characters that are common in names and addresses.
  */
 export const DOUBLE_BYTE_PAGES: readonly { readonly name: string; readonly usual: RegExp }[] = [
   // Kana, signs, Cyrillic, and the kanji of the first level of JIS X 0208; half-width katakana are single
@@ -105,7 +107,7 @@ export const DOUBLE_BYTE_PAGES: readonly { readonly name: string; readonly usual
   { name: 'euc-kr', usual: /[\xa1-\xa3\xac\xb0-\xc8][\xa1-\xfe]/g },
 ]
 
-/** Names of encodings that `--encoding` also takes, as people and programs write them. */
+/** Other common names of encodings, which `--encoding` also takes. */
 export const ALIASES: Readonly<Record<string, string>> = {
   utf8: 'utf-8',
   unicode: 'utf-16le',

@@ -1,6 +1,7 @@
 /**
  * Reads CSV (RFC 4180) and its relatives: separated by commas, semicolons, tabs or bars, with any line end,
- * and with the line `sep=;` of some programs. The separator is the one that makes a heading, or else columns.
+ * and with the line `sep=;` of some programs. It picks the separator that gives a heading row, or else the
+ * one that gives columns.
  */
 import { ok, plainCell, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { CELL_LENGTH_MAX, COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
@@ -11,7 +12,7 @@ import type { Row } from './table.ts'
 const SEPARATORS = ['\t', ';', ',', '|'] as const
 type Separator = (typeof SEPARATORS)[number]
 
-/** Lines that show what separates the columns. */
+/** Maximum lines that are read to find the separator. */
 const SAMPLE_LINES = 60
 
 /** Reads the rows that have a cell with text. An error names the line. */
@@ -30,7 +31,7 @@ function separatorOf(text: string): Separator | undefined {
     const rows = split(text, separator, SAMPLE_LINES)
     return rows.ok ? [{ separator, rows: rows.value }] : []
   })
-  // If nothing can be read, the error is that of a separator.
+  // If no separator works, take the first one, so that reading reports its error.
   if (readings.length === 0) return present[0]
   // The first heading decides, because a name further down can look like a heading with another separator.
   const [headed] = readings
@@ -46,7 +47,7 @@ function separatorOf(text: string): Separator | undefined {
     ({ separator, rows }) => start.endsWith(separator) && rows.every(({ cells }) => cells.length === 1),
   )
   if (atEnd !== undefined) return atEnd.separator
-  // A heading of one cell, or none. Names have commas, but no tabs or semicolons.
+  // The heading has one cell or is missing. Names can contain commas, but no tabs or semicolons.
   const columns = readings.filter(({ separator, rows }) => {
     const wide = rows.filter(({ cells }) => cells.length > 1)
     return wide.length > 0 && !(separator === ',' && wide.every(isNameWithComma))
@@ -78,7 +79,8 @@ function split(
   let startedOn = 1
   let at = 0
   const isSample = linesMax === SAMPLE_LINES
-  // A fault below a heading must not make the reader choose another separator, with which it sees no fault.
+  // Ignore a fault below a heading in the sample. Otherwise the reader would choose a separator that hides
+  // the fault.
   const fail = (detail: string): ReturnType<typeof split> =>
     isSample && rows.some(isWideHeading) ? ok(rows) : refuse('csv-malformed', detail)
   const quoted = new QuotedLines(separator)
@@ -92,7 +94,7 @@ function split(
       if (end === -1) return fail(`line ${line}: a quotation mark opens a cell and is never closed`)
       cell = text.slice(at + 1, end).replaceAll('""', '"')
       at = end + 1
-      // Names such as "Mimi" Rot have quotation marks of their own.
+      // Text can follow the closing mark, as in the name "Mimi" Rot.
       const rest = endOfCell(text, at, separator)
       const hasRest = text.slice(at, rest).trim() !== ''
       if (cell.length <= CELL_LENGTH_MAX) line += quoted.addCell(cell, line, hasRest)
@@ -113,7 +115,7 @@ function split(
     }
     if (cells.length > 1 || cells[0] !== '') quoted.addRow(cells.length)
     while (cells.at(-1) === '') cells.pop()
-    // A copy is as small as possible; arrays that grow reserve more than short rows need.
+    // Copy the row, because an array that has grown reserves more memory than a short row needs.
     if (cells.length > 0) rows.push({ number: startedOn, cells: cells.slice() })
     if (rows.length > ROWS_MAX) return refuse('csv-malformed', `there are more than ${ROWS_MAX} lines`)
     cells = []

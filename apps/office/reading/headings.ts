@@ -1,8 +1,9 @@
-/** The words that head the columns of people's lists, in the languages of the world's spreadsheets. */
+/** The usual headings of the columns in lists of people, in many languages. */
 import { normalised } from '../../../core/base/index.ts'
 
 /**
- * What a column has. `first` and `last` are the halves of a name; `person` has names if no other column does.
+ * The content of a column. `first` and `last` are parts of a name. `person` has the names if no other column
+ * does.
  */
 export type ColumnKind = 'name' | 'person' | 'first' | 'last' | 'id' | 'email' | 'weight'
 
@@ -58,14 +59,14 @@ export function headingKey(heading: string): string {
     .replace(/[^\p{L}\p{M}\p{N}№°/_]/gu, '')
 }
 
-/** Says what a column has by its heading; undefined if the word is unknown. */
+/** Returns the kind of a column by its heading; undefined if the heading is unknown. */
 export function kindOf(heading: string): ColumnKind | undefined {
   return KINDS.get(headingKey(heading))
 }
 
 /**
- * Whether a row is a heading: it has the heading of a name, an id or an e-mail address, and no cell that only
- * data have.
+ * Whether a row is a heading: it has a heading for names, ids or e-mail addresses, and no cell that looks
+ * like data.
  */
 export function isHeading(cells: readonly string[]): boolean {
   const kinds = cells.map(kindOf)

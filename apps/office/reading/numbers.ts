@@ -2,23 +2,23 @@
 
 const DAY_MS = 86_400_000
 /**
- * Day 0 of each calendar. The one of 1900 counts a 29 February that did not exist, so that it only holds from
- * 1 March 1900 on.
+ * Day 0 of each calendar. The 1900 calendar counts a 29 February that did not exist, so its value is right
+ * only from 1 March 1900 on.
  */
 const DAY_ZERO_1900 = Date.UTC(1899, 11, 30)
 const DAY_ZERO_1904 = Date.UTC(1904, 0, 1)
 
-/** The longest format that Excel accepts. It is read again for each cell. */
+/** Maximum length of a number format, as in Excel. The format is parsed again for each cell. */
 const FORMAT_LENGTH_MAX = 255
 
 /**
- * Writes a number as a cell shows it: dates and times by their format, leading zeros of numbers such as
- * postal codes, and otherwise the number itself with at most 15 digits, as programs store it.
+ * Writes a number as its cell shows it. Dates and times follow their format, and numbers such as postal codes
+ * keep their leading zeros. Other numbers get at most 15 digits, as programs store them.
  */
 export function numberText(value: string, format: string, is1904: boolean): string {
   const number = Number(value)
   if (!Number.isFinite(number)) return value
-  // Colours, conditions and literal texts have letters that are no date.
+  // Remove colours, conditions and literal texts, because their letters could be mistaken for a date format.
   const code = format
     .slice(0, FORMAT_LENGTH_MAX)
     .replace(/\[(?!h|m|s)[^[\]]*\]|"[^"]*"|\\./gi, '')

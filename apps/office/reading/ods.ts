@@ -14,7 +14,7 @@ export function readOds(content: Uint8Array): readonly Sheet[] {
   let cells: { readonly text: string; readonly times: number }[] = []
   let cell: Attributes | undefined
   let paragraphs: string[] = []
-  /** How deep the parser is inside notes and drawings, whose texts are not the cell's. */
+  /** How deep the parser is inside notes and drawings, whose texts do not belong to the cell. */
   let aside = 0
   readXml(content, {
     open: (tag, attributes) => {
@@ -73,11 +73,14 @@ export function readOds(content: Uint8Array): readonly Sheet[] {
   }
 }
 
-/** Dates and numbers have a value beside the text that the program shows, which may be shortened to ###. */
+/**
+ * Returns a cell's text. Dates and numbers use the stored value, because the shown text may be shortened to
+ * ###.
+ */
 function cellText(cell: Attributes, shown: string): string {
   const type = cell['office:value-type']
   if (type === 'date') return (cell['office:date-value'] ?? shown).replace(/T00:00:00$/, '').replace('T', ' ')
-  // Numbers with leading zeros keep them.
+  // For a number with leading zeros, keep the shown text.
   if (type === 'float' && !/^0\d/.test(shown)) return cell['office:value'] ?? shown
   return shown
 }

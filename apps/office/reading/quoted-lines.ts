@@ -1,7 +1,7 @@
 /**
- * Finds rows that quotation marks have swallowed. A cell can have several lines, as an address has. But if
- * one person's text opens a quotation mark and a later text closes it, the rows between them become such a
- * cell.
+ * Finds rows that a stray quotation mark has merged into one cell. A cell can have several lines, as an
+ * address does. But if one person's text opens a quotation mark and a later text closes it, all rows between
+ * them become one cell.
  */
 
 /** Collects the cells in quotation marks and the widths of the rows of a text. */
@@ -9,7 +9,10 @@ export class QuotedLines {
   readonly #separator: string | undefined
   /** The number of rows by their width. */
   readonly #widths = new Map<number, number>()
-  /** The first cell that has a whole line of a width. A mark that does not end its cell fits every width. */
+  /**
+   * For each width, the first quoted cell that contains a whole line of that width. A cell with text after
+   * its closing mark counts as infinitely wide.
+   */
   readonly #cells = new Map<number, { readonly from: number; readonly to: number }>()
 
   constructor(separator: string | undefined) {
@@ -20,7 +23,8 @@ export class QuotedLines {
   addCell(cell: string, from: number, hasTextAfterMark: boolean): number {
     if (!/[\r\n]/.test(cell)) return 0
     const lines = cell.split(/\r\n?|\n/)
-    // A line of a postal address can be as wide as a row, but has no e-mail address.
+    // Only lines with an e-mail address count as wide, because a postal address can have as many commas as a
+    // row.
     const widthOf = (line: string): number =>
       this.#separator !== undefined && line.includes('@') ? line.split(this.#separator).length : 1
     const whole = lines.slice(1, -1).filter((line) => line.trim() !== '')

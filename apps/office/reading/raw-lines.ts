@@ -1,11 +1,13 @@
 /**
- * Looks at the lines of a file without reading it as a table. A file that is joined from the texts of several
- * people has no structure that can be trusted: one person's heading, quotation mark or byte-order mark
- * changes how the lines of the others are read. Codes, credentials and proofs are ASCII, so the bytes always
- * show them.
+ * Looks at the lines of a file without reading it as a table. If a file is joined from the texts of several
+ * people, its structure cannot be trusted: one person's heading, quotation mark or byte-order mark changes
+ * how the other lines are read. Codes, credentials and proofs are ASCII, so they can always be found in the
+ * bytes.
  */
 
-/** Splits bytes at line ends. ASCII is right in any encoding, also if UTF-16 begins in the middle. */
+/**
+ * Splits bytes at line ends. ASCII survives in any encoding, even if UTF-16 begins in the middle of the file.
+ */
 export function rawLines(bytes: Uint8Array): readonly string[] {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
     .toString('latin1')
@@ -15,7 +17,7 @@ export function rawLines(bytes: Uint8Array): readonly string[] {
 
 /**
  * Returns the number of the first line with a value that a reader has missed, or undefined. `valuesIn` finds
- * the values of a line. Each value in `read` accounts for one of them; capitals do not count.
+ * the values of a line. Each value in `read` accounts for one occurrence, ignoring capitals.
  */
 export function firstUnread(
   lines: readonly string[],

@@ -1,7 +1,6 @@
 /**
- * The one reader of lists that people bring: workbooks (.xlsx, .ods), CSV with any separator, tab-separated
- * and pasted cells, in any usual encoding. It says what it understood, and refuses what it would have to
- * guess.
+ * Reads all lists that people bring: workbooks (.xlsx, .ods), CSV with any separator, and tab-separated or
+ * pasted cells, in any usual encoding. It reports how it understood a file, and refuses to guess.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { readDelimited } from './delimited.ts'
@@ -10,14 +9,14 @@ import { foreignKind, readTextBytes } from './text.ts'
 import { isZip, readWorkbook } from './workbook.ts'
 
 export interface ReadOptions {
-  /** The encoding of a text file, if its letters do not show it. */
+  /** The encoding of a text file, for cases in which it cannot be detected. */
   readonly encoding?: string
-  /** The sheet of a workbook; it may be hidden. */
+  /** The name of the workbook's sheet to read. It may be a hidden one. */
   readonly sheet?: string
 }
 
 export interface List {
-  /** The sheets that have text; one without a name for text files. */
+  /** The sheets that have text. A text file gives one sheet without a name. */
   readonly sheets: readonly Sheet[]
   /** The encoding of a text file that is not UTF-8. */
   readonly encoding?: string

@@ -1,7 +1,4 @@
-/**
- * Reads files with fields that people write: YAML 1.2 or JSON, with the quotation marks that word processors
- * put in.
- */
+/** Reads hand-written files with fields: YAML 1.2 or JSON, even with a word processor's quotation marks. */
 import { isNode, isScalar, type Scalar, visit } from 'yaml'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { parseYaml } from '../../../node/home/yaml-file.ts'
@@ -10,7 +7,8 @@ import { readTextBytes } from './text.ts'
 type FieldsRefusal = Refusal<'file-malformed' | 'file-unreadable'>
 
 /**
- * Fields whose values are numbers or truth values. All others are texts, also an answer such as 2027 or true.
+ * Fields whose values are numbers or booleans. All other values are texts, even an answer such as 2027 or
+ * true.
  */
 const NO_TEXTS: ReadonlySet<string> = new Set([
   'min',
@@ -34,7 +32,7 @@ export function readStructured(bytes: Uint8Array): Result<unknown, FieldsRefusal
   if (fault !== undefined) return refuse('file-malformed', `line ${fault.line}: ${fault.reason}`)
   visit(document, {
     Pair(_, { key, value }) {
-      // Any JSON of Belenios, which stays as it is.
+      // `extra` is arbitrary JSON of Belenios, so leave it as it is.
       if (isScalar(key) && key.value === 'extra') return visit.SKIP
       if (!isScalar(key) || !NO_TEXTS.has(String(key.value))) return undefined
       if (isNode(value))
@@ -65,8 +63,8 @@ export function readStructured(bytes: Uint8Array): Result<unknown, FieldsRefusal
 }
 
 /**
- * Returns a number or truth value as people write them: "12", １２, yes. A text that is not clear stays a text,
- * so that it is refused: 1.000 is one to some people, and a thousand to others.
+ * Reads a number or boolean as people write it: "12", １２, yes. An ambiguous text stays a text, so that it is
+ * refused: 1.000 is one to some people, and a thousand to others.
  */
 function plainValue({ value, source }: Scalar): unknown {
   const text = (typeof value === 'string' ? value : (source ?? '')).normalize('NFKC').trim()
@@ -76,7 +74,9 @@ function plainValue({ value, source }: Scalar): unknown {
   return typeof value === 'number' ? text : value
 }
 
-/** Replaces typographic quotation marks around the names and texts of JSON, if it has no others there. */
+/**
+ * Replaces typographic quotation marks around the keys and texts of JSON, if the file begins with such marks.
+ */
 function withPlainQuotes(text: string): string {
   if (!/^\s*[[{]\s*[“”„‟«»]/.test(text)) return text
   return text.replace(/[“”„‟«»](?<=[[{,:]\s*.)|[“”„‟«»](?=\s*[\]},:])/g, '"')

@@ -1,4 +1,4 @@
-/** Rows of cells, as every kind of file gives them. */
+/** Rows of cells: the common result of reading any kind of file. */
 import { CELL_LENGTH_MAX, CELLS_MAX, COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
 
 export interface Row {
@@ -21,8 +21,8 @@ export interface Sheet {
 export class TooManyCells extends Error {}
 
 /**
- * The memory of all sheets together, in cells. A few bytes of a workbook can repeat a row, or a long text,
- * any number of times.
+ * Maximum memory of all sheets together, measured in cells. A few bytes of a workbook can repeat a row, or a
+ * long text, any number of times.
  */
 const ROOM = 4 * CELLS_MAX
 const ROW_CELLS = 8

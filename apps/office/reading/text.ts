@@ -1,7 +1,7 @@
 /**
- * Decodes the text of people's files: UTF-8 and UTF-16 with and without a mark, and the code pages of older
- * spreadsheet programs. A text that several code pages explain equally well is refused with its readings,
- * never guessed.
+ * Decodes the text of people's files: UTF-8 and UTF-16 with or without a byte-order mark, and the code pages
+ * of older spreadsheet programs. If several code pages fit equally well, it refuses the text and shows the
+ * readings instead of guessing.
  */
 import {
   ok,
@@ -23,7 +23,7 @@ export interface Text {
 
 export type TextRefusal = Refusal<'file-unreadable'>
 
-/** Decodes a text in the given encoding, or in the one that its bytes show. */
+/** Decodes a text in the given encoding, or else detects the encoding. */
 export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<Text, TextRefusal> {
   const foreign = foreignKind(bytes)
   if (foreign !== undefined)
@@ -34,7 +34,7 @@ export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<Text
   return damaged(bytes, 4) ?? legacyOf(bytes)
 }
 
-/** Names files of other programs by how they begin. */
+/** Recognises files of other programs by their first bytes, and names their kind. */
 export function foreignKind(bytes: Uint8Array): string | undefined {
   const start = latin1(bytes.subarray(0, 512))
   if (start.startsWith('PK\x03\x04')) {
@@ -100,7 +100,7 @@ function latin1(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1')
 }
 
-/** Decodes UTF-8, UTF-16 and ISO-2022-JP, which their bytes show without doubt. */
+/** Decodes UTF-8, UTF-16 and ISO-2022-JP, which can be recognised for certain. */
 function unicodeOf(bytes: Uint8Array): Text | undefined {
   const unicode = unicodeText(bytes)
   if (unicode === undefined) return undefined
@@ -110,8 +110,8 @@ function unicodeOf(bytes: Uint8Array): Text | undefined {
 }
 
 /**
- * Refuses a text in UTF-8 that has a few damaged bytes: `share` is the least number of intact letters beyond
- * ASCII for each damaged one.
+ * Refuses a text in UTF-8 that has a few damaged bytes. The text counts as UTF-8 if it has at least `share`
+ * intact non-ASCII letters for each damaged one.
  */
 function damaged(bytes: Uint8Array, share: number): Result<never, TextRefusal> | undefined {
   const text = withPlainLineEnds(new TextDecoder().decode(bytes))
@@ -126,8 +126,8 @@ function damaged(bytes: Uint8Array, share: number): Result<never, TextRefusal> |
 }
 
 /**
- * Refuses a text that another program has decoded wrongly and saved again ("MÃ¼ller"). Its letters are no
- * longer those of the names, although the file is valid.
+ * Refuses a text that another program has decoded wrongly and saved again ("MÃ¼ller"). Such a file is valid,
+ * but its names are wrong.
  */
 function garbled({ text }: Text): Result<never, TextRefusal> | undefined {
   const lost = text.indexOf('\ufffd')
@@ -153,7 +153,7 @@ function lineAt(text: string, index: number): number {
   return text.slice(0, index).split('\n').length
 }
 
-/** The cell around a place in a text, for an error. */
+/** Quotes the cell around a position in a text, for an error message. */
 function around(text: string, index: number): string {
   const start = /[^\r\n,;\t"]*$/.exec(text.slice(Math.max(0, index - 40), index))?.[0] ?? ''
   const end = /^[^\r\n,;\t"]*/.exec(text.slice(index, index + 40))?.[0] ?? ''
@@ -163,21 +163,17 @@ function around(text: string, index: number): string {
 const WAY_OUT =
   'save it in UTF-8 (in Excel as "CSV UTF-8" or .xlsx). The encoding of a list of voters can also be given with --encoding'
 
-/**
- * A reading of a text in one code page, and how well it fits: 1 if every word is one of the page's languages.
- */
+/** A text decoded with one code page, and how well it fits: 1 if every word fits a language of the page. */
 interface Reading extends Text {
   readonly fit: number
 }
 
-/** The least fit of a reading, and its least distance to the next. */
+/** Minimum fit of a reading, and its minimum lead over the next best. */
 const FIT_MIN = 0.65
 const LEAD_MIN = 0.1
-/** How far a page that few files use stays behind, if there is enough text to judge. */
+/** The penalty on the fit of a rarely used page, if there is enough text to judge. */
 const RARE_LAG = 0.15
-/**
- * Different words with letters beyond a to z that are enough to choose a common page instead of a rare one.
- */
+/** Minimum number of different words with non-ASCII letters for preferring a common page to a rare one. */
 const EVIDENCE_MIN = 3
 
 /** Finds the code page of a text by its letters. */
@@ -227,7 +223,7 @@ function firstOddLine(bytes: Uint8Array): number {
   return lineAt(text, Math.max(0, text.indexOf('\ufffd')))
 }
 
-/** Enough text to know its language. */
+/** Maximum bytes that are examined. They are enough to recognise the language. */
 const SAMPLE_BYTES = 1 << 18
 
 function doubt(best: Reading, rival: Reading): string {
@@ -238,11 +234,11 @@ function doubt(best: Reading, rival: Reading): string {
 }
 
 /**
- * The share of words with foreign letters that fit the language of most of them; words of the page's other
- * languages count half.
+ * Returns the share of the words with non-ASCII letters that fit the best language. Words that fit another
+ * language of the page count half.
  */
 function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): number {
-  // Plain words match, too. Otherwise the search would begin again at each of their letters.
+  // Match plain words, too. Otherwise the search would restart at each of their letters.
   const all = text.match(/[\p{L}\p{M}'’]*[^\p{ASCII}\s]+[\p{L}\p{M}'’]*|[A-Za-z']+/gu) ?? []
   const words = all.filter((word) => /\P{ASCII}/u.test(word))
   if (words.length === 0) return 0
@@ -262,7 +258,7 @@ function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): numbe
   }
   const fit = (Math.max(...counts) + known) / 2 / words.length
   const areFew = new Set(words).size < EVIDENCE_MIN
-  // Few words must all fit.
+  // If there are only few words, all of them must fit.
   if (areFew && fit < 1) return 0
   return isRare && !areFew ? fit - RARE_LAG : fit
 }
@@ -270,8 +266,8 @@ function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): numbe
 const VOWELS = 'aeiouyàáâãäåæèéêëìíîïòóôõöøùúûüýÿœāăąēėęěīįıőūůűų'
 
 /**
- * Whether a word has its capitals at the beginning only (or only capitals), and foreign vowels beside
- * consonants and the reverse.
+ * Whether a word looks real: its capitals are at the beginning or everywhere, and each non-ASCII consonant
+ * inside it has a vowel beside it.
  */
 function hasPlainShape(word: string): boolean {
   if (/[\u0080-\u009f]|(?:\p{L}[“”„‘«»§№€·]*|^)[–—…]+\p{L}|\p{L}[“”„‘«»§№€·]+\p{L}/u.test(word)) return false
@@ -298,8 +294,7 @@ function isShort(raw: string): boolean {
 }
 
 /**
- * Whether a text in an Asian page has words in Cyrillic or Greek with a capital at their beginning, as no
- * wrong reading has.
+ * Whether a text in an Asian page has capitalised Cyrillic or Greek words, which a wrong page never gives.
  */
 function hasAlphabet(text: string): boolean {
   return /\p{Lu}(?<=[\p{Script=Cyrillic}\p{Script=Greek}])[\p{Script=Cyrillic}\p{Script=Greek}]{2}/u.test(
@@ -315,12 +310,12 @@ function isKorean(page: string, text: string): boolean {
   return page === 'euc-kr' && new Set(text.match(/\p{Script=Hangul}/gu)).size >= 2 * EVIDENCE_MIN
 }
 
-/** Whether a word has letters of two scripts, as only a wrong reading has. */
+/** Whether a word mixes two scripts, which only happens with a wrong code page. */
 function mixes(text: string): boolean {
   return /[A-Za-z](?!\p{Script=Latin})\p{L}|(?!\p{Script=Latin})\p{L}[A-Za-z]/u.test(text)
 }
 
-/** The share of the bytes beyond ASCII that encode the page's usual characters. */
+/** Returns the share of the non-ASCII bytes that encode the page's usual characters. */
 function doubleFit(raw: string, usual: RegExp): number {
   // Pairs begin at the first high byte of a run, and their second byte may be ASCII.
   let covered = 0

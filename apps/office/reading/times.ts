@@ -1,6 +1,6 @@
 /**
  * Reads dates and times as people type them: "2027-05-02 08:00", "2 May 2027, 8 am", "2.5.2027 8:00",
- * "2027年5月2日 8時". A text that can be read in two ways is refused with both.
+ * "2027年5月2日 8時". A text that can be read in two ways is refused, and the error shows both readings.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { isTimeZone, localTimeText, momentsOf } from '../local-time.ts'
@@ -35,8 +35,8 @@ const LANGUAGES = [
 const UNIT_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }
 
 /**
- * Returns milliseconds since 1970. `+10m` counts from `now`; ISO 8601 with an offset stands for itself; other
- * times need a zone, which is never guessed.
+ * Reads a time as milliseconds since 1970. `+10m` counts from `now`. ISO 8601 with an offset needs no zone.
+ * Other times need `timeZone`, which is never guessed.
  */
 export function readTime(text: string, now: number, timeZone?: string): Result<number, TimeRefusal> {
   const unclear = (detail: string): Result<never, TimeRefusal> =>
@@ -75,14 +75,14 @@ export function readTime(text: string, now: number, timeZone?: string): Result<n
   return ok(moment)
 }
 
-/** Returns the date as milliseconds of UTC, or what is wrong with it. */
+/** Returns the date as milliseconds since 1970 in UTC, or a text that says what is wrong. */
 function dateIn(text: string): number | string {
   const numbers = /(?<!\d)(\d{1,4})\s?([-/.年년])\s?(\d{1,2})\s?(?:\2|[月월])\s?(\d{1,4})(?!\d)/.exec(text)
   if (numbers !== null) {
     const [, a = '', sign, b = '', c = ''] = numbers
     if (a.length === 4) return dateOf(Number(a), Number(b), Number(c))
     if (c.length !== 4) return 'has a year of two digits; write all four'
-    // A point only stands between day, month and year. Other signs stand in both orders.
+    // With points, the order is always day, month, year. With other signs, the month can come first.
     if (sign === '.' || a === b || Number(a) > 12) return dateOf(Number(c), Number(b), Number(a))
     if (Number(b) > 12) return dateOf(Number(c), Number(a), Number(b))
     const readings = [dateOf(Number(c), Number(b), Number(a)), dateOf(Number(c), Number(a), Number(b))]
@@ -124,8 +124,8 @@ function clockIn(text: string): number | string {
 /** Maps the long and short names that each language has for its months or days to their numbers. */
 function namesOf(count: number, first: number, part: 'month' | 'weekday'): ReadonlyMap<string, number> {
   const names = new Map<string, number>()
-  // Some languages write another form of the month beside a day.
-  // Short names of days are also words such as h or mar.
+  // Some languages inflect a month's name beside a day. Skip the short names of weekdays, because they are
+  // also words such as h or mar.
   for (const language of LANGUAGES)
     for (const width of part === 'month' ? (['long', 'short'] as const) : (['long'] as const))
       for (const day of [undefined, 'numeric'] as const) {

@@ -1,12 +1,12 @@
 /**
- * Refusals of lists that an option of the reader settles. Commands name the option in their text; pages ask
- * with buttons instead.
+ * Refusals of a list that an option of the reader can resolve. Commands name the option in their message;
+ * pages show buttons instead.
  */
 import type { Refusal } from '../../../core/base/index.ts'
 
 export type ListOption = 'encoding' | 'sheet' | 'nameColumn' | 'weightColumn' | 'hiddenRows'
 
-/** Refuses a list, and names the option that would settle it. */
+/** Refuses a list, and names the option that would resolve the doubt. */
 export function unclear<C extends string>(
   code: C,
   option: ListOption,
@@ -15,7 +15,7 @@ export function unclear<C extends string>(
   return { ok: false, error: { code, detail, option } }
 }
 
-/** The option that settles a refusal; undefined if the file itself must be corrected. */
+/** Returns the option that resolves a refusal; undefined if the file itself must be corrected. */
 export function optionOf(refusal: Refusal): ListOption | undefined {
   return 'option' in refusal ? (refusal.option as ListOption) : undefined
 }

@@ -120,8 +120,8 @@ function readFormats(part: Uint8Array | undefined): readonly string[] {
 }
 
 /**
- * The formats of dates and times that have no code in the file (ECMA-376, 18.8.30), those of East Asian
- * versions included.
+ * Returns a built-in format of dates or times, for which the file has no code (ECMA-376, 18.8.30). Includes
+ * the formats of East Asian versions.
  */
 function builtIn(id: number): string {
   if (id === 22) return 'yyyy-mm-dd hh:mm'

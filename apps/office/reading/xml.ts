@@ -10,10 +10,10 @@ export interface XmlEvents {
   close?(name: string): void
 }
 
-/** Bytes that are parsed at a time, so that a limit stops a long file early. */
+/** Maximum bytes that are parsed at a time, so that a limit can stop a long file early. */
 const PIECE_BYTES = 1 << 18
 
-/** Parses a document. Throws an error if it is malformed, or what an event throws. */
+/** Parses a document. Throws if it is malformed, and passes on the errors of the event handlers. */
 export function readXml(bytes: Uint8Array, events: XmlEvents): void {
   const parser = new SaxesParser()
   parser.on('error', (error) => {

@@ -1,10 +1,10 @@
 /**
- * Says in words what was understood of a list of voters, so that a person can compare it with the list before
- * anything is made from it.
+ * Describes how a list of voters was understood, so that a person can check that before anything is made from
+ * it.
  */
 import type { VoterList } from './voter-list.ts'
 
-/** Lines left out that the account quotes. */
+/** Maximum number of skipped lines that the description quotes. */
 const LEFT_OUT_MAX = 5
 
 /** Returns sentences without a full stop, such as `heading in line 3` and `1204 voters, 1204 votes`. */

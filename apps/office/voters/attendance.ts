@@ -1,7 +1,7 @@
 /**
- * The list of who has voted, for the places where the law asks for one. It has the names and the way of
- * voting, without times, and only the people who voted. Whoever reads it can press those who are missing, so
- * it is never made by itself.
+ * Writes the list of people who have voted, for places where the law asks for one. It has their names and
+ * ways of voting, but no times. A reader could put pressure on the people who are missing, so the list is
+ * only made on request.
  */
 
 import { orFail } from '../error.ts'
@@ -17,7 +17,7 @@ import { checkRegisters } from './strike.ts'
 export interface AttendanceOptions extends NetworkOptions {
   /** The file that says which voter has which credential. */
   readonly register: string
-  /** The new list: a name that ends in .csv or .xlsx. */
+  /** The path of the new list. It must end in .csv or .xlsx. */
   readonly out: string
 }
 
@@ -40,7 +40,7 @@ const ENGLISH: AttendanceTexts = {
 
 /** How many people voted, and how. */
 export interface Attendance {
-  /** People in the register. */
+  /** The number of people in the register. */
   readonly voters: number
   readonly electronic: number
   readonly paper: number
@@ -70,7 +70,7 @@ export async function checkAttendanceRegister(
     )
 }
 
-/** Writes who has voted until now into a new file that only its owner can read. */
+/** Writes the people who have voted so far into a new file that only its owner can read. */
 export async function writeAttendance(
   uuid: string,
   { register, out, ...network }: AttendanceOptions,
@@ -86,7 +86,7 @@ export async function writeAttendance(
   return { voters: voters.length, electronic: count('electronic'), paper: count('paper') }
 }
 
-/** Returns the people who voted, with the columns that tell people of one name apart. */
+/** Returns the people who voted, with the columns that tell namesakes apart. */
 function attendanceTable(
   all: readonly Participant[],
   { name, number, email, way, ways }: AttendanceTexts,

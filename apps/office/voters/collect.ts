@@ -33,7 +33,7 @@ import { votersIn } from './voters-in.ts'
 import type { WeightReport } from './weight-report.ts'
 
 export interface CollectOptions extends CredentialsOptions {
-  /** What happens to voters who handed in nothing. By default they are faults. */
+  /** How to treat voters who handed in nothing. By default, each is a fault. */
   readonly missing?: 'omit' | 'issue'
 }
 
@@ -122,7 +122,7 @@ interface Accepted {
   readonly enrolment: Enrolment
 }
 
-/** The valid entry of each voter, what is wrong with the others, and all voters who are named in entries. */
+/** The valid entry of each voter, the faults of the other entries, and all voters whom entries name. */
 interface Judgement {
   readonly accepted: ReadonlyMap<Voter, Accepted>
   readonly faults: readonly string[]
@@ -179,7 +179,9 @@ function judge(
   return { accepted, faults, named, matches }
 }
 
-/** Says why a clerk who opens the file does not see the entry as it is. */
+/**
+ * Says why a clerk who opens the file would not see the entry as it is; undefined if there is no such reason.
+ */
 function faultOfSight(name: string, isHidden: boolean): string | undefined {
   if (isHidden)
     return (

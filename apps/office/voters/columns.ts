@@ -6,7 +6,10 @@ import type { Row, Sheet } from '../reading/table.ts'
 import { unclear } from '../reading/unclear.ts'
 import { readVotes } from './votes.ts'
 
-/** Columns that a person names: by heading, by number from 1, or by letter. */
+/**
+ * The sheet and columns that the user has chosen. A column is given by heading, by number from 1, or by
+ * letter.
+ */
 export interface ColumnOptions {
   readonly sheet?: string
   readonly nameColumn?: string
@@ -15,7 +18,7 @@ export interface ColumnOptions {
 
 /** Columns of a sheet, counted from 0. */
 export interface Columns {
-  /** Two columns if the names are divided, in the order of writing. */
+  /** The column of the names; two columns, in the order of writing, if the names are divided. */
   readonly name: readonly number[]
   readonly weight?: number
   readonly id?: number
@@ -33,10 +36,10 @@ export interface Layout {
 
 type LayoutRefusal = Refusal<'voters-invalid'>
 
-/** Rows at the beginning that can have the heading; those above it are titles. */
+/** Maximum rows that are searched for the heading. Rows above the heading are titles. */
 const TITLE_ROWS_MAX = 10
 
-/** Finds the sheet and its columns. What is not clear is refused with the option that settles it. */
+/** Finds the sheet and its columns. If they are unclear, the refusal names the option that resolves it. */
 export function layoutOf(list: List, options: ColumnOptions): Result<Layout, LayoutRefusal> {
   const sheet = sheetOf(list.sheets, options.sheet)
   if (!sheet.ok) return sheet
@@ -70,7 +73,7 @@ function sheetOf(sheets: readonly Sheet[], name: string | undefined): Result<She
   return unclear('voters-invalid', 'sheet', `several sheets can be the list; ${known}: name it with --sheet`)
 }
 
-/** The row that names most columns, among the first ones. */
+/** Finds the heading: among the first rows, the one with the most known column names. */
 function headingOf(rows: readonly Row[], { nameColumn, weightColumn }: ColumnOptions): Row | undefined {
   const given = [nameColumn, weightColumn].filter((one) => one !== undefined && !/^\d+$/.test(one))
   let best: Row | undefined
@@ -78,7 +81,7 @@ function headingOf(rows: readonly Row[], { nameColumn, weightColumn }: ColumnOpt
   for (const row of rows.slice(0, TITLE_ROWS_MAX)) {
     const isNamed = given.some((name) => row.cells.some((cell) => headingKey(cell) === headingKey(name!)))
     const known = row.cells.filter((cell) => kindOf(cell) !== undefined).length
-    // Below a heading, a row that is no wider is a voter, whatever words the voter has chosen.
+    // Below a heading, a row that is not wider is a voter, even if the voter's name looks like a heading.
     const isWider = best === undefined || filledIn(row) > filledIn(best)
     if ((isNamed || (isWider && isHeading(row.cells))) && known + (isNamed ? 100 : 0) > most) {
       best = row
@@ -136,8 +139,8 @@ function columnsOf({ number, cells }: Row, options: ColumnOptions): Result<Colum
 }
 
 /**
- * Finds the names: a column of their own, or first and last names. "Nom, Prénom" and "Nombre, Apellidos" call
- * one half a name.
+ * Finds the columns with names: one for whole names, or first and last names. In "Nom, Prénom" and "Nombre,
+ * Apellidos", the word for a whole name means one half.
  */
 function namesAmong(at: (kind: ColumnKind) => readonly number[]): readonly number[] {
   const [first, last, whole] = [at('first'), at('last'), at('name')]
@@ -169,7 +172,9 @@ function columnNamed(given: string, cells: readonly string[]): number | undefine
   return number !== undefined && number < cells.length ? number : undefined
 }
 
-/** The columns of a list without a heading. Only e-mail addresses show by themselves what they are. */
+/**
+ * Finds the columns of a list without a heading. Only e-mail addresses can be recognised by their content.
+ */
 function columnsWithout(rows: readonly Row[], options: ColumnOptions): Result<Columns, LayoutRefusal> {
   const width = Math.max(0, ...rows.slice(0, 1000).map(({ cells }) => cells.length))
   const widest = rows.find(({ cells }) => cells.length === width)?.cells ?? []

@@ -21,7 +21,7 @@ export interface PeopleDifferences {
   readonly strangers: readonly string[]
   /** Voters of the list without a credential. */
   readonly missing: readonly string[]
-  /** Voters whose credential has another weight. */
+  /** Voters whose credential has another weight than the list gives them. */
   readonly reweighted: readonly string[]
 }
 
@@ -62,15 +62,15 @@ export interface ComparedPeople {
   readonly voters: readonly ComparedVoter[]
   /** Voters with the weight of an exchange who have no ticket for it. Empty for other rolls. */
   readonly withoutTicket: readonly string[]
-  /** Voters who are not on a roll that may leave people out. */
+  /** Voters who are not on the roll, if the roll may leave people out. */
   readonly omitted: readonly string[]
   /** Voters whose line in the register has a number or an address that the list does not have for them. */
   readonly aliased: readonly string[]
 }
 
 /**
- * Compares the people, and throws if they differ. An exchange has only the voters who have enrolled for it,
- * and so has a roll that `mayOmit`.
+ * Compares the people, and throws if they differ. Voters may be missing from an exchange, which has only
+ * those who enrolled for it, and from any roll if `mayOmit` is set.
  */
 export function comparePeople(
   entries: readonly RollEntry[],
@@ -131,7 +131,7 @@ export function comparePeople(
   }
 }
 
-/** The keys of a voter's cells. A polling station can name the voter by any of them. */
+/** Returns the keys of a voter's cells. A polling station can name the voter by any of them. */
 export function cellsOf({
   name,
   id = '',
@@ -152,7 +152,9 @@ function marksOf(person: Person): readonly string[] {
   return cellsOf({ ...person, others: [] })
 }
 
-/** Whether a line has another voter's name, number or address. It can also be this voter's house number. */
+/**
+ * Whether a line has another voter's name, number or address, even if that is also this voter's house number.
+ */
 function hasMarkOfAnother(
   { id = '', email = '' }: Person,
   voter: Voter,
@@ -174,8 +176,7 @@ function requireWhole(credentials: readonly string[], roll: ReadonlyMap<string, 
 }
 
 /**
- * Returns a function that finds the voter that a line of a register means. Name, number and address must not
- * contradict.
+ * Returns a function that finds the voter for a line of a register. Name, number and address must all agree.
  */
 export function finderOf<T extends Person>(
   list: readonly T[],
@@ -191,7 +192,7 @@ export function finderOf<T extends Person>(
 function isSamePerson(person: Person, voter: Person): boolean {
   const [name, id, email] = personKey(person).split('\n')
   const own = personKey(voter).split('\n')
-  // An entry that a voter has handed in can have the number or the address in place of the name.
+  // An entry that a voter has handed in can have the number or the address instead of the name.
   if (id === '' && email === '') return own.includes(name!)
   if (name !== own[0]) return false
   if (id !== '' && own[1] !== '') return id === own[1]

@@ -1,7 +1,7 @@
 /**
- * Reads who has which credential: `credentials.csv` with private and `register.csv` with public ones, also
- * after a spreadsheet program has saved them in a way of its own. The heading names the columns; without one,
- * the first two are the name and the credential.
+ * Reads the files that say who has which credential: `credentials.csv` with private and `register.csv` with
+ * public ones, even after a spreadsheet program has saved them in its own way. The heading names the columns.
+ * Without a heading, the first two columns are the name and the credential.
  */
 import { access } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -14,7 +14,7 @@ import type { Person } from './directory.ts'
 import { cleanName, faultOfName } from './names.ts'
 import { credentialsOf, faultOfUnread, proofsOf, type ReadEntry, unreadText } from './unread.ts'
 
-/** A line of such a file. */
+/** One line of `credentials.csv` or `register.csv`. */
 export interface Holder extends Person {
   readonly line: number
   readonly credential: string
@@ -54,13 +54,13 @@ export function readHolders(bytes: Uint8Array): Result<readonly Holder[], Creden
       credential,
       ...(id >= 0 && cells[id] !== undefined && { id: cells[id] }),
       ...(email >= 0 && cells[email] !== undefined && { email: cells[email] }),
-      // Made on demand, because a wide heading above many short rows would fill the memory.
+      // Computed on demand, because a wide heading above many short rows would fill the memory.
       get columns() {
         return Object.fromEntries(heading.map((column, i) => [column, cells[i] ?? '']))
       },
     })
   }
-  // Callers refuse a row without a credential by its line.
+  // If a row has no credential, leave the error to the caller, which names the line.
   const isWhole = holders.every(({ credential }) => hasCredential(credential))
   const fault = isWhole ? faultOfUnread(bytes, read) : undefined
   return fault === undefined ? ok(holders) : refuse('credentials-invalid', fault)
@@ -78,7 +78,7 @@ interface Layout {
   readonly credentialAt: number
 }
 
-/** Rows at the beginning that can have the heading; those above it are titles. */
+/** Maximum rows that are searched for the heading. Rows above the heading are titles. */
 const HEADING_ROWS_MAX = 10
 
 /**
@@ -88,7 +88,8 @@ const HEADING_ROWS_MAX = 10
 function layoutIn(sheets: readonly Sheet[]): Layout {
   for (const { rows } of sheets)
     for (const [i, { cells: heading }] of rows.slice(0, HEADING_ROWS_MAX).entries()) {
-      // A row with a credential is a voter, also one with the name "credential". No heading comes after it.
+      // A row with a credential is a voter, even if the name is "credential". No heading can follow such a
+      // row.
       if (heading.some(hasCredential)) break
       const credentialAt = heading.findIndex((cell) => headingKey(cell) === 'credential')
       if (credentialAt === -1) continue
@@ -99,7 +100,7 @@ function layoutIn(sheets: readonly Sheet[]): Layout {
   return { rows: sheets[0]?.rows ?? [], heading: [], nameAt: 0, credentialAt: 1 }
 }
 
-/** Reads private credentials, each of which stands once in the file. */
+/** Reads private credentials, and refuses a file that has one twice. */
 export function readCredentials(bytes: Uint8Array): Result<readonly Holder[], CredentialsRefusal> {
   const holders = readHolders(bytes)
   if (!holders.ok) return holders

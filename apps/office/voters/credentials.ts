@@ -41,14 +41,14 @@ export interface CredentialsOptions extends VoterOptions {
   readonly format?: TableFormat
   /** The address of the voters' page, for a column with links. A second address is not needed here. */
   readonly page?: readonly string[]
-  /** Leaves out the files for single voters, which the list makes unnecessary. */
+  /** Whether to leave out the file for each single voter. */
   readonly listOnly?: boolean
 }
 
 /** Returns the link of a voter to the voters' page. */
 type LinkOf = (credential: string) => string
 
-/** Voters, and what else their list has. */
+/** Voters, and the further columns of their list. */
 export interface VoterTable {
   readonly voters: readonly Voter[]
   readonly isWeighted: boolean
@@ -69,13 +69,13 @@ export interface IssuedFiles {
   readonly credentials: string
   /** The list of voters and their public credentials. */
   readonly register: string
-  /** The same for the exchange in reserve, whose tickets differ. */
+  /** The register of the exchange in reserve, which has other tickets. */
   readonly reserveRegister?: string
   /** The directory with a file for each voter; undefined if there are too many voters. */
   readonly letters?: string
 }
 
-/** Entries between two lines of progress. */
+/** The number of entries between two lines of progress. */
 export const PROGRESS_EVERY = 5000
 
 /** Reads the voters, and writes their credentials and the roll. */
@@ -114,7 +114,9 @@ export async function generateCredentials(
   }
 }
 
-/** Checks the address of the voters' page, if there is one. */
+/**
+ * Checks the address of the voters' page, and returns a function that makes links; undefined without a page.
+ */
 export function linksFor({ page, election }: CredentialsOptions): LinkOf | undefined {
   if (page === undefined) return undefined
   const { link } = readPages(page)
@@ -125,7 +127,9 @@ async function tableIn(options: CredentialsOptions, prompter: Prompter): Promise
   return tableOf(await votersIn(options.voters, options, prompter))
 }
 
-/** Returns what files for voters need of a list, without its cells, which take much memory. */
+/**
+ * Returns the parts of a list that the voters' files need. It drops the raw cells, which take much memory.
+ */
 export function tableOf({ voters, isWeighted, otherColumns, layout }: VoterList): VoterTable {
   const { id, email } = layout.columns
   const headingOf = (column: number): string => layout.heading?.cells[column] ?? 'email'
@@ -187,8 +191,8 @@ export async function writeRoll(
 }
 
 /**
- * Writes private credentials into a directory, in files that only their owner can read. The columns of the
- * list follow those of psephos.
+ * Writes private credentials into a directory, in files that only their owner can read. The list's own
+ * columns come last.
  */
 export async function writeIssued(
   directory: string,
@@ -282,7 +286,10 @@ async function writeSingleFiles(
   return letters
 }
 
-/** Seals a register as others will read it: they know a number or an address only by its heading. */
+/**
+ * Seals a register as others will read it. They recognise a column of numbers or addresses only by its
+ * heading.
+ */
 function sealOf(
   uuid: string,
   { voters, headings, isWeighted }: Pick<VoterTable, 'voters' | 'headings' | 'isWeighted'>,
@@ -296,7 +303,7 @@ function sealOf(
   return sealCell({ uuid, isWeighted, roll, lines }, credentials)
 }
 
-/** Maps one element at a time, so that the results need no memory together. */
+/** Maps one element at a time, so that the results are never all in memory. */
 function* mapLazily<From, To>(list: readonly From[], map: (one: From, i: number) => To): Generator<To> {
   for (const [i, one] of list.entries()) yield map(one, i)
 }

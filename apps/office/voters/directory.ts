@@ -1,7 +1,7 @@
-/** Finds people on a list by what others call them: their name, number or e-mail address, in any spelling. */
+/** Finds people on a list by their name, number or e-mail address, in any spelling. */
 import { nameKey } from './names.ts'
 
-/** A person as lists have them. */
+/** A person on a list. */
 export interface Person {
   readonly name: string
   readonly id?: string
@@ -18,8 +18,8 @@ export class Directory<T extends Person> {
   }
 
   /**
-   * Returns the person; `several` if the text does not tell two of them apart. A number or an address decides
-   * before the name.
+   * Finds a person; `several` if the text fits more than one. A number or an address has priority over the
+   * name.
    */
   find({ name, id = '', email = '' }: Person): T | 'several' | undefined {
     const found = [id, email, name]

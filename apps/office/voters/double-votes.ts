@@ -1,6 +1,6 @@
 /**
- * Finds people who put a paper ballot into the box, but were not struck off in time, so that an electronic
- * ballot from them counts, too.
+ * Finds people who voted on paper but were not struck off in time, so that their electronic ballot counts,
+ * too.
  */
 
 import type { Client } from '../../../client/index.ts'
@@ -10,7 +10,7 @@ import { type NetworkOptions, withNetwork } from '../network.ts'
 import type { Prompter } from '../prompter.ts'
 import type { PaperVoter } from './paper-voters.ts'
 
-/** Voters that are asked about at once: few enough for one node. */
+/** Maximum voters that are looked up at once: few enough for one node. */
 const AT_ONCE = 8
 
 export interface StruckKeys {
@@ -40,8 +40,8 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
 }
 
 /**
- * Returns those of the voters whose electronic ballot counts. Fails if only their tickets are known, because
- * then nobody can tell.
+ * Returns the voters whose electronic ballot counts. Fails if only a voter's ticket is known, because a
+ * ticket does not show that.
  */
 export function votedTwice(
   uuid: string,

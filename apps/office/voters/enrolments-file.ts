@@ -1,6 +1,7 @@
 /**
- * The entries that voters hand in for the roll, as `psephos credentials enrol` writes them: CSV (name, public
- * credential, proof), or JSON with an object per line or a list. Files of single voters can be concatenated.
+ * Reads the entries that voters hand in for the roll, as `psephos credentials enrol` writes them: CSV (name,
+ * public credential, proof), or JSON with an object per line or a list. Files of single voters can be
+ * concatenated.
  */
 import * as z from 'zod'
 import {
@@ -76,8 +77,8 @@ export function readEnrolments(
 }
 
 /**
- * Reads an object per line, or a list. Objects that go over several lines, and commas too many, are what
- * editors and other programs make of them.
+ * Reads an object per line, or a list. Also takes objects on several lines and extra commas, which editors
+ * and other programs produce.
  */
 function entriesInJson(text: string): readonly EnrolmentEntry[] {
   const whole = jsonOf(text)
@@ -91,7 +92,7 @@ function entriesInJson(text: string): readonly EnrolmentEntry[] {
     .map(({ text, line }) => ({ place: `line ${line}`, enrolment: ofPiece(text) }))
 }
 
-/** Splits a text into flat objects and whatever else it has except brackets and commas. */
+/** Splits a text into flat objects and the other text between them, without brackets and commas. */
 function objectsIn(text: string): readonly { readonly text: string; readonly line: number }[] {
   let line = 1
   return (text.match(/\{[^{}]*\}?|[^{]+/g) ?? []).map((piece) => {
@@ -131,7 +132,7 @@ function entriesInList(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
   )
 }
 
-/** Rows at the beginning that can have the heading. */
+/** Maximum rows that are searched for the heading. */
 const HEADING_ROWS_MAX = 10
 
 function isHeadingOfEntries(cells: readonly string[]): boolean {
@@ -139,8 +140,8 @@ function isHeadingOfEntries(cells: readonly string[]): boolean {
 }
 
 /**
- * A row is malformed if it has a second credential, or another name beside the credential. A clerk who looks
- * at the file would read it otherwise than the program.
+ * Reads a row. It is malformed if it has a second credential, or another name beside the credential, because
+ * a clerk would then read it differently from the program.
  */
 function ofRow(cells: readonly string[], nameAt: number): Enrolment | undefined {
   const entry = ofCells(cells, nameAt)
@@ -154,12 +155,12 @@ function ofRow(cells: readonly string[], nameAt: number): Enrolment | undefined 
   return isTwice && cells[Math.max(nameAt, 0)] !== entry.name ? undefined : entry
 }
 
-/** The end of a cell that has a whole entry. */
+/** Matches the end of a cell that has a whole entry. */
 const WHOLE_ENTRY = /,[\da-f]{64},[\da-f]{128}$/i
 
 /**
- * The credential and the proof show by their lengths what they are. Without a heading, the name is the only
- * other cell, or the one before them.
+ * Finds the credential and the proof by their lengths. Without a heading, the name is the only other cell, or
+ * the cell before them.
  */
 function ofCells(cells: readonly string[], nameAt: number): Enrolment | undefined {
   const line = cells.find((cell) => WHOLE_ENTRY.test(cell))
@@ -183,7 +184,9 @@ function jsonOf(text: string): unknown {
   }
 }
 
-/** Does not parse a text that is too short for a proof, because each failure is slow. */
+/**
+ * Parses one piece of JSON. Skips a text that is too short for a proof, because each failed parse is slow.
+ */
 function ofPiece(text: string): Enrolment | undefined {
   return text.length < 2 * PROOF_BYTES ? undefined : ofJson(jsonOf(text))
 }

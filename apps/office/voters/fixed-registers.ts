@@ -22,16 +22,16 @@ import { personKey } from './directory.ts'
 import type { Registered } from './register.ts'
 
 /**
- * Returns whether a register can still be fixed: before the opening. A strike does not end that time, because
- * one registrar alone can send it.
+ * Whether a register can still be noted, which is until the election opens. A strike does not end that time,
+ * because a single registrar can send one.
  */
 export function mayFixRegister({ phase }: ElectionRecord): boolean {
   return phase === 'draft' || phase === 'frozen'
 }
 
 /**
- * Whether the key's folder takes new files. Keys are often on read-only media. Root heeds a folder's mode,
- * too.
+ * Whether the key's folder is writable. Keys are often on read-only media. The folder's mode counts even for
+ * root.
  */
 export function canNote(key: string): Promise<boolean> {
   return Promise.all([stat(dirname(key)), access(dirname(key), constants.W_OK)]).then(
@@ -57,8 +57,8 @@ async function notesOf(key: string): Promise<readonly string[]> {
 }
 
 /**
- * Notes the fingerprints of the registers of a roll, or warns that it cannot. The first ones stay, and others
- * are refused. `key` is the path of the registrar's key.
+ * Notes the fingerprints of a roll's registers, or warns that it cannot. If others are noted already, it
+ * refuses the new ones. `key` is the path of the registrar's key.
  */
 export async function fixRegisters(
   key: string,
@@ -90,7 +90,7 @@ export async function fixRegisters(
 }
 
 /**
- * Returns the exchange of each group that is not abandoned, or else its reserve. The register of the other
+ * Returns each group's first exchange, or its reserve if the first was abandoned. The register of the unused
  * one could have the same voters beside other tickets.
  */
 export function heldExchanges<T extends Pick<ElectionRecord, 'phase'>>(
@@ -110,7 +110,10 @@ export async function fixedRegisters(
   return new Set(notes.map((note) => note.split(' ')[2] ?? ''))
 }
 
-/** Whether a roll of so many voters can follow from these exchanges. A larger one was signed despite them. */
+/**
+ * Whether a roll of so many voters can follow from these exchanges. A larger roll was signed despite the
+ * exchanges.
+ */
 export function canBeExchanged(held: readonly ElectionRecord[], voters: number): boolean {
   const ballots = held.reduce((sum, { phase, voted }) => sum + (phase === 'tallied' ? voted : 0), 0)
   return held.length > 0 && voters <= ballots

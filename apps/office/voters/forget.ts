@@ -28,7 +28,8 @@ ${LOST_REGISTER}What is not deleted: roll.json, which is public; copies in other
 to another directory; and traces of deleted files that the disk may keep.`
 
 /**
- * Finds the files with voting codes in a directory, letters included, or a directory that has nothing else.
+ * Finds the files with voting codes in a directory, letters included. Returns `voters/` as a whole if it has
+ * nothing else.
  */
 export async function codesIn(directory: string): Promise<readonly string[]> {
   if (!(await exists(directory))) return []
@@ -71,7 +72,7 @@ export async function forgetCredentials(
   return { files: files.length, done: true }
 }
 
-/** The directory itself, and those of exchanges in it, which `tickets.ts` has made. */
+/** Returns the directory itself, and its subdirectories for exchanges, which `tickets.ts` has made. */
 async function placesIn(directory: string): Promise<readonly string[]> {
   const entries = await readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
     throw unreadable(directory, error)
@@ -92,7 +93,7 @@ export async function deletePrivate(paths: readonly string[]): Promise<void> {
     })
 }
 
-/** The lists and letters, of which the one with the credentials is the last, and the files in `voters/`. */
+/** Finds the lists and letters, with the list of credentials last, and the files in `voters/`. */
 async function privateFilesOf(
   directory: string,
   keepRegister: boolean,

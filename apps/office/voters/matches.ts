@@ -1,6 +1,7 @@
 /**
- * Says which voter each entry has enrolled. An entry does not prove who made it, so a clerk compares it with
- * its sender. A voter's file can show one name and hold another, so all names come from the registrar's list.
+ * Reports which voter each entry has enrolled. An entry does not prove who made it, so a clerk compares it
+ * with its sender. A voter's file can show one name and hold another, so all names come from the registrar's
+ * list.
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -10,7 +11,7 @@ import { TABLE_FORMATS, type TableFormat } from '../table-format.ts'
 import { printable } from '../text.ts'
 import type { Person } from './directory.ts'
 
-/** The place of an entry, and its voter as the registrar's list has that voter. */
+/** The place of an entry, and its voter from the registrar's list. */
 export interface Match extends Person {
   readonly file: string
   /** `line 3`, or `entry 3` in a JSON list. */
@@ -19,10 +20,10 @@ export interface Match extends Person {
 
 const TABLE_NAME = 'entries-matched'
 
-/** The names that the table can have. */
+/** The possible file names of the table. */
 export const MATCHES_FILES: readonly string[] = TABLE_FORMATS.map((format) => `${TABLE_NAME}.${format}`)
 
-/** Voters that are named on the screen. The table has all of them. */
+/** Maximum voters that are named on the screen. The table has all of them. */
 export const MATCHES_SHOWN_MAX = 50
 
 /** Returns a heading and a row for each entry. */
@@ -30,7 +31,7 @@ export function matchRows(matches: readonly Match[]): readonly (readonly string[
   const kinds = (['id', 'email'] as const).filter((kind) => matches.some((match) => match[kind]))
   return [
     ['name', ...kinds.map((kind) => (kind === 'id' ? 'number' : kind)), 'place', 'file'],
-    // The sender may have named the file. In the last column, its name cannot move the others.
+    // The sender may have chosen the file's name. It comes last, so that it cannot shift the other columns.
     ...matches.map((match) => [
       match.name,
       ...kinds.map((kind) => match[kind] ?? ''),
@@ -44,7 +45,7 @@ function fileText(file: string): string {
   return printable(file).replace(/\s+/g, ' ')
 }
 
-/** Writes the table beside a new roll, in the place of an earlier roll's table. Returns its path. */
+/** Writes the table beside a new roll, replacing any earlier table. Returns its path. */
 export async function writeMatches(
   directory: string,
   matches: readonly Match[],
@@ -57,7 +58,10 @@ export async function writeMatches(
   return path
 }
 
-/** Warns of each file with more than one entry. A single file is the clerk's own collection. */
+/**
+ * Warns of each file with more than one entry, unless it is the only file: that is the clerk's own
+ * collection.
+ */
 export function warnOfSharedFiles(matches: readonly Match[], prompter: Pick<Prompter, 'warn'>): void {
   const files = new Map<string, Match[]>()
   for (const match of matches) {

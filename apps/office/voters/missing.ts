@@ -1,4 +1,7 @@
-/** The voters who have not enrolled, as `psephos enrolment roll` lists them beside its registers. */
+/**
+ * Reads the lists of voters who have not enrolled, which `psephos enrolment roll` writes beside its
+ * registers.
+ */
 import { readdir } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { isUuid } from '../../../core/election/index.ts'
@@ -28,8 +31,9 @@ export async function missingBeside(registers: readonly string[]): Promise<reado
 }
 
 /**
- * Reads the people of the other exchanges' registers beside these. A voter with a ticket for the reserve
- * alone is neither missing nor in the register of the exchange that was held, but can have a namesake there.
+ * Reads the people in the registers of the other exchanges beside these registers. A voter who has a ticket
+ * only for the reserve is neither missing nor in the register of the held exchange, but can have a namesake
+ * there.
  */
 export async function enrolledBeside(registers: readonly string[]): Promise<readonly Voter[]> {
   const given = registers.map((path) => resolve(path))
@@ -39,7 +43,7 @@ export async function enrolledBeside(registers: readonly string[]): Promise<read
     for (const uuid of (await readdir(parent)).filter(isUuid))
       for (const path of [join(parent, uuid, 'register.csv'), join(parent, uuid, 'register.xlsx')]) {
         if (given.includes(path) || !(await exists(path))) continue
-        // A file that was not asked for must not stop the command.
+        // The user did not name this file, so a fault in it must not stop the command.
         const people = await readRegister(uuid, path).catch(() => [])
         for (const { name, id = '', email = '' } of people)
           voters.set(personKey({ name, id, email }), { name, id, email, weight: 1n })

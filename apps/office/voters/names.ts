@@ -3,19 +3,19 @@ import { normalised } from '../../../core/base/index.ts'
 import { VOTER_NAME_LENGTH_MAX } from '../limits.ts'
 
 /**
- * Marks of direction and of byte order: programs put them into cells, and nobody sees them. Joiners stay,
+ * Invisible marks that programs put into cells, such as those of direction and byte order. Joiners stay,
  * because they belong to the spelling of names.
  */
 const UNSEEN = /[\u061c\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff\u00ad]/g
 
-/** Writes a name with single blanks, composed accents and without marks that nobody sees. */
+/** Writes a name with single blanks, composed accents and no invisible marks. */
 export function cleanName(name: string): string {
   return normalised(name, 'NFC').replace(UNSEEN, '').replace(/\s+/gu, ' ').trim()
 }
 
 /**
- * Whether a mark shows letters or digits in reverse order. Telephones put the mark for left to right around
- * copied numbers, where it changes nothing.
+ * Whether a mark of direction shows letters or digits in reverse order. The mark for left to right is
+ * harmless around numbers, where telephones put it.
  */
 export function isTurnedRound(name: string): boolean {
   const hasRightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/.test(name)

@@ -1,4 +1,4 @@
-/** Recognises the lines of a list that are no voters: titles, totals, page numbers and dates of printing. */
+/** Recognises the lines of a list that are not voters: titles, totals, page numbers and dates of printing. */
 import { headingKey, kindOf } from '../reading/headings.ts'
 
 const TOTALS: ReadonlySet<string> = new Set(
@@ -17,7 +17,7 @@ export function isTotal(text: string): boolean {
 const DATE =
   /\d{1,4}[./-]\d{1,2}[./-]\d{1,4}|\b(?:19|20)\d\d\b|[12]\d{3}年|令和|\b(?:page|seite|pagina|página|стр|страница|sida|side|strona|strana|oldal|sayfa|sivu)\.? ?\d|\d ?(?:\/|of|von|de|sur|из) ?\d+$|ページ|第\d+页/iu
 
-/** Whether a text has a date or a page number, as titles and footers have, and names have not. */
+/** Whether a text has a date or a page number, which titles and footers have, but names do not. */
 export function isDated(text: string): boolean {
   return DATE.test(text)
 }

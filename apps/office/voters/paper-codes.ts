@@ -4,7 +4,7 @@
  */
 import { isPaperCode, parsePaperCode, plainStation, verifyPaperCode } from '../../../core/election/index.ts'
 
-/** Where a code must be from. */
+/** The election and the polling station for which a code must be made. */
 export interface PaperPlace {
   /** The id (UUID) of the election. */
   readonly uuid: string

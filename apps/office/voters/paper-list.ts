@@ -1,7 +1,7 @@
 /**
- * Says which voters the rows of a polling station's list mean, for the command and the desk. A wrong match
- * takes out another person's ballot, and a lost row lets a voter vote twice. So each row that can mean a
- * voter has either one voter or a doubt.
+ * Matches the rows of a polling station's list with voters, for the command and the desk. A wrong match
+ * removes another person's ballot, and a lost row lets a voter vote twice. So each row that may mean a voter
+ * gets either exactly one voter or a doubt.
  */
 import { fromHex } from '../../../core/base/index.ts'
 import type { Row } from '../reading/table.ts'
@@ -16,7 +16,7 @@ export interface Enrolled extends Person {
   readonly listed?: Voter
 }
 
-/** All who may vote on paper. A register from log-ins or entries has only those who enrolled. */
+/** Everyone who may vote on paper. A register from log-ins or entries has only the people who enrolled. */
 export interface Electorate<T extends Enrolled> {
   readonly people: readonly T[]
   /** The voters of the list who are in no register. */
@@ -38,16 +38,16 @@ export function electorateOf<T extends Person>(
 }
 
 /**
- * Adds the voters of a list of missing voters. No registrar has compared that file with the roll, so it says
- * nothing about a person in a register. A line is dropped only if that voter has got a credential since.
+ * Adds the voters from a list of missing voters. No registrar has compared that file with the roll, so it is
+ * not used for people in a register. A line is dropped only if its voter has got a credential since.
  */
 export function electorateWithMissing<T extends Person>(
   registered: readonly T[],
   missing: readonly Voter[],
 ): Electorate<T & Enrolled> {
   const find = finderOf(missing)
-  // A letter's register has the cells of this list. Namesakes can share an address, or differ by a number
-  // alone.
+  // Require the same number and address, which a letter's register copies from this list. Namesakes can share
+  // an address, or differ only by a number.
   const marksOf = ({ id, email }: Person): string => keysOf([id, email]).join('\n')
   const isSame = (person: Person, voter: Voter | undefined): boolean =>
     voter !== undefined && marksOf(person) === marksOf(voter)
@@ -61,7 +61,10 @@ export function electorateWithMissing<T extends Person>(
  */
 export type Doubt = 'unknown' | 'several' | 'differs' | 'absent' | 'note'
 
-/** What a row means. `isRenamed`: only the number or address fits, and no voter has the name. */
+/**
+ * The voter that a row means, or a doubt. `isRenamed`: only the number or address fits, and no voter has the
+ * name.
+ */
 type Meaning<T> =
   | { readonly voter: T; readonly isRenamed: boolean }
   | { readonly doubt: Doubt; readonly owner?: Person }
@@ -69,14 +72,17 @@ type Meaning<T> =
 /** A row of the list, with its text and its meaning. */
 export type PaperRow<T> = { readonly line: number; readonly written: Person } & Meaning<T>
 
-/** A row can name what all voters share. After so many looks at people, rows that fit many stay in doubt. */
+/**
+ * Maximum comparisons with people for one list, because a row can have a text that all voters share. Beyond
+ * it, rows that fit many people stay in doubt.
+ */
 const LOOKS_MAX = 10_000_000
 const FEW_PEOPLE = 30
 
 /**
  * Looks up all rows of a list, in their order. Titles, headings and sums that name no voter are left out.
- * With `isWhole`, the electorate has every voter, so a name that one voter has is clear also beside an
- * unknown number.
+ * `isWhole` says that the electorate has every voter; a unique name is then enough, even beside an unknown
+ * number.
  */
 export function matchPaperList<T extends Enrolled>(
   list: VoterList,
@@ -107,7 +113,7 @@ export function matchPaperList<T extends Enrolled>(
   return [...rows, ...notes].sort((a, b) => a.line - b.line)
 }
 
-/** A person, with the keys of all texts by which the register and the list of voters know them. */
+/** A person, with the keys of all their texts in the register and in the list of voters. */
 interface Candidate<T> {
   readonly person: Person
   /** Undefined if the person is in no register. */
@@ -162,7 +168,7 @@ function keysOf(texts: readonly (string | undefined)[]): readonly string[] {
 
 const members = new WeakMap<readonly unknown[], ReadonlySet<unknown>>()
 
-/** Like `includes`, but goes through a large group only once. */
+/** Like `includes`, but caches a set for a large group. */
 function has<T>(group: readonly T[], one: T): boolean {
   if (group.length <= FEW_PEOPLE) return group.includes(one)
   if (!members.has(group)) members.set(group, new Set(group))
@@ -193,14 +199,14 @@ function meaningOf<T>(
     const owner = owners.find((all) => !has(all, group[0]!))?.[0]?.person
     return { doubt: 'differs', ...(owner && { owner }) }
   }
-  // Among people of one name, a cell must point to the voter. It is not enough that none contradicts.
+  // Among namesakes, a cell must point to the voter. It is not enough that no cell contradicts.
   const told = new Set(keysOf([id, email, ...others]))
   const isTold = ({ ids, emails, cells }: Candidate<T>): boolean =>
     [ids, emails, cells].some((keys) => keys.some((key) => told.has(key)))
   const isClear = group.length === 1 || (owners.length > 0 && possible.length === 1)
   const [only, second] = isClear ? possible : possible.filter(isTold)
   if (only === undefined || second !== undefined) return { doubt: 'several' }
-  // Numbers can have moved since the register was made, so no other cell may point to a namesake.
+  // Numbers may have changed since the register was made, so no other cell may point to a namesake.
   const foreignCells = new Set(keysOf(others).filter((key) => !only.cells.includes(key)))
   if (group.length > 1 && foreignCells.size > 0) {
     const isMeant = ({ cells }: Candidate<T>): boolean => cells.some((key) => foreignCells.has(key))
@@ -221,7 +227,7 @@ function voterTextIn<T>(
   if (byAny(name).some(isLost) || fromHex(name, CREDENTIAL_BYTES) !== undefined) return name
   const worded = [...cells, cells.join(' ')].find((text) => /\p{L}/u.test(text) && byAny(text).some(isLost))
   if (worded !== undefined) return worded
-  // A sum can equal a voter's number. So a number counts only if the register has it in place of the name.
+  // A sum can equal a voter's number. So a number counts only if the register has it instead of the name.
   const id = columns.id === undefined ? '' : (cells[columns.id] ?? '')
   const isNameless = (one: Candidate<T>): boolean => isLost(one) && new Set(one.names).size === 1
   return id !== `${voters.length}` && byName(id).some(isNameless) ? id : undefined

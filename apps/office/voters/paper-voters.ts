@@ -1,7 +1,6 @@
 /**
- * The list of voters who voted on paper, as the polling station writes it: one voter per line, by the name or
- * id on the list of voters, or by public credential, or by the code with which the voter's telephone gives up
- * the credential.
+ * Reads a polling station's list of voters who voted on paper. Each line has one voter: a name or id from the
+ * list of voters, a public credential, or the code with which the voter's telephone gives up the credential.
  */
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
@@ -32,28 +31,25 @@ export interface PaperVoter {
   readonly name: string
   /** The public credential, or a ticket. */
   readonly credential: Uint8Array
-  /**
-   * Those in other registers: a voter has a ticket for each exchange, also for one in reserve. Absent if
-   * there are none.
-   */
+  /** The voter's tickets in other registers, such as that of a reserve. Absent if there are none. */
   readonly others?: readonly Uint8Array[]
-  /** How the register calls the voter, if the file does not have this name, or if that is unconfirmed. */
+  /** The voter's name in the register. Set if the file has another name, or if the match is unconfirmed. */
   readonly registered?: string
-  /** The name and the number or address of the voter that a line with a name means. */
+  /** The matched voter's name with the number or address, if the line has a name. */
   readonly label?: string
   /** Whether the file has only a public credential or a telephone code, and no register says whose it is. */
   readonly isNameless?: boolean
-  /** Whether the voter showed a telephone code. That gives up a credential, never a ticket. */
+  /** Whether the voter showed a telephone code. Such a code gives up a credential, never a ticket. */
   readonly isCode?: boolean
   /** The lines of the file, if it has the voter more than once. */
   readonly lines?: readonly number[]
-  /** Whether only files that another registrar can have made say that the line means this voter. */
+  /** Whether the match rests only on files that another registrar may have made. */
   readonly isUnconfirmed?: boolean
 }
 
 /** Options for a list of voters on paper. */
 export interface PaperOptions extends VoterOptions {
-  /** The name or number of the polling station, if the file has codes. It must then have nothing else. */
+  /** The name or number of the polling station, if the file has codes. The file must then have only codes. */
   readonly station?: string | undefined
   /**
    * The path of the list of all voters. Without it, the lists of missing voters beside the registers are
@@ -125,7 +121,7 @@ export async function readPaperVoters(
   )
 }
 
-/** Returns each voter once, with the lines of those who stand in the file more than once. */
+/** Returns each voter once, with the line numbers if the voter is in the file more than once. */
 function eachOnce(found: readonly (readonly [line: number, voter: PaperVoter])[]): readonly PaperVoter[] {
   const groups = new Map<string, { readonly voter: PaperVoter; readonly lines: number[] }>()
   for (const [line, voter] of found) {
@@ -141,13 +137,13 @@ async function listedVoters(
   { voters }: PaperOptions,
 ): Promise<readonly Voter[]> {
   if (voters === undefined) return missingBeside(registers)
-  // The options for columns are about the station's list.
+  // Do not pass on the options for columns, which describe the station's list.
   const read = (bytes: Uint8Array): ReturnType<typeof readVoterList> =>
     readVoterList(bytes, { hiddenRows: 'keep' })
   return (await readBytesAs(voters, VOTERS_BYTES_MAX, read)).voters
 }
 
-/** What follows the text of a line in a message. */
+/** The explanation of each doubt. In a message, it follows the text of the line. */
 const REASONS: Readonly<Record<Doubt, string>> = {
   unknown: '',
   several:
@@ -163,7 +159,7 @@ const REASONS: Readonly<Record<Doubt, string>> = {
     "voter's number or public credential in place of the name, below the heading. If not, delete or reword the line",
 }
 
-/** Returns the voter that a row names, or the reason to add to the fault. */
+/** Returns the voter that a row names, or else an explanation for the error message. */
 function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): PaperVoter | string {
   if ('doubt' in row)
     return row.owner
@@ -172,8 +168,9 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
   const { voter: found, written: line } = row
   const isNamed = nameKey(found.name) === nameKey(line.name)
   const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter((key) => key !== '')
-  // The registrar's own list must have the line's number or address, or else its name. Without that list, a
-  // number that the register lacks can be that of a namesake who was left out of the list of missing voters.
+  // To confirm a match, the registrar's own list must have the line's number or address, or else its name.
+  // Without that list, a number that the register lacks may belong to a namesake who was left out of the list
+  // of missing voters.
   const isUnconfirmed =
     options.voters === undefined
       ? found.isSecret !== true && marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key))
@@ -196,8 +193,8 @@ function byCredential(credential: Uint8Array, holder: Person | undefined): Paper
 }
 
 /**
- * Returns a function that finds the holder of a credential. The table is made at the first call, because that
- * can be slow.
+ * Returns a function that finds a credential's holder. It builds its table only when called, which can be
+ * slow.
  */
 function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => Person | undefined {
   let holders: ReadonlyMap<string, Person> | undefined
@@ -222,8 +219,8 @@ interface Found extends Registered {
 }
 
 /**
- * Reads all registers. People of one name are one person if they have the same number or address, but not
- * within a register.
+ * Reads all registers. Lines of different registers are the same person if they have the same name, and the
+ * same number or address.
  */
 async function readRegisters(uuid: string, files: readonly string[]): Promise<readonly Found[]> {
   const people: Found[] = []

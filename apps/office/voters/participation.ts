@@ -1,7 +1,7 @@
 /**
- * Who has taken part in an election, and how: joins a register with the certified board and the registrars'
- * lists of voters on paper. The result says nothing about times. It names people, so it belongs to the office
- * that keeps the register, and to nobody else.
+ * Finds who has taken part in an election, and how. It joins a register with the certified board and the
+ * registrars' lists of paper voters. The result has no times. It names people, so only the office that keeps
+ * the register may have it.
  */
 
 import { archivedBallots, type Client } from '../../../client/index.ts'
@@ -39,7 +39,7 @@ export async function readParticipation(
   const people = await readRegister(uuid, register)
   return withNetwork(options, prompter, async ({ client }) => {
     const electronic = await voterCredentials(client, uuid, prompter)
-    // Read after the ballots: a voter who is struck off meanwhile is one on paper.
+    // Read this after the ballots, so that a voter who is struck off meanwhile counts as a paper voter.
     const paper = orFail(await client.struckOff(uuid))
     const voters = people.map(({ credentialOf, ...person }): Participant => {
       const credential = toHex(credentialOf())
@@ -56,13 +56,12 @@ export async function readParticipation(
   })
 }
 
-/**
- * Milliseconds that a closed election may take to take the ballots of voters on paper off its board: some
- * blocks.
- */
+/** How long a closed election may take to remove the ballots of paper voters from its board: some blocks. */
 const SORTING_TIMEOUT_MS = 60_000
 
-/** The public credentials, in hexadecimal, that have a ballot on the board. Empty before the opening. */
+/**
+ * Returns the public credentials, in hexadecimal, that have a ballot on the board. Empty before the opening.
+ */
 async function voterCredentials(
   client: Client,
   uuid: string,

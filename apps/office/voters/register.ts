@@ -22,8 +22,7 @@ import { openSeal, SEAL_COLUMN, type SealedFor, sealedLine } from './seal.ts'
 /** A voter in a register. */
 export interface Registered extends Person {
   /**
-   * Returns the public credential. It is derived from a private one only when it is needed, because that is
-   * slow.
+   * Returns the public credential. It is derived from a private one only when needed, because that is slow.
    */
   credentialOf(): Uint8Array
   /** Whether the file has the private credential. */
@@ -35,12 +34,12 @@ export interface RegisterFile {
   readonly people: readonly Registered[]
   /**
    * Checks that the holders of the private credentials vouch for every line, by a seal or by their entries.
-   * Returns what they say about the roll, or undefined if nothing shows who wrote the file.
+   * Returns their statement about the roll, or undefined if nothing shows who wrote the file.
    */
   proven(): Partial<SealedFor> | undefined
 }
 
-/** Bytes of a public credential. */
+/** The size of a public credential. */
 export const CREDENTIAL_BYTES = 32
 
 /** Reads the voters of a register in the order of the file. `uuid` is empty if the election is not known. */
@@ -48,15 +47,14 @@ export async function readRegister(uuid: string, file: string): Promise<readonly
   return (await readRegisterFile(uuid, file)).people
 }
 
-/** The same for a register whose author is not known. */
+/** Like {@link readRegister}, but can also check who wrote the register. */
 export async function readRegisterFile(uuid: string, file: string): Promise<RegisterFile> {
   const bytes = await readInput(file, CREDENTIALS_BYTES_MAX)
   const invalid = (detail: string): OfficeError => new OfficeError('register-invalid', `${file}: ${detail}`)
   const text = readTextBytes(bytes)
   const isJson = text.ok && /^\s*[[{]/.test(text.value.text)
   const entries = readEnrolments(bytes)
-  // A voter's file is read as `credentials collect` reads it. A second reading could find another name or
-  // key.
+  // Read a voter's file as `credentials collect` does. Another way of reading could find another name or key.
   const isEntry = ({ enrolment }: EnrolmentEntry): boolean =>
     enrolment !== undefined && (uuid === '' || isProven(uuid, enrolment))
   if (isJson || (entries.ok && isEntry(entries.value[0]!))) {

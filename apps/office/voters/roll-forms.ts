@@ -16,7 +16,7 @@ export function formHash(text: string, wanted?: string): string {
   return toHex(payloadHash(other)) === wanted ? wanted : hash
 }
 
-/** Returns whether a roll file has the credentials and weights of the roll with this hash. */
+/** Whether a roll file has the credentials and weights of the roll with this hash. */
 export function isRollOf(text: string, hash: string): boolean {
   return formHash(text, hash) === hash
 }

@@ -36,13 +36,16 @@ export interface ListOptions extends VoterOptions {
    * compared.
    */
   readonly register?: readonly string[]
-  /** Accepts a roll that leaves out voters of the list, and names them. */
+  /** With `omit`, a roll may leave out voters of the list, and a warning names them. */
   readonly missing?: 'omit'
-  /** For a register without a seal: `refuse` throws, `trust` says nothing. The default is a warning. */
+  /**
+   * How to treat a register without a seal: `refuse` throws, and `trust` accepts it. The default is a
+   * warning.
+   */
   readonly unproven?: 'refuse' | 'trust'
 }
 
-/** What was compared with the list of voters. */
+/** The result of a comparison with the list of voters. */
 export interface Comparison {
   readonly compared: 'nothing' | 'numbers' | 'people'
   /** The voters on the roll, if the people were compared. */
@@ -51,7 +54,7 @@ export interface Comparison {
   readonly registers: readonly (readonly Registered[])[]
 }
 
-/** The election or exchange that a roll is for, and the registrar if the roll is to be signed. */
+/** The election or exchange of a roll, and the registrar if the roll is to be signed. */
 export interface RollPlace {
   readonly client: Client
   readonly record: ElectionRecord
@@ -142,8 +145,8 @@ export async function compareWithList(
 }
 
 /**
- * Fails if a sealed register was made for another election, or for the same credentials in the other form
- * or with other weights. Once a roll is accepted, only the election matters.
+ * Fails if a sealed register was made for another election, or for a roll with the same credentials but
+ * another form or other weights. Once a roll is accepted, only the election matters.
  */
 function requireOwnRoll(
   { file, entries, isWeighted }: ComparedRoll,
@@ -200,7 +203,7 @@ async function judgeUnproven(
     )
 }
 
-/** Fails if the roll comes from exchanges. Any register of such a roll is invented. */
+/** Fails if the roll comes from exchanges. Such a roll has no register, so any register of it is forged. */
 async function requireNoExchanges({ client, record: { draft } }: RollPlace, voters: number): Promise<void> {
   const exchanges = orFail(await client.exchanges(orFail(await client.election(draft.uuid))))
   if (!canBeExchanged(heldExchanges(exchanges), voters)) return
@@ -223,14 +226,14 @@ async function requireConsent({ withoutTicket, omitted }: ComparedPeople, prompt
   )
 }
 
-/** Says what the list of voters does not confirm. */
+/** Warns of voters who lack a ticket or a credential, and of numbers and addresses that the list lacks. */
 function warnOfGaps({ withoutTicket, omitted, aliased }: ComparedPeople, prompter: Prompter): void {
   if (withoutTicket.length > 0)
     prompter.warn(
       `${withoutTicket.length} voters of this weight have no ticket for this exchange: ` +
         `${quotedNames(withoutTicket)}. Make sure that they are in another group, or did not enrol.`,
     )
-  // All are named, so that the maker of the roll cannot hide one behind the others.
+  // Name them all, so that the maker of the roll cannot hide one among the others.
   if (omitted.length > 0)
     prompter.warn(
       `${omitted.length} voters of your list are not on the roll: ` +

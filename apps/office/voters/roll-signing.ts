@@ -40,23 +40,24 @@ export interface SignedRoll {
   readonly registrarThreshold: number
   readonly weights?: WeightReport
   readonly compared: Comparison['compared']
-  /** Whether it was compared with the exchanges of the election, and follows from them. */
+  /** Whether the roll was compared with the exchanges of the election, and follows from them. */
   readonly isExchanged: boolean
 }
 
 /** Options of {@link publishRollFile} and {@link signRollFile}. */
 export interface SigningOptions extends OfficeOptions, ListOptions {
-  /** What to do with the roll of a reserve whose first exchange is not abandoned. By default it asks. */
+  /**
+   * How to treat the roll of a reserve whose first exchange is not abandoned. By default, the registrar is
+   * asked.
+   */
   readonly earlyReserve?: 'refuse' | 'sign'
-  /** Signs a roll even if it does not follow from the exchanges of the election. */
+  /** Whether to sign a roll even if it does not follow from the exchanges of the election. */
   readonly despiteExchange?: boolean
-  /** Goes on without the voters of exchanges that were abandoned, together with their reserve. */
+  /** Whether to go on without the voters of exchanges that were abandoned together with their reserve. */
   readonly withoutAbandoned?: boolean
 }
 
-/**
- * Publishes a roll and signs it. If the election has exchanges, it must be the roll that follows from them.
- */
+/** Publishes a roll and signs it. If the election has exchanges, the roll must follow from them. */
 export async function publishRollFile(
   uuid: string,
   file: string,
@@ -87,8 +88,8 @@ export async function publishRollFile(
 }
 
 /**
- * Co-signs a roll that another registrar published. The registrar must give the file, so that nobody signs a
- * roll that they do not have.
+ * Co-signs a roll that another registrar published. It needs the file, so a registrar never signs an unseen
+ * roll.
  */
 export async function signRollFile(
   uuid: string,
@@ -170,26 +171,26 @@ export interface RollCheckOptions extends NetworkOptions, ListOptions {
   readonly withoutAbandoned?: boolean
 }
 
-/** A sound roll, and how it stands on the chain if an election was named. */
+/** A sound roll, and its state on the chain if an election was named. */
 export interface CheckedRoll extends Comparison {
   readonly roll: RollFile
   readonly weights: WeightReport
-  /** Whether it was compared with the exchanges of the election, and follows from them. */
+  /** Whether the roll was compared with the exchanges of the election, and follows from them. */
   readonly isExchanged?: boolean
   /** Who can decrypt the election. */
   readonly custody?: Custody
   readonly standing?: {
     readonly isPublished: boolean
     readonly accepted: boolean
-    /** Names of registrars. */
+    /** The names of the registrars who have signed. */
     readonly signers: readonly string[]
     readonly registrarThreshold: number
   }
 }
 
 /**
- * Makes the checks that a registrar makes before signing: of the file itself, against the list of voters, and
- * against the chain.
+ * Checks a roll as a registrar does before signing: the file itself, then against the list of voters and the
+ * chain.
  */
 export async function checkRoll(
   file: string,

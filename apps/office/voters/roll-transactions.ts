@@ -14,15 +14,16 @@ import type { Pen } from '../offices.ts'
 import { send } from '../transact.ts'
 import type { RollFile } from './roll.ts'
 
-/** Chunks that are sent before the next wait. The peers' pools have room for them. */
+/** Maximum chunks that are sent before waiting. The peers' pools have room for so many. */
 const CHUNKS_AT_ONCE = 16
 
-/** The errors of a registrar whose roll has gone from the chain. */
+/** The errors that a registrar gets if its roll has disappeared from the chain. */
 const LOST: readonly string[] = ['roll-unknown', 'roll-incomplete', 'not-final-in-time']
 
 /**
- * Repeats `work` if it fails while another registrar replaces its roll. That one can publish a copy first,
- * and drop it before it is signed. The ledger limits the replacements, and so the repetitions.
+ * Repeats `work` if it fails while another registrar replaces its roll. The other registrar can publish a
+ * copy of this roll first, and drop it before it is signed. The ledger limits the replacements, and so the
+ * repetitions.
  */
 export async function despiteCopies<T>(
   { client }: Pick<Connection, 'client'>,
@@ -69,7 +70,7 @@ export async function publishRoll(
   }
 }
 
-/** Sends chunks. Those that are there since an earlier, interrupted publication are left out. */
+/** Sends chunks, and skips any that an earlier, interrupted publication has sent. */
 async function sendChunks(
   connection: Pick<Connection, 'client'>,
   chunks: readonly Transaction[],
@@ -109,13 +110,14 @@ export async function signRoll(
 
 /** A published roll on the chain. */
 export interface Standing {
-  /** Whether the election has accepted it. */
+  /** Whether the election has accepted the roll. */
   readonly accepted: boolean
   readonly signers: readonly Uint8Array[]
 }
 
 /**
- * Undefined if no registrar has published the whole roll. An unfinished one may be anything under this hash.
+ * Finds a roll on the chain. Undefined if no registrar has published all of it, because an unfinished roll
+ * can claim any hash.
  */
 export function standingOf(
   { roll: accepted, rolls }: ElectionRecord,

@@ -1,6 +1,6 @@
 /**
- * Reads the file into which a polling station scans the codes of voters. Voters choose what a scanner reads,
- * so the file is no table: each line is verified by itself, and only line 1 can be a heading.
+ * Reads the file into which a polling station scans the codes of voters. Voters control what a scanner reads,
+ * so the file is not read as a table: each line is verified by itself, and only line 1 can be a heading.
  */
 import { isPaperCode } from '../../../core/election/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
@@ -47,7 +47,7 @@ export async function readScans(file: string, place: PaperPlace): Promise<readon
 
 async function scansIn(file: string): Promise<readonly { readonly line: number; readonly text: string }[]> {
   const bytes = await readInput(file, VOTERS_BYTES_MAX)
-  // The name must say so, too, because the first scan can begin like a workbook.
+  // Check the file's name, too, because the first scan can begin like a workbook.
   if (!(/\.(?:xlsx|ods)$/i.test(file) && isZip(bytes)))
     return rawLines(bytes).map((text, i) => ({ line: i + 1, text }))
   return ofFile(file, readWorkbook(bytes)).flatMap(({ rows }) =>
@@ -55,7 +55,7 @@ async function scansIn(file: string): Promise<readonly { readonly line: number; 
   )
 }
 
-/** Whether a text is a word such as "name" or "code", and has no room for a code. */
+/** Whether a text is only a word such as "name" or "code", which cannot hide a voter's code. */
 function isHeadingOfScans(text: string): boolean {
   return /^[a-z ]+$/i.test(text) && kindOf(text) !== undefined
 }

@@ -1,6 +1,7 @@
 /**
- * The column `seal` of a register. One of its cells proves that the holder of the private credentials wrote
- * the register. A roll is public and any registrar can publish it, so the chain does not show who that is.
+ * Writes and checks the column `seal` of a register. One of its cells proves that the holder of the private
+ * credentials wrote the register. The chain cannot show that, because a roll is public and any registrar can
+ * publish it.
  */
 import { fromBase64, toBase64 } from '../../../core/base/index.ts'
 import {
@@ -16,13 +17,15 @@ import { type Person, personKey } from './directory.ts'
 /** The heading of the column. */
 export const SEAL_COLUMN = 'seal'
 
-/** The uuid, whether the roll has weights, its digest, and the proof. */
+/** Matches a seal: the uuid, whether the roll has weights, its digest, and the proof. */
 const CELL = /^seal:([^:]+):([01]):([\da-f]{64}):([^:]+)$/
 
 /** The roll that a sealed register was made for. */
 export type SealedFor = Omit<SealedRegister, 'lines'>
 
-/** Returns what a seal covers of a line: all by which a voter is found, in any spelling. */
+/**
+ * Returns the part of a line that a seal covers: the credential, and the voter's name, number and address.
+ */
 export function sealedLine(person: Person, credential: Uint8Array): SealedLine {
   return { credential, owner: personKey(person) }
 }
@@ -34,7 +37,7 @@ export function sealCell(register: SealedRegister, credentials: readonly string[
   return `seal:${uuid}:${Number(isWeighted)}:${roll}:${toBase64(seal)}`
 }
 
-/** Returns what a cell says about the roll, if it has the seal of these lines. */
+/** Returns a cell's statement about the roll, if the cell has a valid seal of these lines. */
 export function openSeal(lines: readonly SealedLine[], cell: string): SealedFor | undefined {
   const [, uuid = '', weighted, roll = '', proof = ''] = CELL.exec(cell) ?? []
   const sealedFor = { uuid, isWeighted: weighted === '1', roll }

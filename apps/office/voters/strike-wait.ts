@@ -1,4 +1,4 @@
-/** Waits for a registrar's lists of voters on paper. */
+/** Waits until a registrar's lists of paper voters are final. */
 import type { ElectionRecord, Transaction } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { ON_ITS_WAY_MS } from '../limits.ts'
@@ -30,7 +30,7 @@ export async function waitForLists(
   }
 }
 
-/** Sends the lists again, up to the first one that may still have a new voter. */
+/** Whether no list has a new voter. It sends the lists again, and stops at the first that may have one. */
 async function areNeedless(
   connection: Pick<Connection, 'client'>,
   lists: readonly Transaction[],

@@ -34,17 +34,17 @@ import type { VoterOptions } from './voter-list.ts'
 
 export interface StrikeOptions extends OfficeOptions, VoterOptions {
   readonly register?: readonly string[]
-  /** The path of the list of all voters, which shows people of one name who are in no register. */
+  /** The path of the list of all voters, which reveals namesakes who are in no register. */
   readonly voters?: string
-  /** Uses a register that is not the one with which this registrar signed the roll. */
+  /** Whether to accept another register than the one with which this registrar signed the roll. */
   readonly despiteRegister?: boolean
 }
 
-/** The lists that had new voters, and the election after them. */
+/** The number of lists that had new voters, and the election's record afterwards. */
 interface Struck {
   readonly lists: number
   readonly record: ElectionRecord
-  /** The voters who are on no roll. They do not keep the others from being struck off. */
+  /** The voters who are on no roll. The other voters are struck off anyway. */
   readonly leftOut: readonly LeftOut[]
 }
 
@@ -52,7 +52,7 @@ interface LeftOut extends PaperVoter {
   readonly code: 'unknown-credential' | 'unknown-ticket'
 }
 
-/** Lists that are sent before the next wait; they take some blocks. */
+/** Maximum lists that are sent before waiting. So many take a few blocks. */
 const LISTS_AT_ONCE = 16
 
 /** How many voters were named. `struck` is undefined if the person did not agree. */
@@ -97,7 +97,7 @@ export function requireAllStruck(struck: Struck | undefined): void {
   throw new OfficeError(first.code, `${listed(faults)}. You have struck off all other voters of the list`)
 }
 
-/** Asks, and strikes these voters off. `source` says where their names are, for the question. */
+/** Asks, and strikes these voters off. `source` names their file in the question. */
 export function strikePaperVoters(
   uuid: string,
   voters: readonly PaperVoter[],
@@ -135,8 +135,8 @@ const STRIKE_ADVICE =
   'so no voter was struck off. Give that register. If you know why this one differs, add --despite-register'
 
 /**
- * Fails if a register is not the one with which this registrar signed the roll. Returns what could not be
- * checked.
+ * Fails if a register is not the one with which this registrar signed the roll. Returns warnings about checks
+ * that were not possible.
  */
 export async function checkRegisters(
   { client }: Pick<Connection, 'client'>,
@@ -152,7 +152,7 @@ export async function checkRegisters(
   if (files.length === 0) return []
   const { record } = election
   const exchanges = heldExchanges(orFail(await client.exchanges(election)))
-  // A register of a roll that comes from exchanges is invented, even if it was noted.
+  // If the roll comes from exchanges, any register of the roll itself is forged, even if it was noted.
   const isExchanged = canBeExchanged(exchanges, record.roll?.voters ?? 0)
   const fixed = await fixedRegisters(key, isExchanged ? exchanges : [record])
   if (fixed.size === 0 || despiteRegister)
@@ -172,7 +172,7 @@ export async function checkRegisters(
 
 const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'
 
-/** Names every voter, because another registrar's workbook can show other cells than it has. */
+/** Names every voter, because another registrar's workbook can display other cells than it contains. */
 function namesText(voters: readonly PaperVoter[]): readonly string[] {
   const nameless = voters.filter(({ isNameless }) => isNameless).length
   return [
@@ -202,7 +202,7 @@ async function weightsText(
   return lines.length === 0 ? [] : ['For each code, hand out a paper ballot of its weight only:', ...lines]
 }
 
-/** The voters whose credentials are known, and those of whom the registrars only know the tickets. */
+/** The voters whose credentials are known, and the voters of whom only tickets are known. */
 interface Named {
   readonly credentials: readonly PaperVoter[]
   readonly tickets: readonly PaperVoter[]
@@ -211,8 +211,8 @@ interface Named {
 }
 
 /**
- * Looks up which voters are on the roll itself. Only a roll from an exchange leaves others. Of several
- * tickets of a voter, the one of an exchange that was held counts.
+ * Sorts the voters into those on the roll itself and those with tickets, who exist only if the roll is from
+ * an exchange. If a voter has several tickets, the ticket of a held exchange counts.
  */
 async function bothKinds(
   { client }: Pick<Connection, 'client'>,
@@ -230,7 +230,7 @@ async function bothKinds(
   const [credentials, tickets]: [PaperVoter[], PaperVoter[]] = [[], []]
   for (const [i, voter] of voters.entries()) {
     const { name, credential: first, others = [], isCode } = voter
-    // A code gives up a credential. A ticket with the same key can stand for another one.
+    // A code gives up a credential. A ticket with the same key can stand for another credential.
     if (isCode) {
       credentials.push({ name, credential: first })
       continue
@@ -242,7 +242,7 @@ async function bothKinds(
     }
     // After an exchange, a name can only stand for a ticket.
     const credential = isExchanged && name !== toHex(first) ? undefined : await onRollOf(uuid)
-    // Another voter can hand in this voter's ticket as a credential. Such a bare key is struck off as both.
+    // Another voter can hand in this voter's ticket as a credential. So strike off such a bare key as both.
     let ticket: Uint8Array | undefined
     if (credential !== undefined || others.length > 0)
       for (const { draft } of held) ticket ??= await onRollOf(draft.uuid)
@@ -328,8 +328,8 @@ async function strikeOff(
 type List = Unsigned<TransactionOf<'rollStrike'>> | Unsigned<TransactionOf<'ticketStrike'>>
 
 /**
- * Sends a list. If the network refuses it for a voter on no roll, looks up all its voters and sends the known
- * ones.
+ * Sends a list. If the network refuses it because a voter is on no roll, looks up all its voters and sends
+ * the known ones.
  */
 async function sendKnown(
   connection: Pick<Connection, 'client' | 'trust'>,

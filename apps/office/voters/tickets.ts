@@ -1,11 +1,11 @@
 /**
- * Letters for an election with exchanges. A letter has a ticket for one exchange: that for the voter's number
- * of votes. If there are several, chance decides on one of them, and the ticket must belong to it by its hash
- * (`groupOf`), as those of voters who log in. The same letter is valid for the exchange in reserve.
+ * Makes the letters for an election with exchanges. A letter has a ticket for one exchange of the voter's
+ * number of votes. If there are several such exchanges, one is chosen at random. The ticket's hash must then
+ * fit that exchange's group (`groupOf`), as with voters who log in. The same letter is valid for the reserve.
  *
- * Each exchange gets a directory with its id, which has the same files as one of `generateCredentials`, and
- * `exchange.json`, from which letters are printed. The directory of an exchange in reserve has only the roll;
- * its register is `reserve-register.csv` in that of the first one.
+ * Each exchange gets a directory named by its id. It has the files of `generateCredentials`, and
+ * `exchange.json`, from which letters are printed. A reserve's directory has only the roll; its register is
+ * `reserve-register.csv` in the first exchange's directory.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -58,7 +58,7 @@ export interface ExchangeLetters extends IssuedFiles {
   readonly election: string
   readonly voters: number
   readonly roll: string
-  /** What `psephos credentials letters` needs to know of the exchange. */
+  /** The path of the file that describes the exchange for `psephos credentials letters`. */
   readonly draft: string
   readonly reserve?: { readonly election: string; readonly roll: string }
 }
@@ -116,9 +116,7 @@ export async function generateTickets(
   return { election, exchanges: made }
 }
 
-/**
- * Returns the first exchanges of the groups that `skip` does not name, by that exchange or by its reserve.
- */
+/** Returns the first exchange of each group, unless `skip` names that exchange or its reserve. */
 function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readonly Listed[] {
   const full = skip.map((uuid) => {
     const exchange = exchanges.find((one) => one.uuid === uuid)
@@ -170,16 +168,13 @@ function issueTickets(
   ).catch(interrupted)
 }
 
-/** All voters of an exchange have the same weight, which their credentials get later. */
+/** Returns the roll's entries, all of weight 1. The voters' credentials get the exchange's weight later. */
 function ticketsOf(tickets: NewCredentials): readonly RollEntry[] {
   const voters = tickets.credentials.map(() => ({ name: '', weight: 1n }))
   return entriesOf(voters, tickets)
 }
 
-/**
- * Voters are dealt to all groups of their weight, so those of a group without an exchange would get no
- * letter.
- */
+/** Fails if a group has no exchange. Voters are spread over all groups, so some would get no letter. */
 function requireAllGroups(exchanges: readonly Listed[]): void {
   for (const { weight, groups } of exchanges) {
     const own = exchanges.filter((one) => one.weight === weight && one.groups === groups)

@@ -1,7 +1,7 @@
 /** Makes sure that a reader of entries or registers has missed no voter of a file. */
 import { firstUnread, rawLines } from '../reading/raw-lines.ts'
 
-/** What a reader has made of one entry or row, in hexadecimal. */
+/** One entry or row as a reader has understood it, in hexadecimal. */
 export interface ReadEntry {
   readonly credential: string
   readonly proof?: string | undefined
@@ -23,7 +23,7 @@ export function faultOfUnread(bytes: Uint8Array, read: readonly ReadEntry[]): st
   const credentials = read.map(({ credential }) => credential.toLowerCase())
   const known = new Set(credentials)
   const credentialIn = (line: string): readonly string[] => {
-    // A voter's number can look like a credential, so one credential accounts for its line.
+    // A voter's number can look like a credential, so one known credential is enough for a line.
     const all = credentialsOf(line)
     return all.length === 0 ? [] : [all.find((one) => known.has(one.toLowerCase())) ?? all[0]!]
   }

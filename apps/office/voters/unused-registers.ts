@@ -26,7 +26,8 @@ export async function withoutUnusedRegisters(
     for (const file of files) {
       const { entries, hash } = rollOfRegister(await readRegister(uuid, file))
       let isUsed = !unused.some((one) => equalBytes(one, hash))
-      // One registrar alone can publish the tickets of a held exchange in a reserve, too.
+      // A single registrar can also publish a held exchange's tickets in a reserve, so look at the held
+      // rolls.
       for (const { credential } of entries.slice(0, 1))
         for (const { draft } of held) isUsed ||= orFail(await client.voter(draft.uuid, credential)).isOnRoll
       if (isUsed) kept.push(file)

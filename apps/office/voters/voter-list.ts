@@ -1,6 +1,6 @@
 /**
- * The list of voters, as registers, clubs and town halls have it. The reader keeps an account of what it
- * understood, so that a person can check it before anything is made from the list.
+ * Reads the list of voters, as registers, clubs and town halls keep it. The reader records how it understood
+ * the list, so that a person can check that before anything is made from it.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
@@ -16,7 +16,7 @@ import { readVotes, withoutExponent } from './votes.ts'
 export interface Voter {
   readonly name: string
   readonly weight: bigint
-  /** A number or other text that tells voters of one name apart. */
+  /** A number or other text that tells namesakes apart. */
   readonly id?: string
   readonly email?: string
   /** The cells of all other columns, in the order of {@link VoterList.otherColumns}. */
@@ -24,11 +24,13 @@ export interface Voter {
 }
 
 export interface VoterOptions extends ReadOptions, ColumnOptions {
-  /** What to do with rows that a filter hides in the spreadsheet program. Without it they are an error. */
+  /**
+   * How to treat rows that a filter hides in the spreadsheet program. Without this option, they are an error.
+   */
   readonly hiddenRows?: 'keep' | 'skip'
 }
 
-/** A line that is no voter. */
+/** A line that is not a voter. */
 export interface LeftOut {
   readonly line: number
   readonly text: string
@@ -48,11 +50,11 @@ export interface VoterList {
   readonly leftOut: readonly LeftOut[]
 }
 
-/** What must be corrected in which lines, for pages in other languages than that of `detail`. */
+/** The kind and the lines of a fault, so that pages can describe it in other languages. */
 export interface LineFault {
   readonly kind: 'name-missing' | 'votes-unclear' | 'cell-unclear' | 'twice'
   readonly lines: readonly number[]
-  /** The voter, as the list has the name. */
+  /** The voter's name in the list. */
   readonly name: string
 }
 
@@ -155,7 +157,10 @@ function isSum(row: Row, columns: Columns): boolean {
   return isTotal(nameIn(row.cells, columns) || labelOf(row)) && !row.cells.some((cell) => cell.includes('@'))
 }
 
-/** Names a voter above the heading, because a voter's name can look like one. `top` is its index, or -1. */
+/**
+ * Returns an error text if a line above the heading may be a voter, because a voter's name can look like a
+ * heading. `top` is the index of the heading, or -1.
+ */
 function doubtOf(rows: readonly Row[], top: number, { email }: Columns): string | undefined {
   const titles = rows.slice(0, Math.max(top, 0))
   // A title can have one address, such as that of the office.
@@ -174,12 +179,12 @@ function doubtOf(rows: readonly Row[], top: number, { email }: Columns): string 
   )
 }
 
-/** The first text of a row. */
+/** Returns the first text of a row. */
 function labelOf({ cells }: Row): string {
   return cells.find((cell) => cell !== '') ?? ''
 }
 
-/** Rows at the end that can be a footer. */
+/** Maximum rows at the end that can be a footer. */
 const FOOTER_ROWS_MAX = 3
 
 /** Joins the halves of a name: the family name comes first in Chinese, Japanese and Korean. */
@@ -226,7 +231,7 @@ function voterOf(
   })
 }
 
-/** Names what spreadsheet programs and wrong encodings leave in the place of a text. */
+/** Recognises the errors that spreadsheet programs and wrong encodings leave instead of a text. */
 function faultOfCell(text: string): string | undefined {
   if (/^#(?:NAME\?|REF!|N\/A|VALUE!|DIV\/0!|NUM!|NULL!|#+)/.test(text))
     return `the cell has the error ${text}; repair its formula`
@@ -247,8 +252,8 @@ function faultOfAll(voters: readonly Voter[]): string | undefined {
 }
 
 /**
- * Finds a person who is on the list twice, perhaps in two spellings. Numbers and e-mail addresses tell people
- * of one name apart.
+ * Finds a person who is on the list twice, perhaps in two spellings. Numbers and e-mail addresses tell
+ * namesakes apart.
  */
 function twice(
   voters: readonly Voter[],

@@ -1,4 +1,4 @@
-/** Reads a list of voters, and lets the person at the desk compare what was understood with the list. */
+/** Reads a list of voters, and lets a person check how it was understood. */
 
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
@@ -7,9 +7,7 @@ import type { Prompter } from '../prompter.ts'
 import { accountOf } from './account.ts'
 import { readVoterList, type VoterList, type VoterOptions } from './voter-list.ts'
 
-/**
- * Returns the voters in a file. Throws if it is not clear, or if the person says that it was misunderstood.
- */
+/** Returns the voters in a file. Throws if the file is unclear, or if the person says that it was misread. */
 export async function votersIn(
   path: string,
   options: VoterOptions,

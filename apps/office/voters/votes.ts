@@ -2,8 +2,8 @@
 import { normalised, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 
 /**
- * Writes a number such as 2E+00 or 1.001E+03 without an exponent, as spreadsheets do not always. Returns
- * undefined if digits are missing, as in 1.2E+11, and other texts as they are.
+ * Rewrites a number such as 2E+00 or 1.001E+03, as spreadsheets sometimes write it, without the exponent.
+ * Returns undefined if digits were lost, as in 1.2E+11. Other texts are returned unchanged.
  */
 export function withoutExponent(text: string): string | undefined {
   const [, whole, fraction = '', exponent] = /^(\d)(?:[.,](\d+))?E\+?(\d{1,2})$/i.exec(text) ?? []
@@ -40,7 +40,8 @@ export function readVotes(text: string): Result<bigint, Refusal<'votes-unclear'>
 }
 
 /**
- * Digits of other scripts have their values in order, beginning with a multiple of 16 or 10 from their zero.
+ * Converts a digit of any script. Unicode has each script's digits in order, so the distance from zero is the
+ * value.
  */
 function asciiDigit(digit: string): string {
   if (digit >= '0' && digit <= '9') return digit

@@ -4,16 +4,14 @@
  */
 import { coarserWeights, isTooReadable, readableVotes, weightGroups } from '../../../core/election/index.ts'
 
-/** Maximum number of weights in the list of changes. The weights whose share changes most come first. */
+/** Maximum number of weights in the list of changes. */
 const CHANGES_NAMED = 100
 
 /** How much weights reveal. `core/election/weight-secrecy.ts` explains the method and its limits. */
 export interface WeightReport {
   readonly voters: number
   readonly distinctWeights: number
-  /**
-   * Number of voters whose vote the totals are expected to reveal with a certainty of at least 95 percent.
-   */
+  /** The expected number of voters whose vote the totals reveal with a certainty of at least 95 percent. */
   readonly readableVotes: number
   /** Rounded weights that hide the votes better, if the original ones reveal too many. */
   readonly coarser?: {

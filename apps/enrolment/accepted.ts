@@ -40,7 +40,10 @@ export function withAcceptedRolls(
   const all = [...counts()]
   const own = all[0]!.entries
   const nonces = new Map(own.map(({ person, nonce }) => [person, nonce]))
-  /** Whether an entry has its key only because the count omits an enrolment server that holds the owner's claim. */
+  /**
+   * Whether an entry has its key only because the count omits an enrolment server that holds the owner's
+   * claim.
+   */
   const hasTakenKey = (entries: readonly Found[], { held }: Count): boolean => {
     const others = entries.filter(({ person, nonce }) => nonces.get(person) !== nonce)
     return others.length > 0 && sharedKeys(others, [...common, ...held()], desks.length).size > 0
@@ -108,7 +111,8 @@ function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<Listed>): reado
  * gives the roll.
  *
  * Two counts can give one roll with different names, if two people have logged in with one nonce. As in
- * `standing.ts`, the earlier log-in wins, unless most enrolment servers hold the entry that counts for the key.
+ * `standing.ts`, the earlier log-in wins, unless most enrolment servers hold the entry that counts for the
+ * key.
  */
 function namedRoll(
   election: string,
@@ -138,7 +142,8 @@ function namedRoll(
     const hasOtherKey = (ownEntries.get(entry.person) ?? entry).nonce !== entry.nonce
     if (order < 0 && !hasOtherKey) owners.set(keyOf(entry), entry)
   }
-  // One enrolment server can sign any number of files, so no file changes the owner of a key that most servers hold.
+  // One enrolment server can sign any number of files, so no file changes the owner of a key that most
+  // servers hold.
   for (const entry of own) if (isCommon(entry) && owners.has(keyOf(entry))) owners.set(keyOf(entry), entry)
   return { entries: [...owners.values()], claimants }
 }

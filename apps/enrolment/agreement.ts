@@ -86,8 +86,8 @@ function isWellFormed(key: JWK): boolean {
 }
 
 /**
- * Keeps only the fields on which the enrolment servers agree. Otherwise one server could change a key's name or use, so
- * that the key verifies no log-in.
+ * Keeps only the fields on which the enrolment servers agree. Otherwise one server could change a key's name
+ * or use, so that the key verifies no log-in.
  */
 function bareKey(copies: readonly JWK[]): JWK {
   const key = copies[0]!

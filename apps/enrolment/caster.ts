@@ -1,8 +1,8 @@
 /**
- * Submits the ballots of exchanges. Each enrolment server has the ballots of all voters, so no voter has to return. It
- * retries, also after a restart, until every ballot is on the certified board or the exchange closes. The
- * servers of other registrars do the same, and the network takes each ballot once. It also submits the ballots
- * that its registrar has copied from other servers' evidence (`lone-ballots.ts`).
+ * Submits the ballots of exchanges. Each enrolment server has the ballots of all voters, so no voter has to
+ * return. It retries, also after a restart, until every ballot is on the certified board or the exchange
+ * closes. The servers of other registrars do the same, and the network takes each ballot once. It also
+ * submits the ballots that its registrar has copied from other servers' evidence (`lone-ballots.ts`).
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'

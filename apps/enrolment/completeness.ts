@@ -16,7 +16,8 @@ export function exportTime({ exportedAt }: EvidenceHead, receivedAt: number): nu
 }
 
 /**
- * Whether a file is older than another file of the same enrolment server. Files without a time are from an older release.
+ * Whether a file is older than another file of the same enrolment server. Files without a time are from an
+ * older release.
  */
 export function isOlder(one: EvidenceHead, other: EvidenceHead): boolean {
   return (one.exportedAt ?? -1) < (other.exportedAt ?? -1)
@@ -56,7 +57,10 @@ export function completenessWarnings(
   return warnings
 }
 
-/** Names the registrars without a file. A mention in one file is enough, so no enrolment server can conceal another. */
+/**
+ * Names the registrars without a file. A mention in one file is enough, so no enrolment server can conceal
+ * another.
+ */
 function absentRegistrars(heads: readonly EvidenceHead[]): readonly string[] {
   const keys = new Set(heads.flatMap(({ registrars = [] }) => registrars))
   for (const { key } of heads) keys.delete(key.registrar)

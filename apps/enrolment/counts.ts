@@ -8,7 +8,10 @@ import { type Found, standingEntries } from './standing.ts'
 export interface Source {
   /** The registrar's public key in hexadecimal. */
   readonly registrar: string
-  /** Whether the file is used for the rolls that are still to sign. At most one file of an enrolment server is used. */
+  /**
+   * Whether the file is used for the rolls that are still to sign. At most one file of an enrolment server is
+   * used.
+   */
   readonly isCounting: boolean
   /** Whether the file says that it was exported while entries could still come. */
   readonly isEarly: boolean
@@ -23,8 +26,8 @@ export interface Count {
 }
 
 /**
- * Yields the count of the files in use. Then yields each count of at least two enrolment servers in which one or two
- * servers have another file or none. `fitting` returns the entries for which the rolls have room.
+ * Yields the count of the files in use. Then yields each count of at least two enrolment servers in which one
+ * or two servers have another file or none. `fitting` returns the entries for which the rolls have room.
  */
 export function* countsOf(
   valid: readonly Found[],

@@ -1,6 +1,6 @@
 /**
- * Counts the entries and refusals of an enrolment server, and logs the counts once a day. Single events are not logged,
- * because their times would show who did something.
+ * Counts the entries and refusals of an enrolment server, and logs the counts once a day. Single events are
+ * not logged, because their times would show who did something.
  */
 import type { Logger } from '../../node/log.ts'
 

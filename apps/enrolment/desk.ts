@@ -83,8 +83,8 @@ const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> 
 export class EnrolmentDesk {
   readonly #parts: DeskParts
   /**
-   * The log-ins that already count towards their person's rate limit. Another enrolment server sees all log-ins, and
-   * could replay one to use up the limit.
+   * The log-ins that already count towards their person's rate limit. Another enrolment server sees all
+   * log-ins, and could replay one to use up the limit.
    */
   readonly #charged = new RecentMap<true>(PERSONS_REMEMBERED)
   readonly #ofPersons = new Budget({
@@ -181,15 +181,15 @@ export class EnrolmentDesk {
     this.#requireOpen(LATE_ENTRY_MS)
     const identified = await this.#identify(body, host)
     const { entry, nonce, person, at, client } = identified
-    // A signature stays valid with blanks in it, so another enrolment server could inflate this server's database and
-    // exports.
+    // A signature stays valid with blanks in it, so another enrolment server could inflate this server's
+    // database and exports.
     if (/\s/.test(entry.token)) throw new RefusedEntry('token-invalid', 'the token has blanks in it')
     const { place } = person
     if (!book.has(place, nonce, at)) {
       const isFromElsewhere = client !== clientId
       const logIn = `${place} ${client} ${nonce} ${at}`
-      // Another enrolment server can use up only its own share of the limit. The person then learns that another entry
-      // may count.
+      // Another enrolment server can use up only its own share of the limit. The person then learns that
+      // another entry may count.
       if (!this.#charged.has(logIn) && !this.#ofPersons.take(`${place} ${client}`, 1, now()))
         throw isFromElsewhere && book.standing(place) !== undefined
           ? new RefusedEntry(

@@ -1,6 +1,7 @@
 /**
- * Checks an entry: a log-in and the tickets that it covers. Enrolment servers check an entry when it arrives, and
- * registrars check it again weeks later when they make the roll. The result depends only on the arguments.
+ * Checks an entry: a log-in and the tickets that it covers. Enrolment servers check an entry when it arrives,
+ * and registrars check it again weeks later when they make the roll. The result depends only on the
+ * arguments.
  */
 import * as z from 'zod'
 import type { DeskRefusalCode, Entry, HandedTicket } from '../../client/index.ts'
@@ -110,9 +111,9 @@ export class EntryCheck {
    * election's ticket. With exchanges, it is one ticket for the person's number of votes, and one for the
    * reserve.
    *
-   * Older devices made no proofs for an exchange, so an enrolment server can strip the proofs from an entry, and older
-   * servers stored false ones. Such tickets are returned with all their proofs or with none. A copy without
-   * proofs yields to a copy that has them (`book.ts`, `standing.ts`).
+   * Older devices made no proofs for an exchange, so an enrolment server can strip the proofs from an entry,
+   * and older servers stored false ones. Such tickets are returned with all their proofs or with none. A copy
+   * without proofs yields to a copy that has them (`book.ts`, `standing.ts`).
    */
   tickets({ entry, nonce, person }: Identified): Result<readonly HandedTicket[], EntryRefusal> {
     const own = entry.tickets.flatMap((ticket) => {

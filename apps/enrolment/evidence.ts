@@ -1,7 +1,7 @@
 /**
- * Writes and reads the evidence file that an enrolment server gives to the other registrars: JSON, one object a line. The
- * first line has the terms of the election and the keys of the identity provider. The next lines have the
- * entries, and the last line has the server's signature. The file has names and log-ins, so it is as
+ * Writes and reads the evidence file that an enrolment server gives to the other registrars: JSON, one object
+ * a line. The first line has the terms of the election and the keys of the identity provider. The next lines
+ * have the entries, and the last line has the server's signature. The file has names and log-ins, so it is as
  * confidential as the list of voters.
  */
 import { createHash } from 'node:crypto'
@@ -35,7 +35,10 @@ export interface EvidenceHead {
   readonly registrars?: readonly string[]
   /** The names of these registrars in the genesis file, by their keys. Older files have none. */
   readonly names?: Readonly<Record<string, string>>
-  /** When the export began, by the enrolment server's clock, in milliseconds since 1970. Missing in older files. */
+  /**
+   * When the export began, by the enrolment server's clock, in milliseconds since 1970. Missing in older
+   * files.
+   */
   readonly exportedAt?: number
   readonly key: DeskKey
   readonly providerKeys: readonly JWK[]
@@ -151,7 +154,8 @@ export async function* readEntries(path: string): AsyncGenerator<Kept> {
 }
 
 /**
- * Returns 160 bits of the hash that the enrolment server has signed, in hexadecimal. It does not verify the signature.
+ * Returns 160 bits of the hash that the enrolment server has signed, in hexadecimal. It does not verify the
+ * signature.
  */
 export async function fingerprintOf(path: string): Promise<string> {
   const hash = createHash('sha256')
@@ -163,7 +167,9 @@ export async function fingerprintOf(path: string): Promise<string> {
   return hash.digest('hex').slice(0, 40)
 }
 
-/** Parses the first line of a file, and verifies that a registrar has signed the key of its enrolment server. */
+/**
+ * Parses the first line of a file, and verifies that a registrar has signed the key of its enrolment server.
+ */
 export function parseHead(path: string, text: string): EvidenceHead {
   const read = HEAD.safeParse(jsonOf(path, text))
   if (!read.success) throw invalid(path, 'is no evidence of a desk; psephos enrolment export writes it')

@@ -1,7 +1,7 @@
 /**
- * The facts that an enrolment server needs from the network: the election, its registrars and its exchanges, as a quorum
- * of the validators certified them. The server saves them in its directory, so that it can restart while the
- * network is unreachable.
+ * The facts that an enrolment server needs from the network: the election, its registrars and its exchanges,
+ * as a quorum of the validators certified them. The server saves them in its directory, so that it can
+ * restart while the network is unreachable.
  */
 import { join } from 'node:path'
 import * as z from 'zod'

@@ -1,7 +1,7 @@
 /**
- * Makes and reads the key of an enrolment server. A registrar makes the key on their own machine, and signs it for one
- * election and until a date. So the registrar's key is never on a server, and a thief of the server's key can
- * only write receipts.
+ * Makes and reads the key of an enrolment server. A registrar makes the key on their own machine, and signs
+ * it for one election and until a date. So the registrar's key is never on a server, and a thief of the
+ * server's key can only write receipts.
  */
 import * as z from 'zod'
 import { deskKeyBytes, isSigned } from '../../client/index.ts'
@@ -43,8 +43,8 @@ export interface DeskKeyOptions extends OfficeOptions {
 }
 
 /**
- * Makes the key of an enrolment server for an election, signed by one of the election's registrars, and writes it into a
- * new file.
+ * Makes the key of an enrolment server for an election, signed by one of the election's registrars, and
+ * writes it into a new file.
  */
 export async function createDeskKey(
   election: string,

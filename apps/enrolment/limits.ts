@@ -31,7 +31,10 @@ export const REFERENCES_MAX = 5_000
  * session does not count as a log-in.
  */
 export const FRESH_S: number = 10 * 60
-/** How long after the log-in an entry is accepted. A device tries again if an enrolment server was unreachable. */
+/**
+ * How long after the log-in an entry is accepted. A device tries again if an enrolment server was
+ * unreachable.
+ */
 export const ENTRY_AGE_S: number = 24 * 3600
 /** Maximum difference between two clocks. */
 export const CLOCK_SKEW_S = 120
@@ -79,7 +82,8 @@ export const MAIL_TRIES_MAX = 12
 /** Maximum size of the saved facts of an election: 256 exchanges of a kilobyte, and the registrars. */
 export const FACTS_BYTES_MAX: number = 4 << 20
 /**
- * Maximum size of the ballots that an enrolment server takes from other servers' evidence: those of about 100,000 voters.
+ * Maximum size of the ballots that an enrolment server takes from other servers' evidence: those of about
+ * 100,000 voters.
  */
 export const LONE_BALLOTS_BYTES_MAX: number = 400 << 20
 /** How long to wait between two checks of whether the trustees have made their keys. */
@@ -89,12 +93,14 @@ export const UNFINDABLE_MAX = 50
 /** Maximum length of a line of evidence: an entry, or the terms with all exchanges and keys. */
 export const EVIDENCE_LINE_MAX: number = 8 << 20
 /**
- * Maximum number of lines in an enrolment server's file that do not have the form of an entry. An honest server writes none.
+ * Maximum number of lines in an enrolment server's file that do not have the form of an entry. An honest
+ * server writes none.
  */
 export const MALFORMED_LINES_MAX = 1_000
 /**
- * Maximum number of one person's entries that count in one file. An honest enrolment server has two at most, unless its
- * list has changed. A cheating one can make any number from one log-in, and each needs proofs to be verified.
+ * Maximum number of one person's entries that count in one file. An honest enrolment server has two at most,
+ * unless its list has changed. A cheating one can make any number from one log-in, and each needs proofs to
+ * be verified.
  */
 export const PERSON_ENTRIES_MAX = 8
 /** Maximum entries in one file that are verified although they name no listed person. None of them counts. */
@@ -102,15 +108,19 @@ export const STRANGERS_MAX = 1_000
 /** Maximum number of the provider's keys that count in one file: a new one every hour, for over a year. */
 export const FILE_KEYS_MAX = 10_000
 /**
- * Maximum number of keys that are tried for a token if there is only one file, because its enrolment server then chooses
- * all keys. A provider with several keys names the right one in each token.
+ * Maximum number of keys that are tried for a token if there is only one file, because its enrolment server
+ * then chooses all keys. A provider with several keys names the right one in each token.
  */
 export const LONE_FILE_TRIES_MAX = 16
 /**
- * Maximum number of notes of one kind about an enrolment server's file. A cheating server could cause one with each line.
+ * Maximum number of notes of one kind about an enrolment server's file. A cheating server could cause one
+ * with each line.
  */
 export const DESK_NOTES_MAX = 10
-/** Maximum number of shared keys with a note of their own. A cheating enrolment server could cause one for each voter. */
+/**
+ * Maximum number of shared keys with a note of their own. A cheating enrolment server could cause one for
+ * each voter.
+ */
 export const KEY_NOTES_MAX = 100
 /** Maximum length of a text from an enrolment server's file in a report. */
 export const QUOTE_LENGTH_MAX = 200

@@ -1,6 +1,7 @@
 /**
- * The data that an enrolment server needs again when a person returns from the identity provider. It travels encrypted as
- * OpenID Connect's `state`, so the server stores nothing, needs no cookie, and can restart meanwhile.
+ * The data that an enrolment server needs again when a person returns from the identity provider. It travels
+ * encrypted as OpenID Connect's `state`, so the server stores nothing, needs no cookie, and can restart
+ * meanwhile.
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
 import { fromJson } from '../../core/base/index.ts'

@@ -1,10 +1,10 @@
 /**
- * Collects the exchange ballots that perhaps no honest enrolment server has. An entry counts even if only one server holds
- * it, and that server could withhold its ballot. So the registrar copies these ballots from the evidence into a
- * file for its own server (`caster.ts`).
+ * Collects the exchange ballots that perhaps no honest enrolment server has. An entry counts even if only one
+ * server holds it, and that server could withhold its ballot. So the registrar copies these ballots from the
+ * evidence into a file for its own server (`caster.ts`).
  *
- * Such an entry must count. Otherwise, if one honest server misses a voter, a cheating server could remove that
- * voter.
+ * Such an entry must count. Otherwise, if one honest server misses a voter, a cheating server could remove
+ * that voter.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -75,7 +75,8 @@ export async function writeLoneBallots(directory: string, ballots: readonly Hand
 }
 
 /**
- * Reads the ballots that a registrar has put into the directory of its enrolment server; none if there is no such file.
+ * Reads the ballots that a registrar has put into the directory of its enrolment server; none if there is no
+ * such file.
  */
 export async function readLoneBallots(directory: string): Promise<readonly HandedTicket[]> {
   const path = fileIn(directory)

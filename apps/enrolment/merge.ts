@@ -1,8 +1,8 @@
 /**
- * Merges the evidence of all enrolment servers. Each entry has a log-in that the identity provider has signed, so a server
- * cannot invent or change an entry. The majority of servers decides the terms of the election, the provider's
- * keys, and conflicts between entries (`standing.ts`). A file with other terms only causes a note. The result
- * depends only on the files and the list of voters.
+ * Merges the evidence of all enrolment servers. Each entry has a log-in that the identity provider has
+ * signed, so a server cannot invent or change an entry. The majority of servers decides the terms of the
+ * election, the provider's keys, and conflicts between entries (`standing.ts`). A file with other terms only
+ * causes a note. The result depends only on the files and the list of voters.
  */
 
 import type { HandedTicket } from '../../client/index.ts'
@@ -90,7 +90,10 @@ export interface MergedChoices {
   readonly verified: readonly Found[]
   /** See {@link countsOf}. */
   counts(): Iterable<Count>
-  /** Returns the entries of `merged` and of accepted rolls whose ballots at most half of the enrolment servers hold. */
+  /**
+   * Returns the entries of `merged` and of accepted rolls whose ballots at most half of the enrolment servers
+   * hold.
+   */
   lone(accepted: readonly Found[]): readonly Found[]
   /** Reads the ballots of entries. */
   ballots(entries: readonly Found[]): Promise<readonly HandedTicket[]>
@@ -228,7 +231,10 @@ async function countingFiles(
   return { files: agreeing.map(({ path }, i) => ({ path, head: heads[i]! })), given, faults }
 }
 
-/** Reads a file to its end, where the enrolment server's signature is. Fails if it is incomplete or was altered. */
+/**
+ * Reads a file to its end, where the enrolment server's signature is. Fails if it is incomplete or was
+ * altered.
+ */
 export async function verifyEvidence(path: string): Promise<void> {
   const entries = readEntries(path)
   while ((await entries.next()).done !== true);
@@ -264,9 +270,9 @@ function refuseDoubles(files: readonly File[]): void {
 }
 
 /**
- * Refuses files whose key no registrar of the election has signed. Any key can sign an enrolment server's key, so one
- * registrar could otherwise bring several files and form a majority. Each file names the election's
- * registrars, and one honest file is enough to keep out all other keys.
+ * Refuses files whose key no registrar of the election has signed. Any key can sign an enrolment server's
+ * key, so one registrar could otherwise bring several files and form a majority. Each file names the
+ * election's registrars, and one honest file is enough to keep out all other keys.
  */
 function refuseStrangers(files: readonly File[], certified: readonly string[] | undefined): void {
   for (const { path, head } of files) {
@@ -284,8 +290,8 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
 }
 
 /**
- * Lists the people whose entry an enrolment server says it has replaced. It cannot prove that, so each server gets its own
- * list, and a cheating one cannot hide a true name among many false ones.
+ * Lists the people whose entry an enrolment server says it has replaced. It cannot prove that, so each server
+ * gets its own list, and a cheating one cannot hide a true name among many false ones.
  */
 function replacedAt(desk: string, replaced: ReadonlySet<Listed>): readonly MergeFault[] {
   if (replaced.size === 0) return []

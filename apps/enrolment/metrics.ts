@@ -1,7 +1,7 @@
 /**
- * Serves the metrics of an enrolment server for Prometheus. Only programs on the same machine can read them. They reveal
- * nothing about persons: with a reading every few seconds, a count of entries would show when somebody
- * enrolled. So people's actions are counted by whole days (UTC), and processor time is left out.
+ * Serves the metrics of an enrolment server for Prometheus. Only programs on the same machine can read them.
+ * They reveal nothing about persons: with a reading every few seconds, a count of entries would show when
+ * somebody enrolled. So people's actions are counted by whole days (UTC), and processor time is left out.
  */
 
 import { type HttpServer, startHttpServer } from '../../node/http/server.ts'

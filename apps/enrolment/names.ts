@@ -1,4 +1,7 @@
-/** Names the enrolment servers in a report. A server writes its own file, so it could claim another registrar's name. */
+/**
+ * Names the enrolment servers in a report. A server writes its own file, so it could claim another
+ * registrar's name.
+ */
 import { printable } from '../office/text.ts'
 import type { EvidenceHead } from './evidence.ts'
 import { QUOTE_LENGTH_MAX } from './limits.ts'

@@ -1,4 +1,7 @@
-/** Opens an enrolment server: reads all files that the settings name, asks the network about the election, and starts. */
+/**
+ * Opens an enrolment server: reads all files that the settings name, asks the network about the election, and
+ * starts.
+ */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Trust } from '../../client/index.ts'
@@ -100,7 +103,10 @@ async function readSecret(path: string | undefined): Promise<string | undefined>
   throw new OfficeError('file-unreadable', `${path} has no secret in it`)
 }
 
-/** Opens the enrolment server. First waits until the trustees have made the keys of the exchanges, which devices need. */
+/**
+ * Opens the enrolment server. First waits until the trustees have made the keys of the exchanges, which
+ * devices need.
+ */
 export async function openDesk(
   settings: EnrolmentSettings,
   prompter: Pick<Prompter, 'signal'>,

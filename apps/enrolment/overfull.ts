@@ -1,7 +1,7 @@
 /**
  * Keeps each group of an exchange within the ledger's limit, because the ledger refuses a longer roll as a
- * whole. The device chooses the group, so an enrolment server can fill one: with log-ins that it steals, or by refusing
- * the other entries of older pages.
+ * whole. The device chooses the group, so an enrolment server can fill one: with log-ins that it steals, or
+ * by refusing the other entries of older pages.
  */
 import { MAX_MIXED } from '../../core/ledger/index.ts'
 import type { Found } from './standing.ts'
@@ -35,8 +35,8 @@ export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchang
 }
 
 /**
- * Orders entries so that the enrolment servers take turns, each with its earliest tokens first. So the list ends with
- * entries of the server that brought the most.
+ * Orders entries so that the enrolment servers take turns, each with its earliest tokens first. So the list
+ * ends with entries of the server that brought the most.
  */
 function byTurns(entries: readonly Found[]): readonly Found[] {
   const seen = new Map<string, number>()

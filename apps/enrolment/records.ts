@@ -1,6 +1,6 @@
 /**
- * Reads the stored entries of an enrolment server, whether it runs or not. A running server locks its database, so this
- * module reads a copy. The copy has names and log-ins, and is removed at once.
+ * Reads the stored entries of an enrolment server, whether it runs or not. A running server locks its
+ * database, so this module reads a copy. The copy has names and log-ins, and is removed at once.
  */
 import { randomUUID } from 'node:crypto'
 import { rm, stat } from 'node:fs/promises'
@@ -114,7 +114,10 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
   return withRecords(settings, (_people, book) => writeEvidence(out, head, book, key))
 }
 
-/** Deletes all entries of an enrolment server, which must be stopped. Returns false if the person does not agree. */
+/**
+ * Deletes all entries of an enrolment server, which must be stopped. Returns false if the person does not
+ * agree.
+ */
 export async function forgetEntries(
   { data }: EnrolmentSettings,
   prompter: Pick<Prompter, 'agrees'>,

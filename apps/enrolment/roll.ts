@@ -1,5 +1,6 @@
 /**
- * Makes the rolls from the evidence of all enrolment servers. Also writes the registers, which name each entry's owner.
+ * Makes the rolls from the evidence of all enrolment servers. Also writes the registers, which name each
+ * entry's owner.
  */
 import { join } from 'node:path'
 import { toHex } from '../../core/base/index.ts'
@@ -69,7 +70,9 @@ export interface MadeRolls {
   readonly empty: readonly string[]
   /** The list of people who are on no roll; undefined if all are on one. */
   readonly missing?: string
-  /** The file with ballots for the registrar's enrolment server; undefined if most servers have each ballot. */
+  /**
+   * The file with ballots for the registrar's enrolment server; undefined if most servers have each ballot.
+   */
   readonly ballots?: string
   readonly faults: readonly MergeFault[]
   /** How the weights can reveal votes. Missing if the election has an exchange. */
@@ -163,7 +166,10 @@ export async function makeRolls(
   }
 }
 
-/** Writes the ballots that most enrolment servers lack, if there are any, and adds a note on them to the faults. */
+/**
+ * Writes the ballots that most enrolment servers lack, if there are any, and adds a note on them to the
+ * faults.
+ */
 async function withLoneBallots(
   choices: MergedChoices,
   accepted: readonly Found[],

@@ -1,9 +1,9 @@
 /**
  * Decides which entry counts for each person, when the enrolment servers hold different entries.
  *
- * A server gives the nonce to the identity provider, so it can get a person's log-in for tickets of its own. It
- * also sees the tickets of all voters. So an entry replaces or cancels another one only if most servers hold
- * it: then an honest server has checked it (`book.ts`), and has told the person.
+ * A server gives the nonce to the identity provider, so it can get a person's log-in for tickets of its own.
+ * It also sees the tickets of all voters. So an entry replaces or cancels another one only if most servers
+ * hold it: then an honest server has checked it (`book.ts`), and has told the person.
  *
  * The choice ignores whether tickets are usable. An honest server keeps only the ballots for the person's
  * number of votes, so a corrected number would otherwise leave the choice to a server that has kept all
@@ -145,8 +145,8 @@ export function sharedKeys(
  * Returns the person with the best claim to a ticket, or two people if their claims tie.
  *
  * A claim comes first if any copy has the ticket's proof for its nonce. Next, the earliest token wins: until
- * a device has its token, it shows its nonce to only one enrolment server, and its tickets to none. Next, the majority of
- * servers decides. Entries with the same nonce do not tie: the first person in the list wins.
+ * a device has its token, it shows its nonce to only one enrolment server, and its tickets to none. Next, the
+ * majority of servers decides. Entries with the same nonce do not tie: the first person in the list wins.
  */
 function ownersOf(ticket: string, copies: readonly Found[], desks: number): readonly Listed[] {
   const proofs = copies.filter((one) => one.isProven && countingIn(one).includes(ticket))
@@ -166,8 +166,8 @@ function ownersOf(ticket: string, copies: readonly Found[], desks: number): read
 }
 
 /**
- * Joins the copies of an entry. It gets the latest time for which most enrolment servers have a copy at least as new, so
- * one server cannot move the time.
+ * Joins the copies of an entry. It gets the latest time for which most enrolment servers have a copy at least
+ * as new, so one server cannot move the time.
  */
 function joined(copies: readonly Found[], desks: number): Held {
   const latestFirst = copies.toSorted((a, b) => b.at - a.at)

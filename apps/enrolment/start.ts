@@ -40,7 +40,10 @@ export interface EnrolmentOptions {
 }
 
 export interface EnrolmentDependencies {
-  /** Options for submitting the ballots of exchanges. Without them, other enrolment servers must submit the ballots. */
+  /**
+   * Options for submitting the ballots of exchanges. Without them, other enrolment servers must submit the
+   * ballots.
+   */
   readonly casting?: Omit<CasterOptions, 'exchanges'>
   /** The enrolment server closes the database when it stops. */
   readonly database: Database

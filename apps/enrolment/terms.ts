@@ -1,6 +1,6 @@
 /**
- * The terms on which all enrolment servers of an election must agree, so that they and all registrars judge an entry
- * alike.
+ * The terms on which all enrolment servers of an election must agree, so that they and all registrars judge
+ * an entry alike.
  */
 
 import type { CertifiedExchange } from '../../client/index.ts'

@@ -1,7 +1,7 @@
 /**
  * Verifies the tokens of an identity provider (OpenID Connect Core 1.0, section 3.1.3.7). This must work
- * weeks after a log-in, so `exp` is ignored, and the keys come from the enrolment servers' records. Only signatures with
- * public keys count, because other registrars must be able to verify them.
+ * weeks after a log-in, so `exp` is ignored, and the keys come from the enrolment servers' records. Only
+ * signatures with public keys count, because other registrars must be able to verify them.
  */
 import { createHash } from 'node:crypto'
 import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'

@@ -1,6 +1,6 @@
 /**
- * Checks the settings of an enrolment server before voters come: every file, the network, the identity provider, the mail
- * server and the other servers.
+ * Checks the settings of an enrolment server before voters come: every file, the network, the identity
+ * provider, the mail server and the other servers.
  */
 
 import type { DeskNotice } from '../../client/index.ts'
@@ -20,7 +20,10 @@ import { Provider } from './provider.ts'
 import type { EnrolmentSettings } from './settings.ts'
 import { exchangesOf } from './terms.ts'
 
-/** The result of one check of the settings. After a `warning` the enrolment server works, but a person should look. */
+/**
+ * The result of one check of the settings. After a `warning` the enrolment server works, but a person should
+ * look.
+ */
 export interface Finding {
   readonly about: 'files' | 'network' | 'provider' | 'voters' | 'certificate' | 'mail' | 'desks'
   readonly result: 'ok' | 'warning' | 'problem'

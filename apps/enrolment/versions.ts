@@ -1,7 +1,7 @@
 /**
- * Chooses among several files of one enrolment server. A server takes no entries after the end. So two final files with
- * different entries show that it tells registrars different things, and it is left out. That gives it no new
- * power, because it could also export an empty file. Otherwise its newest file counts.
+ * Chooses among several files of one enrolment server. A server takes no entries after the end. So two final
+ * files with different entries show that it tells registrars different things, and it is left out. That gives
+ * it no new power, because it could also export an empty file. Otherwise its newest file counts.
  */
 import { createHash } from 'node:crypto'
 import { finalFrom } from './completeness.ts'
@@ -27,8 +27,8 @@ export function isFinal({ exportedAt, terms }: EvidenceHead): boolean {
 }
 
 /**
- * Chooses the file of each enrolment server. The order of `files` matters only among files without a time: the last one
- * wins.
+ * Chooses the file of each enrolment server. The order of `files` matters only among files without a time:
+ * the last one wins.
  */
 export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): Promise<Chosen<T>> {
   const counting: T[] = []

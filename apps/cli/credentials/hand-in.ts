@@ -85,9 +85,9 @@ export function sayHandedIn(out: string, file: EnrolmentFile, context: Context):
 }
 
 /**
- * Renames a credential's files, to make room for a new credential. An enrolment server that has seen an entry could hand
- * it in ahead of the voter and then replace it. A server that has seen a nonce could have an earlier token for
- * it. The old credential stays on the disk, because it may still get onto the roll.
+ * Renames a credential's files, to make room for a new credential. An enrolment server that has seen an entry
+ * could hand it in ahead of the voter and then replace it. A server that has seen a nonce could have an
+ * earlier token for it. The old credential stays on the disk, because it may still get onto the roll.
  */
 export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: Context): Promise<void> {
   const aside = `${out}.unconfirmed-${nonce.slice(0, 8)}`

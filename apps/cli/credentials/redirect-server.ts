@@ -37,13 +37,15 @@ export function logInResultIn(text: string, nonce: string): LogInResult | undefi
   const [, name, value] = /#(log-in|log-in-reference|log-in-refused)=([\w.~+/=-]+)\s*$/.exec(text) ?? []
   if (value === undefined) return undefined
   if (name === 'log-in-refused') return { refused: value }
-  // A cheating enrolment server can send the voter through an honest server with its own nonce. It must not get that
-  // log-in.
+  // A cheating enrolment server can send the voter through an honest server with its own nonce. It must not
+  // get that log-in.
   if (name === 'log-in') return nonceIn(value) === nonce ? { token: value } : FOREIGN
   return value.startsWith(`${nonce}.`) ? { reference: value.slice(nonce.length + 1) } : FOREIGN
 }
 
-/** Reads the nonce from an ID token (a JSON Web Token, RFC 7519). The enrolment servers check the signature. */
+/**
+ * Reads the nonce from an ID token (a JSON Web Token, RFC 7519). The enrolment servers check the signature.
+ */
 function nonceIn(token: string): unknown {
   try {
     return JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString()).nonce

@@ -27,7 +27,10 @@ const REASONS: Readonly<Record<DeskFailure['code'], string>> = {
 export const AGAIN = 'To try again, open the same address again'
 export const OR_NEXT = '. Or stop the command and repeat it: it then takes the next desk'
 
-/** Says what a refusal means, and what to do. An enrolment server may send codes that this release does not know. */
+/**
+ * Says what a refusal means, and what to do. An enrolment server may send codes that this release does not
+ * know.
+ */
 export function reasonOfRefusal(code: string, message: string = code.slice(0, 40)): string {
   return Object.hasOwn(REASONS, code)
     ? REASONS[code as DeskFailure['code']]

@@ -21,7 +21,7 @@ import {
 import { decodeEnvelope, type PeerName, type Transport, type Verdict } from '../../network/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import type { Committed } from '../chain/chain.ts'
-import { MAX_HEIGHTS_AHEAD, MAX_SEEN_MESSAGES, REPEAT_INTERVAL_MS } from '../limits.ts'
+import { MAX_HEIGHTS_AHEAD, MAX_SEEN_MESSAGES, REPEAT_INTERVAL_MS } from './limits.ts'
 import type { QueueFill } from '../meter.ts'
 import type { OwnTransactions } from '../peers/own-transactions.ts'
 import type { Pool } from '../pool/pool.ts'

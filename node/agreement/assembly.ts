@@ -19,15 +19,8 @@ import { decodeSparingWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../.
 import { NetworkError, type PeerName } from '../../network/index.ts'
 import type { CommonParts } from '../chain/chain.ts'
 import { sleep } from '../clock.ts'
-import {
-  ASSEMBLY_HEDGE_MS,
-  ASSEMBLY_HEDGE_PEERS,
-  ASSEMBLY_TIMEOUT_MS,
-  MAX_ASSEMBLIES,
-  MAX_ASSEMBLIES_PER_PEER,
-  MAX_PEER_BUDGETS,
-  MAX_WHOLE_BLOCKS,
-} from '../limits.ts'
+import { ASSEMBLY_HEDGE_MS, ASSEMBLY_HEDGE_PEERS, ASSEMBLY_TIMEOUT_MS, MAX_ASSEMBLIES, MAX_ASSEMBLIES_PER_PEER, MAX_WHOLE_BLOCKS } from './limits.ts'
+import { MAX_PEER_BUDGETS } from '../limits.ts'
 import { linkedTo } from '../linked.ts'
 import type { QueueFill } from '../meter.ts'
 import { fitting } from '../pool/entry.ts'

@@ -2,7 +2,7 @@
 import { RecentMap } from '../../core/base/index.ts'
 import { type Decoded, MAX_BLOCK_BYTES } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
-import { MAX_PARTIAL_BLOCKS_PER_PEER, MAX_PARTIAL_KEPT_PEERS, MAX_PARTIAL_STRANGERS } from '../limits.ts'
+import { MAX_PARTIAL_BLOCKS_PER_PEER, MAX_PARTIAL_KEPT_PEERS, MAX_PARTIAL_STRANGERS } from './limits.ts'
 
 /** The transactions that all peers together have sent for one block. */
 export class Fetched {

@@ -15,12 +15,7 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
-import {
-  BLOCK_INTERVAL_MAX_MS,
-  BLOCK_INTERVAL_TRANSACTION_MS,
-  COMMIT_PAUSE_MS,
-  FULL_BLOCK_SHARE,
-} from '../limits.ts'
+import { BLOCK_INTERVAL_MAX_MS, BLOCK_INTERVAL_TRANSACTION_MS, COMMIT_PAUSE_MS, FULL_BLOCK_SHARE } from './limits.ts'
 
 export interface PaceDependencies {
   readonly clock: Clock

@@ -7,7 +7,7 @@
 import { timeoutMs } from '../../consensus/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, type Parameters } from '../../core/ledger/index.ts'
 import type { Committed, CommonParts, ExecutedBlock } from '../chain/chain.ts'
-import { AGREEMENT_ROUND_FRACTION, BUILD_ROUND_FRACTION, MIN_PROPOSED_TRANSACTIONS } from '../limits.ts'
+import { AGREEMENT_ROUND_FRACTION, BUILD_ROUND_FRACTION, MIN_PROPOSED_TRANSACTIONS } from './limits.ts'
 import type { OwnTransactions } from '../peers/own-transactions.ts'
 import type { Pool } from '../pool/pool.ts'
 

@@ -13,7 +13,8 @@ import {
   type Transport,
 } from '../../network/index.ts'
 import type { Clock } from '../clock.ts'
-import { MAX_KNOWN_PEERS, OLDER_PEER_MS } from '../limits.ts'
+import { MAX_KNOWN_PEERS } from '../sync/limits.ts'
+import { OLDER_PEER_MS } from './limits.ts'
 
 export class TransactionsById {
   readonly #transport: Transport

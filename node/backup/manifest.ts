@@ -20,12 +20,8 @@ import {
 import { NodeError } from '../error.ts'
 import { syncDirectory } from '../file-system.ts'
 import { BACKUP_MANIFEST } from '../home/home.ts'
-import {
-  BACKUP_SLACK_BYTES,
-  MAX_BACKUP_FILES,
-  MAX_BACKUP_MANIFEST_BYTES,
-  MAX_NAME_LENGTH,
-} from '../limits.ts'
+import { BACKUP_SLACK_BYTES, MAX_BACKUP_FILES, MAX_BACKUP_MANIFEST_BYTES } from './limits.ts'
+import { MAX_NAME_LENGTH } from '../home/limits.ts'
 
 /**
  * A file of a backup. Its path is relative to the backup's directory, with `/`. The hash is in hexadecimal.

@@ -9,7 +9,7 @@ import type { Block, Transaction } from '../../core/ledger/index.ts'
 import { decodeBlock, decodeTransaction, transactionId } from '../../core/ledger/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
-import { MAX_CACHED_BLOCKS } from '../limits.ts'
+import { MAX_CACHED_BLOCKS } from './limits.ts'
 
 export interface BallotArchive {
   /** A finalised ballot. The caller must know that it exists: if it is missing, the storage is damaged. */

@@ -4,18 +4,9 @@
  */
 import { durationText } from '../../core/base/index.ts'
 import type { Clock, Timer } from '../clock.ts'
-import {
-  HEALTH_INTERVAL_MS,
-  HIGH_CLOCK_OFFSET_MS,
-  HIGH_LAG_MS,
-  LOW_DISK_BYTES,
-  MAX_BLOCKS_BEHIND,
-  MAX_CLOCK_LEAD_MS,
-  MAX_LAG_MS,
-  MAX_SUBMITTED_JOBS,
-  MAX_VERIFIER_JOBS,
-  MIN_DISK_BYTES,
-} from '../limits.ts'
+import { HEALTH_INTERVAL_MS, HIGH_CLOCK_OFFSET_MS, HIGH_LAG_MS, LOW_DISK_BYTES, MAX_BLOCKS_BEHIND, MAX_LAG_MS, MIN_DISK_BYTES } from './limits.ts'
+import { MAX_CLOCK_LEAD_MS } from '../agreement/limits.ts'
+import { MAX_SUBMITTED_JOBS, MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
 import type { Logger } from '../log.ts'
 import type { Vitals } from './vitals.ts'
 

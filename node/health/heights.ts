@@ -9,7 +9,7 @@ import type { Agreement } from '../agreement/agreement.ts'
 import type { ValidatorSets } from '../agreement/validator-sets.ts'
 import type { Committed } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
-import { SLOW_HEIGHT_ROUNDS, SLOW_HEIGHTS_OVER_MS, SLOW_HEIGHTS_REMINDER_MS } from '../limits.ts'
+import { SLOW_HEIGHT_ROUNDS, SLOW_HEIGHTS_OVER_MS, SLOW_HEIGHTS_REMINDER_MS } from './limits.ts'
 import type { Logger } from '../log.ts'
 import { progressLimitMs } from './vitals.ts'
 

@@ -5,7 +5,7 @@
 import { statfs } from 'node:fs/promises'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import type { Clock, Timer } from '../clock.ts'
-import { MACHINE_INTERVAL_MS } from '../limits.ts'
+import { MACHINE_INTERVAL_MS } from './limits.ts'
 
 /** The last measurements. A value that cannot be measured is absent. */
 export interface MachineReadings {

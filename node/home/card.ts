@@ -36,7 +36,7 @@ import {
 import { peerAt } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'
-import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES, MAX_NAME_LENGTH } from '../limits.ts'
+import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES, MAX_NAME_LENGTH } from './limits.ts'
 
 /**
  * The name, the public key of the office in hexadecimal, and the time in ISO 8601 in UTC, to the millisecond.

@@ -11,14 +11,9 @@ import * as z from 'zod'
 import { present, unicodeText } from '../../core/base/index.ts'
 import { listenSocket, peerAt, type Socket } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
-import {
-  MAX_LISTEN_ADDRESSES,
-  MAX_NAME_LENGTH,
-  MAX_PEER_ADDRESSES,
-  MAX_SETTINGS_CHARACTERS,
-  MAX_TRUSTEE_MIN_VOTERS,
-  MAX_VERIFIER_THREADS,
-} from '../limits.ts'
+import { MAX_LISTEN_ADDRESSES, MAX_NAME_LENGTH, MAX_PEER_ADDRESSES, MAX_SETTINGS_CHARACTERS } from './limits.ts'
+import { MAX_TRUSTEE_MIN_VOTERS } from '../trustee/limits.ts'
+import { MAX_VERIFIER_THREADS } from '../verifier/limits.ts'
 import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../log-levels.ts'
 import {
   httpSockets,

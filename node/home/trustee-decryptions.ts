@@ -23,7 +23,7 @@ import { fromJson, toHex, utf8 } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { type Files, memoryFiles, systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
-import { MAX_DECRYPTIONS_BYTES, MAX_SHARED_RECORD_BYTES } from '../limits.ts'
+import { MAX_DECRYPTIONS_BYTES, MAX_SHARED_RECORD_BYTES } from '../trustee/limits.ts'
 
 /** Identifies a decryption. A trustee makes one of each kind for an election. */
 export interface DecryptionOf {

@@ -12,7 +12,7 @@ import fastify from 'fastify'
 import { utf8 } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { NodeError } from '../error.ts'
-import { HTTP_REQUEST_TIMEOUT_MS, MAX_HTTP_CONNECTIONS } from '../limits.ts'
+import { HTTP_REQUEST_TIMEOUT_MS, MAX_HTTP_CONNECTIONS } from './limits.ts'
 import { guardHttp, type HttpAddress, parseHttpListen } from '../web/index.ts'
 
 export interface HttpAnswer {

@@ -10,7 +10,8 @@ import { fromHex, toHex, unicodeText, utf8 } from '../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { NodeError } from '../error.ts'
 import { placeNew, placeOver, syncDirectory } from '../file-system.ts'
-import { MAX_HTTP_TOKEN_LENGTH, MAX_KEY_FILE_BYTES, MIN_PASSPHRASE_LENGTH } from '../limits.ts'
+import { MAX_HTTP_TOKEN_LENGTH } from '../http/limits.ts'
+import { MAX_KEY_FILE_BYTES, MIN_PASSPHRASE_LENGTH } from './limits.ts'
 import { systemRandom } from '../random.ts'
 import {
   decodeKeystore,

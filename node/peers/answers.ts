@@ -30,7 +30,7 @@ import {
 } from '../../network/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
-import { LISTED_AT_ONCE } from '../limits.ts'
+import { LISTED_AT_ONCE } from './limits.ts'
 
 export interface AnswerSource {
   readonly chain: Pick<Chain, 'state' | 'head'>

@@ -14,12 +14,7 @@ import {
 import { decodeUuid, displace, type Holder, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Clock } from '../clock.ts'
-import {
-  ARCHIVE_PATIENCE_MS,
-  ARCHIVE_PIECE_BYTES,
-  MAX_ARCHIVES_AT_ONCE,
-  MIN_ARCHIVE_BYTES_PER_SECOND,
-} from '../limits.ts'
+import { ARCHIVE_PATIENCE_MS, ARCHIVE_PIECE_BYTES, MAX_ARCHIVES_AT_ONCE, MIN_ARCHIVE_BYTES_PER_SECOND } from './limits.ts'
 import { type AnswerSource, accepted, certified } from './answers.ts'
 
 export interface ArchiveSource extends AnswerSource {

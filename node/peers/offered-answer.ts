@@ -1,6 +1,6 @@
 /** Answers a request for transactions by their ids with batches, in which ballots have their accelerators. */
 import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
-import { MAX_GOSSIP_BATCH_BYTES } from '../limits.ts'
+import { MAX_GOSSIP_BATCH_BYTES } from './limits.ts'
 
 /** `find` returns undefined for transactions that this node does not have. */
 export async function* offeredAnswer(

@@ -4,17 +4,7 @@
  */
 import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
 import type { Clock, Timer } from '../clock.ts'
-import {
-  GOSSIP_BATCH_INTERVAL_MS,
-  GOSSIP_BATCH_TRANSACTION_MS,
-  MAX_GOSSIP_BATCH_BYTES,
-  MAX_GOSSIP_BATCH_TRANSACTIONS,
-  MAX_REPUBLISHED_TRANSACTIONS,
-  MIN_REPUBLISHED_TRANSACTIONS,
-  REPUBLISH_AFTER_MS,
-  REPUBLISH_PAUSE_MAX_MS,
-  SETTLED_PER_REPUBLISHED,
-} from '../limits.ts'
+import { GOSSIP_BATCH_INTERVAL_MS, GOSSIP_BATCH_TRANSACTION_MS, MAX_GOSSIP_BATCH_BYTES, MAX_GOSSIP_BATCH_TRANSACTIONS, MAX_REPUBLISHED_TRANSACTIONS, MIN_REPUBLISHED_TRANSACTIONS, REPUBLISH_AFTER_MS, REPUBLISH_PAUSE_MAX_MS, SETTLED_PER_REPUBLISHED } from './limits.ts'
 import type { QueueFill } from '../meter.ts'
 import type { PoolEntry } from '../pool/entry.ts'
 import type { Pool } from '../pool/pool.ts'

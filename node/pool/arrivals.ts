@@ -6,7 +6,7 @@
  * can use up this minimum, so each sender has one, too. Peer ids cost nothing, so the senders' minimums have
  * a common limit.
  */
-import { MAX_SUBMITTED_JOBS } from '../limits.ts'
+import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { MAX_VERIFYING_BYTES } from './limits.ts'
 import { fits } from './shares.ts'
 import { isBelow, type Space, Usage } from './usage.ts'

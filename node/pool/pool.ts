@@ -9,14 +9,8 @@ import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/l
 import { beleniosElection, carried, decodeSparing } from '../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
-import {
-  MAX_POOL_BYTES,
-  MAX_POOL_EARLY,
-  MAX_POOL_TRANSACTIONS,
-  MAX_REFUSED_IDS,
-  MAX_SUBMITTED_JOBS,
-  WRONG_ACCELERATOR_TRANSACTIONS,
-} from '../limits.ts'
+import { MAX_POOL_BYTES, MAX_POOL_EARLY, MAX_POOL_TRANSACTIONS, MAX_REFUSED_IDS, WRONG_ACCELERATOR_TRANSACTIONS } from './limits.ts'
+import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import type { Meter, QueueFill } from '../meter.ts'
 import { EARLY } from './admission.ts'
 import type { Sender } from './arrivals.ts'

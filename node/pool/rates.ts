@@ -4,7 +4,8 @@
  */
 import { Budget } from '../../core/base/index.ts'
 import type { Clock } from '../clock.ts'
-import { MAX_PEER_BUDGETS, PEER_TRANSACTIONS_BURST, PEER_TRANSACTIONS_PER_SECOND } from '../limits.ts'
+import { MAX_PEER_BUDGETS } from '../limits.ts'
+import { PEER_TRANSACTIONS_BURST, PEER_TRANSACTIONS_PER_SECOND } from './limits.ts'
 import type { Sender } from './arrivals.ts'
 
 export class Rates {

@@ -21,7 +21,7 @@
  */
 import { assert, toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
-import { ROOM_SHARE } from '../limits.ts'
+import { ROOM_SHARE } from './limits.ts'
 import type { PoolEntry } from './entry.ts'
 import { inFairOrder } from './fair-order.ts'
 import { Line, type Link } from './line.ts'

@@ -2,7 +2,7 @@
  * The verified transactions that wait in each slot (`slotOf`). Unverified ones would let a stranger fill it.
  */
 import { assert } from '../../core/base/index.ts'
-import { MAX_POOL_EVIDENCE, MAX_POOL_PER_SLOT } from '../limits.ts'
+import { MAX_POOL_EVIDENCE, MAX_POOL_PER_SLOT } from './limits.ts'
 import { MINUTE_MS } from './admission.ts'
 import type { PoolEntry, Slot } from './entry.ts'
 

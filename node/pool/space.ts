@@ -15,7 +15,8 @@
  */
 import { assert } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
-import { MAX_VERIFIER_JOBS, VALIDATORS_RESERVE } from '../limits.ts'
+import { MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
+import { VALIDATORS_RESERVE } from './limits.ts'
 import { Arrivals, type Sender } from './arrivals.ts'
 import { isAboutValidators, type PoolEntry } from './entry.ts'
 import { GROUP_MINIMUM, MAX_VERIFYING_BYTES } from './limits.ts'

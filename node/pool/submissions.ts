@@ -14,16 +14,8 @@
 import type { OfferedTransaction, PeerName, Transport } from '../../network/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
-import {
-  MAX_SUBMITTED_JOBS,
-  MIN_WAITING_TRANSACTIONS,
-  ROOM_SHARE,
-  SUBMISSION_LOOK_MS,
-  SUBMISSION_PATIENCE_MS,
-  SUBMISSION_TURN,
-  WAITING_BLOCKS,
-  WAITING_BLOCKS_MEMORY,
-} from '../limits.ts'
+import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
+import { MIN_WAITING_TRANSACTIONS, ROOM_SHARE, SUBMISSION_LOOK_MS, SUBMISSION_PATIENCE_MS, SUBMISSION_TURN, WAITING_BLOCKS, WAITING_BLOCKS_MEMORY } from './limits.ts'
 import type { Claim, PoolOutcome } from './entry.ts'
 import type { Pool } from './pool.ts'
 

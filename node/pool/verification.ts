@@ -11,7 +11,7 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
 import type { Chain, CommonParts } from '../chain/chain.ts'
-import { MAX_VERIFIER_BATCH } from '../limits.ts'
+import { MAX_VERIFIER_BATCH } from '../verifier/limits.ts'
 import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
 import type { Sender } from './arrivals.ts'
 import type { PoolEntry, PoolOutcome } from './entry.ts'

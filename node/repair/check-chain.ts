@@ -29,7 +29,7 @@ import { type ImportOptions, proveBlock } from '../chain/block-import.ts'
 import { isWhole } from '../chain/chain.ts'
 import { openStoredChain } from '../chain/migration.ts'
 import { NodeError } from '../error.ts'
-import { MAX_REPORTED_FAULTS } from '../limits.ts'
+import { MAX_REPORTED_FAULTS } from './limits.ts'
 
 /**
  * Requests a check of every certificate and every index entry as well. `onHeight` is called after each

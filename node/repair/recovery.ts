@@ -52,7 +52,7 @@ import {
 import type { SigningSlot } from '../../storage/index.ts'
 import type { ValidatorSets } from '../agreement/validator-sets.ts'
 import type { Chain } from '../chain/chain.ts'
-import { PENALTY_BAD_STATEMENT } from '../limits.ts'
+import { PENALTY_BAD_STATEMENT } from '../agreement/limits.ts'
 import type { Logger } from '../log.ts'
 import { afterSilence, type LockedGuards, type VotingStart } from './restored-home.ts'
 import { barrierAt } from './signed-slots.ts'

@@ -7,16 +7,7 @@
  * block it. If it does not arrive in time, a second peer gets the same range. Near the others' head this time
  * is short, because they may need this node's vote.
  */
-import {
-  SYNC_BATCH_BLOCKS,
-  SYNC_BUFFER_BYTES,
-  SYNC_GRACE_MS,
-  SYNC_HEDGE_MS,
-  SYNC_NEAR_BLOCKS,
-  SYNC_RANGE_BYTES,
-  SYNC_RANGES,
-  SYNC_WINDOW_BLOCKS,
-} from '../limits.ts'
+import { SYNC_BATCH_BLOCKS, SYNC_BUFFER_BYTES, SYNC_GRACE_MS, SYNC_HEDGE_MS, SYNC_NEAR_BLOCKS, SYNC_RANGE_BYTES, SYNC_RANGES, SYNC_WINDOW_BLOCKS } from './limits.ts'
 
 /** A range of heights for one peer: from `from` up to, but not including, `to`. */
 export interface FetchRange {

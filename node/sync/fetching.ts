@@ -20,16 +20,7 @@ import {
 import { commitProven, type ImportOptions, type ProvenBlock, proveBlock } from '../chain/block-import.ts'
 import type { CommonParts } from '../chain/chain.ts'
 import { sleep, type Timer } from '../clock.ts'
-import {
-  BLOCKS_TIMEOUT_MS,
-  PENALTY_BAD_BLOCK,
-  SYNC_AVOID_MS,
-  SYNC_GRACE_MS,
-  SYNC_HEDGE_MS,
-  SYNC_PATIENCE_MS,
-  SYNC_PROGRESS_MS,
-  SYNC_RANGE_BYTES,
-} from '../limits.ts'
+import { BLOCKS_TIMEOUT_MS, PENALTY_BAD_BLOCK, SYNC_AVOID_MS, SYNC_GRACE_MS, SYNC_HEDGE_MS, SYNC_PATIENCE_MS, SYNC_PROGRESS_MS, SYNC_RANGE_BYTES } from './limits.ts'
 import { linkedTo } from '../linked.ts'
 import { type FetchRange, planFetches } from './fetch-plan.ts'
 import type { Standings } from './standings.ts'

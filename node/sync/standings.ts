@@ -6,7 +6,7 @@
 import { RecentMap } from '../../core/base/index.ts'
 import type { PeerName, Transport } from '../../network/index.ts'
 import type { Clock } from '../clock.ts'
-import { MAX_KNOWN_PEERS, STATUS_SILENCE_MS } from '../limits.ts'
+import { MAX_KNOWN_PEERS, STATUS_SILENCE_MS } from './limits.ts'
 
 interface Standing {
   readonly height: number

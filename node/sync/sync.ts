@@ -22,18 +22,7 @@ import type { AgreementOptions } from '../agreement/validator-sets.ts'
 import type { CommonParts } from '../chain/chain.ts'
 import { sleep, type Timer } from '../clock.ts'
 import { NodeError } from '../error.ts'
-import {
-  BLOCKS_TIMEOUT_MS,
-  MAX_STATUS_PEERS,
-  OVERDUE_STATUS_INTERVAL_MS,
-  OVERDUE_STATUS_PEERS,
-  PENALTY_BAD_BLOCK,
-  START_STATUS_INTERVAL_MS,
-  START_WAIT_MS,
-  STATUS_INTERVAL_MS,
-  STATUS_TIMEOUT_MS,
-  SYNC_GRACE_MS,
-} from '../limits.ts'
+import { BLOCKS_TIMEOUT_MS, MAX_STATUS_PEERS, OVERDUE_STATUS_INTERVAL_MS, OVERDUE_STATUS_PEERS, PENALTY_BAD_BLOCK, START_STATUS_INTERVAL_MS, START_WAIT_MS, STATUS_INTERVAL_MS, STATUS_TIMEOUT_MS, SYNC_GRACE_MS } from './limits.ts'
 import { linkedTo } from '../linked.ts'
 import { Fetching } from './fetching.ts'
 import { Standings } from './standings.ts'

@@ -27,7 +27,7 @@ import type {
   TicketDecryption,
   WaitingDecryption,
 } from '../home/trustee-decryptions.ts'
-import { TRUSTEE_RETRY_MS } from '../limits.ts'
+import { TRUSTEE_RETRY_MS } from './limits.ts'
 import type { Logger } from '../log.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
 import { Lanes } from './lanes.ts'

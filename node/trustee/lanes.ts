@@ -3,7 +3,7 @@
  * lane. The lanes run side by side, so no piece waits for the end of another administrator's, however long
  * that takes. Only if too many lanes have work do they take turns, one piece each.
  */
-import { MAX_TRUSTEE_LANES } from '../limits.ts'
+import { MAX_TRUSTEE_LANES } from './limits.ts'
 
 export class Lanes {
   /** The end of the last piece in each lane that has work. */

@@ -2,7 +2,7 @@
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
 import { type MixJob, mix } from '../../core/ledger/index.ts'
-import { WORKER_NICENESS } from '../limits.ts'
+import { WORKER_NICENESS } from '../verifier/limits.ts'
 import { systemRandom } from '../random.ts'
 
 /** Only Linux has priorities for threads. Elsewhere this would change the priority of the whole process. */

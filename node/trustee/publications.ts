@@ -17,7 +17,7 @@ import {
   type Unsigned,
 } from '../../core/ledger/index.ts'
 import type { Clock } from '../clock.ts'
-import { TRUSTEE_RETRY_MS } from '../limits.ts'
+import { TRUSTEE_RETRY_MS } from './limits.ts'
 import type { Logger } from '../log.ts'
 import { type Actor, type ActRefusal, decryptionKey } from './acts.ts'
 import type { Duty } from './duty.ts'

@@ -4,7 +4,7 @@
  * must send an election's JSON again.
  */
 import { type AnyElection, isHomomorphic } from '../../core/election/index.ts'
-import { MAX_WORKER_ELECTIONS_BYTES } from '../limits.ts'
+import { MAX_WORKER_ELECTIONS_BYTES } from './limits.ts'
 
 /**
  * Memory of an election: for any, and for each answer of a question with homomorphic ballots, whose plans are

@@ -14,16 +14,7 @@ import type { Worker } from 'node:worker_threads'
 import { assert, concatAll, equalBytes, ok, toHex } from '../../core/base/index.ts'
 import type { AnyElection, BallotOutcome, BallotRefusal } from '../../core/election/index.ts'
 import { NodeError } from '../error.ts'
-import {
-  ACCELERATED_BATCH_BYTES,
-  MAX_BALLOT_TRIES,
-  MAX_LIFELESS_THREADS,
-  MAX_OVERTAKING_BATCHES,
-  MAX_VERIFIER_BATCH,
-  MAX_VERIFIER_JOBS,
-  VERIFIER_BATCH_MS,
-  WORKER_BATCHES,
-} from '../limits.ts'
+import { ACCELERATED_BATCH_BYTES, MAX_BALLOT_TRIES, MAX_LIFELESS_THREADS, MAX_OVERTAKING_BATCHES, MAX_VERIFIER_BATCH, MAX_VERIFIER_JOBS, VERIFIER_BATCH_MS, WORKER_BATCHES } from './limits.ts'
 import type { Logger } from '../log.ts'
 import { type Meter, NO_METER } from '../meter.ts'
 import { startThread } from '../thread.ts'

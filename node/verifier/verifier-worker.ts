@@ -16,7 +16,7 @@ import {
   verifyAnyBallots,
   verifySentBallots,
 } from '../../core/election/index.ts'
-import { WORKER_NICENESS } from '../limits.ts'
+import { WORKER_NICENESS } from './limits.ts'
 import { systemRandom } from '../random.ts'
 import { KnownElections } from './known-elections.ts'
 

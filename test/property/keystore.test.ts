@@ -10,7 +10,7 @@ import {
   type KeyPurpose,
   normalisePassphrase,
 } from '../../node/keys/keystore.ts'
-import { MIN_SCRYPT_N } from '../../node/limits.ts'
+import { MIN_SCRYPT_N } from '../../node/keys/limits.ts'
 
 const key = fc.uint8Array({ minLength: 32, maxLength: 32 })
 const passphrase = fc.string({ unit: 'grapheme', minLength: 8, maxLength: 40 }).map(normalisePassphrase)

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { encodeStatus } from '../../network/index.ts'
 import { type Logger, SILENT, sleep } from '../../node/index.ts'
-import { BLOCKS_TIMEOUT_MS } from '../../node/limits.ts'
+import { BLOCKS_TIMEOUT_MS } from '../../node/sync/limits.ts'
 import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 
 const OTHERS = [0, 1, 2]

@@ -6,7 +6,7 @@ import { encodeBlock } from '../../core/ledger/index.ts'
 import { encodeCertifiedBlock, encodeStatus } from '../../network/index.ts'
 import { sleep } from '../../node/clock.ts'
 import { type Logger, SILENT } from '../../node/index.ts'
-import { BLOCKS_TIMEOUT_MS, SYNC_HEDGE_MS } from '../../node/limits.ts'
+import { BLOCKS_TIMEOUT_MS, SYNC_HEDGE_MS } from '../../node/sync/limits.ts'
 import type { MemoryTransport } from '../support/network/memory-transport.ts'
 import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 

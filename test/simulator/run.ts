@@ -9,13 +9,10 @@
  * adversary and one more. It is a bound, not an expectation.
  */
 import { maxDelayMs } from '../../node/agreement/block-times.ts'
-import {
-  MAX_CLOCK_LEAD_MS,
-  REPUBLISH_AFTER_MS,
-  START_WAIT_MS,
-  STATUS_INTERVAL_MS,
-  TRUSTEE_RETRY_MS,
-} from '../../node/limits.ts'
+import { MAX_CLOCK_LEAD_MS } from '../../node/agreement/limits.ts'
+import { REPUBLISH_AFTER_MS } from '../../node/peers/limits.ts'
+import { START_WAIT_MS, STATUS_INTERVAL_MS } from '../../node/sync/limits.ts'
+import { TRUSTEE_RETRY_MS } from '../../node/trustee/limits.ts'
 import { rememberSignatures } from '../support/consensus/remembered-signatures.ts'
 import { validatorKey } from '../support/node/node-network.ts'
 import { Bench } from './bench.ts'

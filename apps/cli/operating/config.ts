@@ -11,7 +11,7 @@ import {
   SETTING_NAMES,
 } from '../../../node/home/settings.ts'
 import { readHttpToken } from '../../../node/keys/keys.ts'
-import { MAX_SETTINGS_CHARACTERS } from '../../../node/limits.ts'
+import { MAX_SETTINGS_CHARACTERS } from '../../../node/home/limits.ts'
 import { readCertificate } from '../../../node/web/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'

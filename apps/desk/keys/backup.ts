@@ -1,6 +1,6 @@
 /** Leads to copies of the keys on another medium, and checks them. */
 import { join } from 'node:path'
-import { MAX_KEY_FILE_BYTES } from '../../../node/limits.ts'
+import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
 import { html } from '../../office/html.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, field, fileForm } from '../frame/parts.ts'

@@ -15,7 +15,7 @@ import {
   parseGenesis,
 } from '../../../core/ledger/index.ts'
 import { type Card, keysOf, type OfficeCard, type ValidatorCard } from '../../../node/home/card.ts'
-import { CARD_LIFETIME_MS, MAX_NAME_LENGTH } from '../../../node/limits.ts'
+import { CARD_LIFETIME_MS, MAX_NAME_LENGTH } from '../../../node/home/limits.ts'
 
 interface Choices {
   readonly parameters?: Parameters

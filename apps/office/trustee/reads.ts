@@ -3,7 +3,7 @@
  * find.
  */
 import type { Clock } from '../../../node/clock.ts'
-import { TRUSTEE_READ_WAIT_MS } from '../../../node/limits.ts'
+import { TRUSTEE_READ_WAIT_MS } from '../../../node/trustee/limits.ts'
 import { Lanes } from '../../../node/trustee/lanes.ts'
 
 export interface Read {

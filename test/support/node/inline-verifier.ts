@@ -6,7 +6,7 @@ import {
   verifyAnyBallots,
 } from '../../../core/election/index.ts'
 import type { Clock } from '../../../node/clock.ts'
-import { MAX_VERIFIER_JOBS } from '../../../node/limits.ts'
+import { MAX_VERIFIER_JOBS } from '../../../node/verifier/limits.ts'
 import type { BallotJob, BallotVerifier, Urgency } from '../../../node/verifier/verifier.ts'
 
 interface Waiting {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { type OfferedTransaction, type Transport, withAnswerer } from '../../../network/index.ts'
 import { shareThread } from '../../../network/thread.ts'
-import { MIN_WAITING_TRANSACTIONS, SUBMISSION_LOOK_MS } from '../../../node/limits.ts'
+import { MIN_WAITING_TRANSACTIONS, SUBMISSION_LOOK_MS } from '../../../node/pool/limits.ts'
 import { Submissions } from '../../../node/pool/submissions.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 

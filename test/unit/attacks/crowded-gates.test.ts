@@ -13,12 +13,8 @@ import {
   MAX_BLOCK_BYTES,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import {
-  MAX_SUBMITTED_JOBS,
-  MIN_WAITING_TRANSACTIONS,
-  PEER_TRANSACTIONS_BURST,
-  SUBMISSION_LOOK_MS,
-} from '../../../node/limits.ts'
+import { MAX_SUBMITTED_JOBS } from '../../../node/verifier/limits.ts'
+import { MIN_WAITING_TRANSACTIONS, PEER_TRANSACTIONS_BURST, SUBMISSION_LOOK_MS } from '../../../node/pool/limits.ts'
 import { NO_METER } from '../../../node/meter.ts'
 import { Pool, type PoolOptions } from '../../../node/pool/pool.ts'
 import { Submissions } from '../../../node/pool/submissions.ts'

@@ -4,7 +4,7 @@ import { MAX_CONNECTIONS, PROTOCOL_LIMITS, TOPIC_LIMITS, type Topic } from '../.
 import { createAdmission } from '../../../network/requests/admission.ts'
 import { Assembly } from '../../../node/agreement/assembly.ts'
 import { SILENT } from '../../../node/index.ts'
-import { ASSEMBLY_TIMEOUT_MS, MAX_ASSEMBLIES, MAX_ASSEMBLIES_PER_PEER } from '../../../node/limits.ts'
+import { ASSEMBLY_TIMEOUT_MS, MAX_ASSEMBLIES, MAX_ASSEMBLIES_PER_PEER } from '../../../node/agreement/limits.ts'
 import { meteredTransport } from '../../../node/metrics/events.ts'
 import { Instruments } from '../../../node/metrics/instruments.ts'
 import { Standings } from '../../../node/sync/standings.ts'

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { REPUBLISH_AFTER_MS } from '../../../node/limits.ts'
+import { REPUBLISH_AFTER_MS } from '../../../node/peers/limits.ts'
 import { OwnTransactions } from '../../../node/peers/own-transactions.ts'
 import { aNodeChain, ballotOn, openElectionOn } from '../../support/node/node-chain.ts'
 

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { createUuid } from '../../../core/election/index.ts'
 import { encodeTransaction, type Transaction } from '../../../core/ledger/index.ts'
-import { MAX_POOL_PER_SLOT } from '../../../node/limits.ts'
+import { MAX_POOL_PER_SLOT } from '../../../node/pool/limits.ts'
 import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aMotion } from '../../support/ledger/governance-builders.ts'

@@ -3,7 +3,7 @@
  * work.
  */
 import { strict as assert } from 'node:assert'
-import { TRUSTEE_RETRY_MS } from '../../../node/limits.ts'
+import { TRUSTEE_RETRY_MS } from '../../../node/trustee/limits.ts'
 import { createChainBoard } from '../../../node/trustee/board.ts'
 import type { Mixer } from '../../../node/trustee/mixer.ts'
 import { aGenesis, cast } from '../../support/ledger/ledger-builders.ts'

@@ -14,7 +14,7 @@ import {
   encodeStatus,
 } from '../../../network/index.ts'
 import { SILENT, sleep } from '../../../node/index.ts'
-import { BLOCKS_TIMEOUT_MS, START_WAIT_MS } from '../../../node/limits.ts'
+import { BLOCKS_TIMEOUT_MS, START_WAIT_MS } from '../../../node/sync/limits.ts'
 import { aDraft, aPreparation, aRoll, signAs } from '../../support/ledger/ledger-builders.ts'
 import type { MemoryTransport } from '../../support/network/memory-transport.ts'
 import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'

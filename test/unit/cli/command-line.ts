@@ -1,7 +1,7 @@
 /** Runs a command line in this process, with its streams in memory. */
 import type { Terminal } from '../../../apps/cli/context.ts'
 import { runCommandLine } from '../../../apps/cli/run.ts'
-import { MIN_SCRYPT_N } from '../../../node/limits.ts'
+import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import { assertFields } from '../../promises/json-fields.ts'
 
 /** What a run printed and how it ended. */

@@ -5,7 +5,7 @@ import { toHex, unwrap } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { NEWEST_VERSION, networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { loadKey, openHome, type ValidatorCard } from '../../../node/index.ts'
-import { MAX_LISTEN_ADDRESSES } from '../../../node/limits.ts'
+import { MAX_LISTEN_ADDRESSES } from '../../../node/home/limits.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 

@@ -15,7 +15,7 @@ import {
 import { createUuid } from '../../../../core/election/index.ts'
 import { type ElectionDraft, electionCeremony } from '../../../../core/ledger/index.ts'
 import { waitingElectionsOf } from '../../../../node/diagnostics.ts'
-import { MAX_WAITING_ELECTIONS } from '../../../../node/limits.ts'
+import { MAX_WAITING_ELECTIONS } from '../../../../node/health/limits.ts'
 import { anAttempt, certificateBy } from '../../../support/ledger/ceremony-builders.ts'
 import { aCopyOf, passDeadline, playStep, playTo } from '../../../support/ledger/ceremony-stage.ts'
 import {

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { electionCeremony } from '../../../../core/ledger/index.ts'
 import { BlockTimes, isDueWithin, maxDelayMs } from '../../../../node/agreement/block-times.ts'
-import { MAX_BLOCK_DELAY_MS, MAX_CLOCK_LEAD_MS } from '../../../../node/limits.ts'
+import { MAX_BLOCK_DELAY_MS, MAX_CLOCK_LEAD_MS } from '../../../../node/agreement/limits.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import {
   aChain,

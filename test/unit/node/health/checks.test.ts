@@ -1,16 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { type Check, type CheckName, checksOf, isReady } from '../../../../node/health/checks.ts'
 import { honestHeight } from '../../../../node/health/vitals.ts'
-import {
-  HIGH_CLOCK_OFFSET_MS,
-  HIGH_LAG_MS,
-  LOW_DISK_BYTES,
-  MAX_BLOCKS_BEHIND,
-  MAX_CLOCK_LEAD_MS,
-  MAX_LAG_MS,
-  MAX_SUBMITTED_JOBS,
-  MIN_DISK_BYTES,
-} from '../../../../node/limits.ts'
+import { HIGH_CLOCK_OFFSET_MS, HIGH_LAG_MS, LOW_DISK_BYTES, MAX_BLOCKS_BEHIND, MAX_LAG_MS, MIN_DISK_BYTES } from '../../../../node/health/limits.ts'
+import { MAX_CLOCK_LEAD_MS } from '../../../../node/agreement/limits.ts'
+import { MAX_SUBMITTED_JOBS } from '../../../../node/verifier/limits.ts'
 import { type Ailments, someVitals } from '../../../support/node/vitals.ts'
 
 const stateOf = (name: CheckName, vitals: Ailments): Check['state'] | undefined =>

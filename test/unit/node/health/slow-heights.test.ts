@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { SlowHeights, type Slowness } from '../../../../node/health/heights.ts'
-import { SLOW_HEIGHTS_OVER_MS } from '../../../../node/limits.ts'
+import { SLOW_HEIGHTS_OVER_MS } from '../../../../node/health/limits.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'
 
 interface Told {

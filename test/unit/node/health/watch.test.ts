@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { checksOf, watchReadiness } from '../../../../node/health/checks.ts'
-import { HEALTH_INTERVAL_MS } from '../../../../node/limits.ts'
+import { HEALTH_INTERVAL_MS } from '../../../../node/health/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'
 import { type Ailments, someVitals } from '../../../support/node/vitals.ts'

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { decodeCard, encodeCard, verifyCard } from '../../../../node/home/card.ts'
-import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES } from '../../../../node/limits.ts'
+import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES } from '../../../../node/home/limits.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
 import { anInstitution, anOffice } from '../../../support/node/founders.ts'
 

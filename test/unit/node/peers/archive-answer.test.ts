@@ -4,7 +4,7 @@ import { type ArchiveEntry, writeArchive } from '../../../../core/election/index
 import { archiveTimestamp, boardEntries, electionRecord } from '../../../../core/ledger/index.ts'
 import { decodeCertifiedAnswer, encodeUuid, type RequestHandler } from '../../../../network/index.ts'
 import { createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
-import { ARCHIVE_PATIENCE_MS, MAX_ARCHIVES_AT_ONCE } from '../../../../node/limits.ts'
+import { ARCHIVE_PATIENCE_MS, MAX_ARCHIVES_AT_ONCE } from '../../../../node/peers/limits.ts'
 import { answerRequests, type ResponderDependencies } from '../../../../node/peers/responder.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { decodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
-import { MAX_GOSSIP_BATCH_BYTES } from '../../../../node/limits.ts'
+import { MAX_GOSSIP_BATCH_BYTES } from '../../../../node/peers/limits.ts'
 import { offeredAnswer } from '../../../../node/peers/offered-answer.ts'
 
 const id = (number: number): Uint8Array => new Uint8Array(32).fill(number)

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { decodeCertifiedBlock } from '../../../../network/index.ts'
-import { MAX_REPORTED_FAULTS } from '../../../../node/limits.ts'
+import { MAX_REPORTED_FAULTS } from '../../../../node/repair/limits.ts'
 import { checkChain, faultsOfChain } from '../../../../node/repair/check-chain.ts'
 import { BUCKET, keyIn, uint64 } from '../../../../storage/buckets.ts'
 import { openChainStore } from '../../../../storage/index.ts'

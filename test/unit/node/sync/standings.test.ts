@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { STATUS_SILENCE_MS } from '../../../../node/limits.ts'
+import { STATUS_SILENCE_MS } from '../../../../node/sync/limits.ts'
 import { Standings } from '../../../../node/sync/standings.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { createMemoryHub } from '../../../support/network/memory-hub.ts'

@@ -4,7 +4,7 @@ import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { genesisFile, MAX_VALIDATORS, networkIdOf } from '../../../../core/ledger/index.ts'
 import type { Card } from '../../../../node/home/card.ts'
-import { CARD_LIFETIME_MS } from '../../../../node/limits.ts'
+import { CARD_LIFETIME_MS } from '../../../../node/home/limits.ts'
 import { anInstitution, anOffice, MADE } from '../../../support/node/founders.ts'
 
 const NOW = Date.parse(MADE) + 3_600_000

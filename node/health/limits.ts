@@ -1,0 +1,63 @@
+/** Thresholds and intervals of the health checks. */
+import { assert } from '../../core/base/index.ts'
+import { MAX_POOL_BYTES } from '../pool/limits.ts'
+import { MAX_CLOCK_LEAD_MS } from '../agreement/limits.ts'
+import { GIB } from '../limits.ts'
+
+/** After this many heartbeats without a block, diagnostics say what the network waits for. */
+export const WAITING_AFTER_HEARTBEATS = 3
+/**
+ * Elections waiting for trustees that a report names: as many as an operator reads at once. The report's
+ * counts include all.
+ */
+export const MAX_WAITING_ELECTIONS = 16
+
+/**
+ * A validator votes at each height. It counts as silent if nothing was heard of it for a heartbeat and this
+ * many rounds.
+ */
+export const SILENT_ROUNDS = 2
+/**
+ * Rounds in a row that faulty proposers may cost before a node counts as stuck. If fewer validators may be
+ * faulty, their number is used instead.
+ */
+export const MAX_LOST_ROUNDS = 2
+/** A height that took this many rounds of the first length lost at least one. It is logged as slow. */
+export const SLOW_HEIGHT_ROUNDS = 1
+/** How long `psephos status` mentions the last slow height. */
+export const SLOW_HEIGHT_MEMORY_MS = 60_000
+/**
+ * Slow heights count as over after this time without one. With 100 validators and one of them away, one
+ * height in 100 is slow.
+ */
+export const SLOW_HEIGHTS_OVER_MS = 600_000
+/** How often the log repeats that heights are slow. */
+export const SLOW_HEIGHTS_REMINDER_MS = 3_600_000
+/**
+ * How many blocks a node may be behind. It asks the others for their height every two seconds, and they may
+ * finalise twenty blocks in that time.
+ */
+export const MAX_BLOCKS_BEHIND = 32
+/**
+ * Free disk space below which the operator is warned. A board of a million ballots takes half a GiB, and
+ * rewriting it needs as much again.
+ */
+export const LOW_DISK_BYTES: number = 2 * GIB
+/**
+ * Free disk space below which the node may fail at the next block, because the journal, the database and its
+ * compaction need space at the same time.
+ */
+export const MIN_DISK_BYTES: number = GIB / 4
+/** Clocks with NTP differ by some milliseconds. Half a second means that this clock is not synchronised. */
+export const HIGH_CLOCK_OFFSET_MS = 500
+/** Event loop delay that peers notice. */
+export const HIGH_LAG_MS = 500
+/** Event loop delay that costs the peers half of a round of the default length. */
+export const MAX_LAG_MS = 1500
+/** How often the machine is measured. The longest delay of the event loop is remembered for the same time. */
+export const MACHINE_INTERVAL_MS = 5000
+/** How often a daemon checks its own health, to log changes. */
+export const HEALTH_INTERVAL_MS = 1000
+
+assert(MIN_DISK_BYTES < LOW_DISK_BYTES && MIN_DISK_BYTES > MAX_POOL_BYTES, 'a full disk is announced')
+assert(HIGH_CLOCK_OFFSET_MS < MAX_CLOCK_LEAD_MS && HIGH_LAG_MS < MAX_LAG_MS, 'a warning comes first')

@@ -1,4 +1,4 @@
-/** The daemon of a home directory: a node on the real clock, libp2p and LevelDB. */
+/** Starts the daemon of a home directory: a node on the real clock, libp2p and LevelDB. */
 
 import { readFile } from 'node:fs/promises'
 import { validatorAddresses } from '../client/index.ts'
@@ -101,7 +101,7 @@ export async function startDaemon(options: {
   const keepConnected = (): void => {
     const next = bootstrapOf({ ...home, settings, genesis }, logger, options.peers)
     ports.keep(next)
-    // After `keep`, because the log lines about disconnected peers still need the old addresses.
+    // Update them only after `keep`, because the log lines about disconnected peers need the old addresses.
     addresses = next
   }
   const followValidators = (state: State): void => {
@@ -128,10 +128,7 @@ export async function startDaemon(options: {
   }
 }
 
-/**
- * Opens all or nothing. Without a validator key there is nothing to guard, so journal and last-signed record
- * stay closed.
- */
+/** Opens all ports, or none if one fails. Without a validator key, the journal and the last-signed record are only in memory. */
 async function openPorts(
   home: Home,
   addresses: () => readonly string[],
@@ -184,10 +181,7 @@ async function openPorts(
   }
 }
 
-/**
- * The addresses to keep, the operator's first. Skips unusable ones of validators, because the ledger accepts
- * them.
- */
+/** Returns the addresses to stay connected with, the operator's first. Skips unusable addresses of validators, because the ledger does not refuse them. */
 function bootstrapOf(
   { genesis, keys, settings }: Pick<Home, 'genesis' | 'keys' | 'settings'>,
   logger: RootLogger,

@@ -75,12 +75,9 @@ export interface Diagnostics {
   })[]
   readonly protocol: ProtocolStanding
   readonly isCatchingUp: boolean
-  /**
-   * This node has verified the proofs of all ballots up to this height. Above it, it relies on the
-   * validators' certificates for now.
-   */
+  /** The height up to which this node has verified all ballots' proofs. Above it, the node relies on the validators' certificates for now. */
   readonly proofsVerifiedTo: number
-  /** The height under way. Absent while the node catches up. */
+  /** The current height's report. Absent while the node catches up. */
   readonly consensus?: HeightReport
   readonly lastHeight?: PastHeight
   readonly checks: readonly Check[]
@@ -88,15 +85,9 @@ export interface Diagnostics {
   readonly situations: readonly Situation[]
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
   readonly elections: Readonly<Record<Phase, number>>
-  /**
-   * Elections whose key or result waits for trustees, those that are being decrypted first. At most
-   * `MAX_WAITING_ELECTIONS`.
-   */
+  /** Up to `MAX_WAITING_ELECTIONS` elections that wait for trustees. Those that are being decrypted come first. */
   readonly waitingElections: readonly WaitingElection[]
-  /**
-   * Why no block is being finalised, or otherwise what an election waits for, in words. Absent if there is
-   * neither.
-   */
+  /** Says why no block becomes final, or else what an election waits for. Absent if nothing waits. */
   readonly waiting?: string
 }
 
@@ -184,10 +175,7 @@ export function diagnose(sources: Sources): Diagnostics {
   })
 }
 
-/**
- * The report without the free disk space. Anyone can connect as a peer, so only the operator sees that value,
- * over HTTP.
- */
+/** Removes the free disk space from a report, because anyone can connect as a peer. The operator sees it over HTTP. */
 export function reportForPeers(report: Diagnostics): Diagnostics {
   const checks = report.checks.map((check) => {
     const { value: _, ...rest } = check
@@ -196,10 +184,7 @@ export function reportForPeers(report: Diagnostics): Diagnostics {
   return { ...report, checks }
 }
 
-/**
- * Elections that wait for their trustees. Results come before the keys of future elections, because voters
- * are waiting for them.
- */
+/** Lists the elections that wait for their trustees. Results come before the keys of future elections, because voters are waiting for them. */
 export function waitingElectionsOf(
   state: State,
   records: readonly ElectionRecord[] = elections(state),

@@ -6,7 +6,7 @@ export type NodeErrorCode =
   | 'wrong-user'
   | 'settings-invalid'
   | 'genesis-invalid'
-  /** The home of a founder whose network has no genesis file yet. */
+  /** This founder's home has no genesis file yet. */
   | 'genesis-missing'
   /** The genesis file does not contain this home's card, or contains a different version. */
   | 'genesis-foreign'

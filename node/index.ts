@@ -1,7 +1,4 @@
-/**
- * Runs a node, the only part with time, processes and configuration. Commands import single files instead, to
- * load no more than they need.
- */
+/** The exports of the node, which connects the pure folders to clocks, disks and sockets. Commands import single files instead, to load no more than they need. */
 export { type Clock, sleep, systemClock, type Timer } from './clock.ts'
 export type { Diagnostics } from './diagnostics.ts'
 export { NodeError, type NodeErrorCode } from './error.ts'

@@ -1,4 +1,4 @@
-/** The end of a long-running part of a process, such as a daemon, and the errors that it reports. */
+/** Handles how a long-running service, such as a daemon, stops or fails. */
 import { NetworkError, type NetworkErrorCode } from '../network/index.ts'
 import { StorageError, type StorageErrorCode } from '../storage/index.ts'
 import { NodeError, type NodeErrorCode } from './error.ts'
@@ -10,14 +10,11 @@ export interface Lifetime {
   readonly done: Promise<void>
   /** Closes everything. Idempotent. */
   stop(): Promise<void>
-  /** Logs an error that does not pass, closes everything, and rejects `done`. */
+  /** Logs a fatal error, closes everything, and rejects `done`. */
   fail(error: unknown): void
 }
 
-/**
- * Creates the lifetime of what `close` closes. `name` is for the log, and `directory` is the home for
- * {@link nodeError}.
- */
+/** Creates a lifetime that ends by calling `close`. `name` is for the log, and `directory` is the home for {@link nodeError}. */
 export function createLifetime(
   name: string,
   close: () => Promise<void>,

@@ -4,5 +4,5 @@ export const KIB = 1024
 export const MIB: number = 1024 * KIB
 export const GIB: number = 1024 * MIB
 
-/** Peers whose budgets are remembered. A host has fewer connections than this. */
+/** Maximum peers whose budgets are remembered. A host has fewer connections than this. */
 export const MAX_PEER_BUDGETS = 1024

@@ -1,7 +1,4 @@
-/**
- * `AbortSignal.any` leaks memory in Node.js 20 at every call if a parent lives as long as the node. Here
- * `letGo` prevents that.
- */
+/** Combines abort signals. In Node.js 20, `AbortSignal.any` leaks memory at every call if a parent signal lives as long as the node. Here the caller prevents that with `letGo`. */
 
 export interface Linked {
   readonly signal: AbortSignal

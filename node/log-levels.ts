@@ -1,6 +1,4 @@
-/**
- * The settings of the log. Apart from `log.ts`, because commands that read a node's settings need no logger.
- */
+/** Log levels and formats. They are not in `log.ts`, so that commands can read settings without loading the logger. */
 
 /** Log levels of the settings, from the fewest lines to the most. */
 export const LOG_LEVELS = ['silent', 'error', 'warn', 'info', 'debug'] as const

@@ -24,12 +24,12 @@ export interface QueueFill {
 
 /** Receives events of a node. Never throws. */
 export interface Meter {
-  /** Agreement reached this step. Undefined: this node does not take part at present. */
+  /** Reports that agreement has reached a step, or `undefined` if this node does not take part at present. */
   agreement(step: AgreementStep | undefined): void
   lateVote(kind: StatementKind): void
   offered(code: PoolOutcome['code']): void
   verified(batch: VerifiedBatch): void
-  /** Ballots were refused because too many wait for verification. */
+  /** Reports ballots that were refused because too many wait for verification. */
   turnedAway(ballots: number): void
 }
 

@@ -16,7 +16,7 @@ export async function hashNatively(): Promise<boolean> {
     const native = await import('@chainsafe/hashtree')
     if (!equalBytes(hashesBy(native.hashInto), hashesBy(portable.hashInto))) return false
     const { hasher } = await import('@chainsafe/persistent-merkle-tree/hasher/hashtree')
-    // This module sets the portable hasher when it is loaded, which must not happen later.
+    // Load this module first, because it sets the portable hasher and would undo our choice later.
     await import('../core/base/ssz/index.ts')
     setHasher(hasher)
     return true

@@ -43,11 +43,9 @@ export interface NodeOptions {
   readonly genesis: Genesis
   readonly networkId: Uint8Array
   readonly keys: Pick<NodeKeys, 'validator' | 'trusteeSeed'>
-  /**
-   * The trustee decrypts the tally of fewer voters only after asking the operator. Default: 0, any number.
-   */
+  /** If a tally has fewer voters than this, the trustee asks the operator before it decrypts. Default: 0. */
   readonly trusteeMinVoters?: number
-  /** The protocol versions that this node can execute. Default: those of this release. */
+  /** The protocol versions that this node can execute. Default: all that this release knows. */
   readonly release?: Release
 }
 
@@ -74,7 +72,7 @@ export interface NodePorts {
 
 export interface RunningNode {
   diagnostics(): Diagnostics
-  /** The values that health checks use, at this moment. Cheap. */
+  /** Returns the current values for the health checks. It is cheap to call. */
   vitals(): Vitals
   readonly chain: Chain
   readonly pool: Pool
@@ -147,7 +145,7 @@ async function assemble(
 
 type Parts = Awaited<ReturnType<typeof createParts>>
 
-/** The composition root: creates each part from those before it. */
+/** Creates all parts of a node, each after the parts that it depends on. */
 async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (error: unknown) => void) {
   const { name, genesis, networkId, keys, release } = options
   const { clock, transport, journal, lastSigned, random, verifier, meter = NO_METER } = ports
@@ -209,17 +207,14 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   }
 }
 
-/**
- * Everything that happens in this node when a block has become final, in this order. Metrics and the daemon
- * follow (`Chain.onCommit`).
- */
+/** Tells the node's parts, in order, that a block has become final. Metrics and the daemon follow (`Chain.onCommit`). */
 function afterCommit(parts: Parts, committed: Committed): void {
   const { height, round, block } = committed
   const transactions = block.transactions.length
   parts.logger.info('finalised', { height, blockId: block.id, round, transactions })
   parts.upgrades.afterCommit()
   parts.pool.afterCommit(committed)
-  // Reads how the height went, before agreement goes on to the next one.
+  // This must come before agreement moves on, because it reads the report of the finished height.
   parts.heights.afterCommit(committed)
   parts.agreement.afterCommit(committed)
   parts.sync.afterCommit()
@@ -243,7 +238,7 @@ async function start(parts: Parts): Promise<void> {
     addresses: transport.addresses(),
   })
   sync.start({
-    // A faulty validator can prolong catching up, so nothing with a deadline waits for that.
+    // These wait until the node may vote, not until it has caught up: a faulty validator could prolong that.
     onMayVote: (mayVote) => {
       agreement.allow(mayVote)
       recheck.allow(mayVote)

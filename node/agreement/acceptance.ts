@@ -23,7 +23,7 @@ export class SeatAcceptance {
     this.#dependencies = dependencies
   }
 
-  /** Submits an acceptance if a seat waits for it. Only for a node that has caught up and could vote. */
+  /** Submits an acceptance if a seat awaits one. Call it only when the node has caught up and could vote. */
   submit(): void {
     const { chain, pool, logger, onFailure } = this.#dependencies
     const state = chain.state()

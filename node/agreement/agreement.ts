@@ -3,7 +3,7 @@
  *
  * `runner.ts` goes from height to height, and `height-run.ts` runs one height: it feeds the core
  * (`consensus/`), writes the journal, and has votes signed (`vote-signer.ts`). This file judges the messages
- * of peers before they reach the core, and watches over the use of this validator's key.
+ * of peers before they reach the core, and detects if another process uses this validator's key.
  */
 
 import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
@@ -88,7 +88,7 @@ export class Agreement {
     await this.#runner.start()
   }
 
-  /** Tells whether this node may vote. */
+  /** Allows or forbids this node to vote. */
   allow(isAllowed: boolean): void {
     this.#runner.allow(isAllowed)
     if (isAllowed) this.#acceptance?.submit()
@@ -136,10 +136,9 @@ export class Agreement {
       return 'ignore'
     }
     if (height > next) sync.noteHeight(from, height - 1)
-    // If the set of this height can still change, the message's key may have no seat then. Ask before any
-    // wait.
+    // If the validator set of this height can still change, the signer may lose its seat. Check this before any `await`, because the set can become certain meanwhile.
     if (height > next + MAX_HEIGHTS_AHEAD || !validatorSets.isCertain(height)) return 'ignore'
-    // The core does not check a statement that it knows, but other nodes would reject what this one forwards.
+    // The core skips the checks of a known statement, but other nodes would reject a flawed copy of it.
     if (isFlawed(message.value, validatorSets.at(height).keys.length)) return 'reject'
     const bytes = envelope.value.block
     if (!isAttached(decoded.value, bytes)) return 'reject'
@@ -188,7 +187,7 @@ export class Agreement {
     return this.#ownKey.lastHeard
   }
 
-  /** Continues after the guards of a restored home were unlocked. */
+  /** Resumes agreement after a restored home's journal and last-signed record were unlocked. */
   unlocked(): void {
     const { signer } = this.#options.validatorSets
     const own = signer && this.#latestVotes.of(signer.publicKey)

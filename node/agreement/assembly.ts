@@ -1,16 +1,9 @@
 /**
- * Completes blocks that arrived by reference, with only the ids of their transactions. The transactions come
- * from the pool, from the blocks of the current height, and from peers that are asked by id.
+ * Completes blocks that arrived by reference, with only the ids of their transactions. The transactions come from the pool, from the blocks of the current height, or from peers.
  *
- * A peer forwards a block only after it has completed the block itself. So the sender has all transactions
- * and is asked first. If it is slow, other peers are asked, and each later sender of the block. If no peer
- * has the transactions, the node drops the block, and its round passes. Limits hold for bytes, peers and
- * time.
+ * A peer forwards a block only after it has completed the block itself. So the sender has all transactions and is asked first. If it is slow, the node also asks other peers and each later sender of the block. If no peer has the transactions, the node drops the block, and its round passes. The bytes, peers and time of a fetch are limited.
  *
- * A message that waits here holds a place of its topic's queue, and its sender decides for how long. So each
- * peer may have only a few waiting, and so may all strangers together. Kept peers, such as validators, depend
- * on no stranger: they have their own places, do not join a stranger's fetch, and are not asked on a
- * stranger's behalf.
+ * A message that waits here occupies a place in its topic's queue, and its sender decides for how long. So each peer may have only a few waiting messages, and so may all strangers together. Kept peers, such as validators, never depend on a stranger: they have their own places, do not join a stranger's fetch, and are not asked on a stranger's behalf.
  */
 import { setMaxListeners } from 'node:events'
 import { fromHex, RecentMap } from '../../core/base/index.ts'
@@ -45,7 +38,7 @@ export class Assembly {
   readonly #fetches = new Set<Fetch>()
   readonly #partly = new PartialBlocks()
   readonly #shared = new SharedStreams()
-  /** Milliseconds until a peer begins to answer, or in which it did not. The last answer counts for half. */
+  /** Each peer's average time in milliseconds until it answers or fails. The last request counts for half. */
   readonly #answerMs = new RecentMap<number>(MAX_PEER_BUDGETS)
   /** Number of messages that wait for a fetch, by the peer that sent them. */
   readonly #ofPeer = new Map<PeerName, number>()
@@ -109,9 +102,7 @@ export class Assembly {
     return isWhole ? this.#resolve(block, all) : undefined
   }
 
-  /**
-   * Makes a block whole and remembers it. Returns undefined if the transactions are not those of its header.
-   */
+  /** Completes and remembers a block. Returns undefined if the transactions do not match its header. */
   #resolve(block: ReferringBlock, find: AssemblyDependencies['find']): WholeBlock | undefined {
     const whole = resolve(block, find)
     if (!whole.ok) return undefined
@@ -146,7 +137,7 @@ export class Assembly {
     else this.#ofPeer.set(from, ofPeer)
   }
 
-  /** Adds to `fetched` what is missing. `senders` grows meanwhile. */
+  /** Fetches the missing transactions into `fetched`. `senders` can grow meanwhile. */
   async #fetch(
     missing: ReadonlySet<string>,
     fetched: Fetched,
@@ -172,7 +163,7 @@ export class Assembly {
         : this.#shared.use(peer, from, over.signal, async () => (isNew(peer) ? ask(peer) : undefined))
     try {
       const first = ask(from)
-      // A peer decides how slow it seems, so the others always get half of the time.
+      // A peer can appear slow on purpose, so the other peers always get at least half of the time.
       const usualMs = Math.max(ASSEMBLY_HEDGE_MS, 2 * (this.#answerMs.get(from) ?? 0))
       const patienceMs = Math.min(usualMs, ASSEMBLY_TIMEOUT_MS / 2)
       await Promise.race([first, sleep(clock, patienceMs, over.signal)])
@@ -235,10 +226,7 @@ interface Fetch {
   readonly whole: Promise<WholeBlock | undefined>
 }
 
-/**
- * Whether two blocks with one id name the same transactions. Otherwise one peer's false references could
- * decide the result for another peer's block.
- */
+/** Whether two blocks with the same id name the same transactions. Without this check, one peer's false references could decide the result for another peer's block. */
 function haveSameItems(a: ReferringBlock['items'], b: ReferringBlock['items']): boolean {
   const idOf = (item: Decoded | string | undefined): string | undefined =>
     typeof item === 'string' ? item : item?.id

@@ -23,7 +23,7 @@ export class BlockTimes {
    * proposer.
    */
   #finalAges: readonly number[] = []
-  /** The age at which new blocks usually arrive here although a quorum accepts them [T4]. */
+  /** The usual age at arrival of blocks that a quorum accepts [T4]. */
   #usualAgeMs = 0
 
   constructor(dependencies: { readonly clock: Clock; readonly chain: Pick<Chain, 'state'> }) {
@@ -55,7 +55,7 @@ export class BlockTimes {
     return excessMs > 0 && isDueWithin(this.#chain.state(), block.header.time, block.header.time + excessMs)
   }
 
-  /** Takes note that a block became final. `n` is the number of validators at its height. */
+  /** Records that a block became final. `n` is the number of validators at its height. */
   finalised(id: BlockId, n: number): void {
     const ageMs = this.#ages.get(id)
     if (ageMs === undefined) return
@@ -65,7 +65,7 @@ export class BlockTimes {
   }
 }
 
-/** Highest age in ms of a new block at its arrival, if an election was due to change since its time [T2]. */
+/** Maximum age in ms of a new block at its arrival, if an election was due to change since its time [T2]. */
 export function maxDelayMs(round: number): number {
   return MAX_BLOCK_DELAY_MS * BLOCK_DELAY_GROWTH ** round
 }

@@ -17,12 +17,12 @@ export function slotOf({ height, round, kind }: Statement): SigningSlot {
   return { height, round, step: STEP[kind] }
 }
 
-/** Names a validator's slot. */
+/** Returns a key that identifies a validator's slot. */
 export function slotKey({ validator, statement: { height, round, kind } }: Signed): string {
   return `${height}/${validator}/${round}/${kind}`
 }
 
-/** Names what a validator has signed. Other parts of a message can be varied without its key. */
+/** Returns a key that identifies a signed statement. It ignores the unsigned parts, which anyone can vary. */
 export function statementKey(signed: Signed): string {
   const { statement } = signed
   if (statement.kind !== 'roundChange') return `${slotKey(signed)}/${statement.blockId}`
@@ -44,16 +44,13 @@ export function isHeld(signed: Signed, state: State): boolean {
   return held.some((one) => one !== undefined && statementKey(one) === key)
 }
 
-/**
- * Id of the block that travels with a message. Prepares, commits, and round changes without a prepared block
- * need none.
- */
+/** Returns the id of the block that travels with a message. Prepares, commits, and round changes without a prepared block have none. */
 export function attachedBlockId({ signed: { statement } }: Message): BlockId | undefined {
   if (statement.kind === 'proposal') return statement.blockId
   return statement.kind === 'roundChange' ? statement.prepared?.blockId : undefined
 }
 
-/** Id of the block that must accompany an input of the core. Undefined if it needs none. */
+/** Returns the id of the block that must accompany an input of the core, or undefined if it needs none. */
 export function blockIdOf(input: Input): BlockId | undefined {
   if (input.type === 'message') return attachedBlockId(input.message)
   return input.type === 'blockBuilt' || input.type === 'blockChecked' ? input.blockId : undefined

@@ -1,4 +1,4 @@
-/** What peers have sent for blocks that are still incomplete, and the limits on it. */
+/** Stores the transactions that peers have sent for incomplete blocks, within limits. */
 import { RecentMap } from '../../core/base/index.ts'
 import { type Decoded, MAX_BLOCK_BYTES } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -13,7 +13,7 @@ export class Fetched {
     return this.#byId.size
   }
 
-  /** The block names each of them, so no further answer can make it valid. */
+  /** Whether the transactions exceed a block's size. The block names all of them, so it cannot be valid. */
   get isTooLarge(): boolean {
     return this.#bytes > MAX_BLOCK_BYTES
   }
@@ -29,10 +29,7 @@ export class Fetched {
   }
 }
 
-/**
- * Keeps what was fetched in vain, so that a block's next sender is asked only for the rest. Each sender has
- * its own places, so a peer can replace only what was fetched for itself. Strangers displace no kept peer.
- */
+/** Keeps the transactions of incomplete fetches, so that a block's next sender is asked only for the rest. Each sender has its own places, so a peer can replace only its own entries. Strangers displace no kept peer. */
 export class PartialBlocks {
   readonly #ofKept = new RecentMap<RecentMap<Fetched>>(MAX_PARTIAL_KEPT_PEERS)
   readonly #ofStrangers = new RecentMap<RecentMap<Fetched>>(MAX_PARTIAL_STRANGERS)
@@ -48,7 +45,7 @@ export class PartialBlocks {
     }
   }
 
-  /** Returns the missing transactions that any sender has brought. Their ids prove them. */
+  /** Returns the missing transactions that earlier fetches brought. Their ids are hashes, so any sender will do. */
   resume(blockId: string, missing: ReadonlySet<string>): Fetched {
     const fetched = new Fetched()
     for (const earlier of new Set(this.#all().flatMap((blocks) => blocks.get(blockId) ?? [])))

@@ -65,7 +65,7 @@ export interface HeightRunDependencies extends VoteSignerDependencies {
   readonly proposer: Proposer
   /** Queues work behind all earlier inputs. A failure stops the node. */
   readonly post: (work: () => Promise<void>) => void
-  /** A validator signed two contradicting statements. */
+  /** Called when a validator has signed two contradicting statements. */
   readonly onEvidence: (evidence: Evidence) => void
 }
 
@@ -81,10 +81,7 @@ export class HeightRun {
   readonly #ending = new AbortController()
   #state: State
   #roundTimer: Timer | undefined
-  /**
-   * Whether this node takes part: it carries out all requests of the core. Otherwise it only finalises
-   * blocks.
-   */
+  /** Whether this node carries out all requests of the core. If not, it only finalises blocks. */
   #isActive = false
   #isOver = false
 
@@ -133,7 +130,7 @@ export class HeightRun {
     }
   }
 
-  /** After a replay: commits the block if it is already final. Signs nothing. */
+  /** Commits the block if the replay shows that it is already final. Signs nothing. */
   async recover(): Promise<void> {
     await this.#carryOutRequests([])
   }
@@ -219,7 +216,7 @@ export class HeightRun {
     return effects
   }
 
-  /** A prepared block can be proposed before its bytes are here. Its check begins when they arrive. */
+  /** Whether a request can begin. A prepared block can be proposed before its bytes arrive; its check then waits. */
   #mayBegin(request: Request): boolean {
     if (request.type === 'finalise') return true
     return this.#isActive && (request.type !== 'checkBlock' || this.#blocks.has(request.blockId))
@@ -302,7 +299,7 @@ export class HeightRun {
   /** Executes a proposed block when our clock is near enough to its time or a quorum has prepared it. */
   async #check(id: BlockId): Promise<void> {
     const block = this.#blocks.get(id)
-    // Later blocks have replaced it in memory, so its round is long over.
+    // Later blocks have evicted this block from memory, so its round is long over.
     if (block === undefined) return
     const { chain, logger, post, times } = this.#dependencies
     const isExempt = (): boolean => chain.height() >= this.height || wasPrepared(this.#state, id)

@@ -15,7 +15,7 @@ interface Kept {
 export class Inbox {
   readonly #kept = new Map<number, Kept[]>()
 
-  /** Largest number of messages kept for one validator. */
+  /** The number of kept messages of the validator that has the most. */
   get fullest(): number {
     return Math.max(0, ...[...this.#kept.values()].map(({ length }) => length))
   }

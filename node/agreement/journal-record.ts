@@ -24,10 +24,7 @@ export interface JournalRecord {
   readonly block?: Uint8Array
 }
 
-/**
- * First record of a height at which this validator does not vote, because what it had signed was lost
- * (`repair/`). No encoded input has these bytes.
- */
+/** The first record of a height at which this validator does not vote, because its signed statements were lost (`repair/`). No encoded input has these bytes. */
 export const SILENCE: Uint8Array = utf8('psephos/silent-height/1')
 
 export function isSilent(records: readonly Uint8Array[]): boolean {
@@ -35,10 +32,7 @@ export function isSilent(records: readonly Uint8Array[]): boolean {
   return first !== undefined && equalBytes(first, SILENCE)
 }
 
-/**
- * `lateMessage` is a message with `isLate` [R23]. Releases before that rule treat it as damage, but can read
- * all other records.
- */
+/** `lateMessage` is a message with `isLate` [R23]. Releases without that rule treat such a record as damaged, but can read all other records. */
 const INPUTS = ['work', 'message', 'blockBuilt', 'blockChecked', 'timeout', 'lateMessage'] as const
 const RECORD = new ContainerType({
   input: new UintNumberType(1),

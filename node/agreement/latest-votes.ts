@@ -1,11 +1,7 @@
 /**
- * Remembers the last votes of each validator: the signed statement of its highest slot, and the message that
- * arrived last.
+ * Remembers two things for each validator: the signed statement of its highest slot, and the message that arrived last.
  *
- * A validator that starts asks its peers for its own highest statement (`own-key.ts`). An authentic answer
- * shows whether its key was used since. These statements come from consensus messages, also from those that
- * other messages carry, and from certificates. They are not stored. After a restart, the journal and the
- * certificates of the last blocks provide the relevant ones.
+ * A starting validator asks its peers for its own highest statement (`own-key.ts`). An authentic answer shows whether its key was used meanwhile. The statements come from consensus messages, including nested ones, and from certificates. They are not stored: after a restart, the node reads them from the journal and from the certificates of the last blocks.
  */
 
 import type { AuthenticMessage, Signed, StatementKind } from '../../consensus/index.ts'
@@ -50,7 +46,7 @@ export class LatestVotes {
     return this.#heard
   }
 
-  /** Takes a statement whose signature was verified. */
+  /** Records a statement whose signature was verified. */
   note(signed: Signed): void {
     const name = this.#validatorSets.nameOf(signed)
     const known = this.#highest.get(name ?? '')
@@ -64,7 +60,7 @@ export class LatestVotes {
     for (const signed of signaturesOf(message)) this.note(signed)
   }
 
-  /** Takes the commits in an encoded certificate that was verified. */
+  /** Records the commits of an encoded certificate that was verified. */
   noteCertificate(encoded: Uint8Array): void {
     const certificate = decodeCertificate(encoded)
     if (!certificate.ok) return
@@ -72,10 +68,7 @@ export class LatestVotes {
     for (const one of signatures) this.note({ statement: { kind: 'commit', height, round, blockId }, ...one })
   }
 
-  /**
-   * Takes the statements in storage, of the last blocks and the current height. A validator could equivocate
-   * only at these heights and later ones.
-   */
+  /** Loads the statements of the last blocks and of the current height from storage. A validator could equivocate only at these heights and later ones. */
   async recall(store: ChainStore, journal: Journal): Promise<void> {
     for (const record of journal.records()) {
       const decoded = decodeRecord(record)
@@ -94,10 +87,7 @@ export class LatestVotes {
     if (name !== undefined) this.#heard.set(name, { height, round, kind, at: this.#clock.monotonic() })
   }
 
-  /**
-   * Whether a late statement would show, if authentic, that a validator is alive which was not heard lately.
-   * `head` is the height of our last block.
-   */
+  /** Whether a late statement, if authentic, would show that a recently silent validator is alive. `head` is the height of our last block. */
   isNews(signed: Signed, head: number): boolean {
     const { height, round } = signed.statement
     if (height + MAX_HEIGHTS_AHEAD <= head) return false

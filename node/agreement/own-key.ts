@@ -1,6 +1,5 @@
 /**
- * Detects that another process signs with this validator's key (T31). The last-signed record is durable
- * before a statement leaves, so no statement of this home is above it. If an authentic statement of ours is
+ * Detects that another process signs with this validator's key (T31). The last-signed record is durable before a statement is sent, so this home has signed nothing above the record. If an authentic statement of ours is
  * above the record, or differs from it in the recorded slot, then another process made it with our key, or
  * this home made it after the backup from which it was restored. In both cases the validator would equivocate
  * if it went on, so the node stops.
@@ -55,7 +54,7 @@ export class OwnKeyWatch {
     return this.#options.validatorSets.selfAt(statement.height)?.index === validator
   }
 
-  /** Whether this home has not signed this statement of ours. */
+  /** Whether a statement with our key was not signed by this home. */
   #isUnknown(statement: Statement): boolean {
     const bytes = statementBytes(this.#options.networkId, statement)
     return !this.#dependencies.lastSigned.mayHaveSigned(slotOf(statement), bytes)
@@ -71,15 +70,12 @@ export class OwnKeyWatch {
     if (this.#isUnknown(statement)) this.#fail(slotOf(statement))
   }
 
-  /** Takes any validator's statement whose signature was verified. */
+  /** Checks a verified statement of any validator. */
   hear(signed: Signed): void {
     if (this.#isOurs(signed)) this.#judge(signed.statement)
   }
 
-  /**
-   * Takes evidence that agreement found, against any validator. Evidence at or below a barrier that
-   * `psephos repair` set does not stop the node again.
-   */
+  /** Checks evidence against any validator. Evidence at or below a barrier that `psephos repair` has set does not stop the node again. */
   hearEvidence({ first }: Evidence): void {
     if (!this.#isOurs(first)) return
     const last = this.#dependencies.lastSigned.last()
@@ -113,10 +109,7 @@ export class OwnKeyWatch {
     }
   }
 
-  /**
-   * The statement, if our key signed it. Its validator index is not checked, because the validator set of its
-   * height may not be known here yet.
-   */
+  /** Returns the statement if our key signed it. Does not check the validator index, because this node may not know the validator set of that height yet. */
   #authentic(bytes: Uint8Array, publicKey: Uint8Array): Statement | undefined {
     const signed = decodeSigned(bytes)
     if (!signed.ok) return undefined

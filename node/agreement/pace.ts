@@ -28,14 +28,14 @@ export class Pace {
   readonly #parameters: () => Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>
   readonly #dependencies: PaceDependencies
   #height = 0
-  /** Block time at which time alone changes an election in the head's state. */
+  /** The block time at which the next election in the head's state is due to change. */
   #dueAt = Number.POSITIVE_INFINITY
   #timer: Timer | undefined
   #intervalMs: number
   /** When the last height began here, by the monotonic clock. Undefined if this node took no part in it. */
   #lastBegunAt: number | undefined
 
-  /** `parameters` returns those of the next block. */
+  /** `parameters` returns the parameters of the next block. */
   constructor(
     parameters: () => Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>,
     dependencies: PaceDependencies,
@@ -45,10 +45,7 @@ export class Pace {
     this.#intervalMs = parameters().blockIntervalMs
   }
 
-  /**
-   * `begunAt`: when the height of this block began here. The interval counts from then, so that the time for
-   * agreement does not lengthen it.
-   */
+  /** Sets the next interval. It counts from `begunAt`, when this block's height began here, so that the time for agreement does not lengthen it. */
   afterCommit({ block }: Pick<Committed, 'block'>, begunAt?: number): void {
     this.#lastBegunAt = begunAt
     // After a full block, waiting could not make the next one larger.
@@ -69,12 +66,10 @@ export class Pace {
     this.#timer = undefined
     if (this.#height !== chain.height() + 1) return
     const passedMs = clock.monotonic() - chain.committedAt()
-    // The time of the next block. An election is due by this time, even if the chain's time is ahead of the
-    // clocks.
+    // The next block's time decides whether an election is due, even if the chain is ahead of the clocks.
     const blockTime = Math.max(clock.now(), chain.state().head.time + 1)
     const idleMs = Math.min(this.#parameters().heartbeatMs - passedMs, this.#dueAt - blockTime)
-    // A short pause always follows a commit. During it, a validator that is late gets the blocks that the
-    // others have already made.
+    // A short pause always follows a commit, so that a late validator can import the blocks that it has missed.
     const leastMs = Math.min(COMMIT_PAUSE_MS, this.#intervalMs) - passedMs
     const earliest = (this.#lastBegunAt ?? chain.committedAt()) + this.#intervalMs
     const waitMs = Math.max(leastMs, earliest - clock.monotonic(), hasWork() ? 0 : idleMs)
@@ -93,10 +88,7 @@ export class Pace {
   }
 }
 
-/**
- * Milliseconds from the start of a height to that of the next one, after a block with this many transactions.
- * Never longer than the heartbeat.
- */
+/** Returns the milliseconds between the starts of two heights, after a block with this many transactions. Never longer than the heartbeat. */
 export function intervalAfter(
   transactions: number,
   { blockIntervalMs, heartbeatMs }: Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>,
@@ -105,7 +97,7 @@ export function intervalAfter(
   return Math.min(longest, blockIntervalMs + transactions * BLOCK_INTERVAL_TRANSACTION_MS)
 }
 
-/** The next block time at which time alone changes an election. 0 if an election is sorting its ballots. */
+/** Returns the next block time at which an election opens or closes, or 0 if one is sorting its ballots. */
 export function dueAt(records: readonly ElectionRecord[]): number {
   let due = Number.POSITIVE_INFINITY
   for (const { phase, draft } of records) {

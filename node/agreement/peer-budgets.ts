@@ -1,7 +1,4 @@
-/**
- * Limits the consensus messages of each peer. A validator's own votes have a second budget at its own peer
- * id, so that nothing that others make it forward can crowd them out.
- */
+/** Limits the consensus messages of each peer. A validator has a second budget for its own votes, so that the messages that it forwards cannot crowd them out. */
 
 import { decodeMessage } from '../../consensus/index.ts'
 import { Budget, toHex } from '../../core/base/index.ts'
@@ -31,7 +28,7 @@ export class PeerBudgets {
     return this.#any.take(from, 1, now) || (this.#isOwn(from, payload) && this.#own.take(from, 1, now))
   }
 
-  /** The signature is checked later. A stranger's message is not even decoded. */
+  /** Whether a message claims to be the sending validator's own vote. The signature is checked later. */
   #isOwn(from: PeerName, payload: Uint8Array): boolean {
     const { validators } = this.#validatorSets.genesis()
     const named = validators.filter((validator) => isPeerOf(validator, from))

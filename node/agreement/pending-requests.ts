@@ -1,7 +1,4 @@
-/**
- * The core's requests that have no answer yet. Replaying the journal's inputs leaves exactly those that a
- * crash interrupted, so recovery carries them out.
- */
+/** Tracks the core's unanswered requests. After a replay of the journal, exactly the requests that a crash interrupted remain, and recovery carries them out. */
 import { type BlockId, type Effect, type Input, isSameStatement } from '../../consensus/index.ts'
 
 /** Effects that need an answer or an action. All other effects are handled once, when they occur. */

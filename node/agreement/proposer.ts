@@ -1,8 +1,7 @@
 /**
  * Builds the next block from the pool, with the time of our clock. It limits the block's size, because every
  * validator must execute the block while the round's timer runs. Without a limit, blocks would grow under
- * overload until rounds fail and the work for them is lost. The limit follows from the time in which this
- * node built the last blocks, and from the time that all validators took to agree on the last one.
+ * overload until rounds fail and the work for them is lost. The limit depends on how long this node took to build the last blocks, and how long the validators took to agree on the last one.
  */
 import { timeoutMs } from '../../consensus/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, type Parameters } from '../../core/ledger/index.ts'
@@ -23,16 +22,16 @@ export class Proposer {
   readonly #dependencies: ProposerDependencies
   /** Average build time of a transaction in milliseconds. Each new block counts for half. */
   #transactionMs = 0
-  /** The number of transactions on which validators agree in time. */
+  /** Maximum transactions on which the validators can agree in time. */
   #agreeable = Number.POSITIVE_INFINITY
 
-  /** `parameters` returns those of the next block. */
+  /** `parameters` returns the parameters of the next block. */
   constructor(parameters: () => RoundTimes, dependencies: ProposerDependencies) {
     this.#parameters = parameters
     this.#dependencies = dependencies
   }
 
-  /** Builds a block on top of the head. Transactions that the ledger rejects for good leave the pool. */
+  /** Builds a block on top of the head. Transactions that the ledger rejects permanently leave the pool. */
   async propose(): Promise<ExecutedBlock> {
     const { chain, pool, clock, ownTransactions } = this.#dependencies
     // Send waiting transactions now, so that they arrive before the proposal that names them.
@@ -47,21 +46,17 @@ export class Proposer {
     return block
   }
 
-  /**
-   * Learns from a block how many transactions validators can agree on in time. `begunAt`: when its height
-   * began here, if this node took part.
-   */
+  /** Estimates from a block how many transactions the validators can agree on in time. `begunAt` is when its height began here, if this node took part. */
   afterCommit({ block, round }: Pick<Committed, 'block' | 'round'>, begunAt: number | undefined): void {
     const { length } = block.transactions
     const isSmall = length < MIN_PROPOSED_TRANSACTIONS
     if (begunAt === undefined || (isSmall && round > 0)) return
     const times = this.#parameters()
     let tookMs = this.#dependencies.clock.monotonic() - begunAt
-    // Rounds that passed before say nothing about this block: their proposers may have been away.
+    // Earlier rounds say nothing about this block, because their proposers may have been offline.
     for (let lost = 0; lost < round; lost++) tookMs -= timeoutMs(times, lost)
     const agreeable = (length * times.roundTimeoutMs) / AGREEMENT_ROUND_FRACTION / Math.max(1, tookMs)
-    // A small block's time is mostly fixed costs. It may still raise the limit: at the lowest limit, one
-    // rejected candidate makes a block small.
+    // A small block's time is mostly fixed cost, so it may only raise the limit. It must be able to, because at the lowest limit a single rejected candidate makes a block small.
     this.#agreeable = isSmall ? Math.max(agreeable, this.#agreeable) : agreeable
   }
 

@@ -43,7 +43,7 @@ export class Runner {
   #messages = 0
   #isAllowed = false
   #isStopped = false
-  /** Whether the warning was logged, so that it does not appear again for each fetched height. */
+  /** Whether the node has warned that the journal is ahead. It warns once, not for each fetched height. */
   #isBehindJournal = false
 
   constructor(options: AgreementOptions, dependencies: RunnerDependencies) {
@@ -98,13 +98,13 @@ export class Runner {
     return this.#run?.transaction(id)
   }
 
-  /** The height under way, and when it began here. Undefined while the node catches up. */
+  /** Returns the current height and when it began here, or undefined while the node catches up. */
   current(): { readonly report: HeightReport; readonly begunAt: number | undefined } | undefined {
     const run = this.#isAllowed ? this.#run : undefined
     return run && { report: run.report(), begunAt: run.begunAt }
   }
 
-  /** The round of this node at a height; 0 if that height is not under way. */
+  /** Returns this node's round at a height, or 0 if that is not the current height. */
   roundAt(height: number): number {
     return this.#run?.height === height ? this.#run.state.round : 0
   }
@@ -117,10 +117,7 @@ export class Runner {
     ]
   }
 
-  /**
-   * Takes a message that is authentic under a certain validator set and not flawed, with its block. `ignore`
-   * if the core drops it or this node cannot judge it now.
-   */
+  /** Gives a message and its block to the core. The caller has authenticated it against a validator set that can no longer change, and checked it for flaws. Returns `ignore` if the core drops it or this node cannot judge it now. */
   async receive(message: AuthenticMessage, block: WholeBlock | undefined): Promise<Outcome> {
     const { height } = message.signed.statement
     const next = this.#dependencies.chain.height() + 1
@@ -137,8 +134,7 @@ export class Runner {
       if (run?.height !== height || run.isOver) return
       const before = run.state
       const refusal = await run.feed({ type: 'message', message }, block)
-      // Peers ask the sender of a block for its transactions. Without them, this node would make its peers
-      // wait.
+      // Forward only a block that this node keeps, because peers ask the sender for its transactions.
       const canServe = block === undefined || run.hasBlock(block.id)
       if (refusal !== undefined || !canServe) return
       if (isHeld(message.signed, before)) outcome = 'known'
@@ -206,7 +202,7 @@ export class Runner {
     if (this.#isAllowed) await this.#begin()
   }
 
-  /** Starts to send messages at the current height, and processes those that arrived for it earlier. */
+  /** Starts to take part in the current height, and processes the messages that arrived for it earlier. */
   async #begin(): Promise<void> {
     const run = this.#run
     if (run === undefined || run.isOver) return

@@ -1,8 +1,4 @@
-/**
- * Limits the requests to a peer for blocks that other peers sent. Such a block may name ids that do not
- * exist, and the peer answers only a few requests at once. Its other streams stay free for its own blocks.
- * A sender has at most one of the shared streams at each peer, and senders take turns.
- */
+/** Limits the requests to a peer for blocks that other peers sent. Such a block may name ids that do not exist, and a peer answers only a few requests at once. So these requests share a few streams, and the peer's other streams stay free for its own blocks. A sender may use one shared stream at each peer, and senders take turns. */
 import { assert } from '../../core/base/index.ts'
 import { type PeerName, PROTOCOL_LIMITS } from '../../network/index.ts'
 
@@ -17,7 +13,7 @@ interface Request {
 }
 
 export class SharedStreams {
-  /** In the order of their turns. The limits on fetches bound their number. */
+  /** The waiting requests in the order of their turns. The limits on fetches bound their number. */
   readonly #waiting = new Set<Request>()
   readonly #running = new Set<Request>()
 

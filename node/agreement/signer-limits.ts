@@ -12,7 +12,7 @@ import type { Clock } from '../clock.ts'
 import { FAR_ROUND_INTERVAL_MS, FAR_ROUNDS_BURST, MAX_SEEN_MESSAGES, MAX_SIGNER_BUDGETS, REPEAT_INTERVAL_MS, SIGNER_FORWARDS_BURST, SIGNER_FORWARDS_PER_SECOND, SIGNER_STATEMENTS_BURST, SIGNER_STATEMENTS_PER_SECOND } from './limits.ts'
 import { slotKey, statementKey } from './consensus-message.ts'
 
-/** A vote and its contradiction. So a validator cannot hide evidence by using up its own budget. */
+/** Free statements in a slot: a vote and its contradiction. So a validator cannot hide evidence by using up its own budget. */
 const FREE_PER_SLOT = 2
 
 export class SignerLimits {
@@ -71,7 +71,7 @@ export class SignerLimits {
   }
 }
 
-/** Working validators are at most one round apart. */
+/** Whether a statement is at most one round from ours, as those of working validators are. */
 function isNear({ statement }: Signed, ours: number): boolean {
   return Math.abs(statement.round - ours) <= 1
 }

@@ -19,7 +19,7 @@ import { OLDER_PEER_MS } from './limits.ts'
 export class TransactionsById {
   readonly #transport: Transport
   readonly #clock: Clock
-  /** Until when a peer counts as one of an older release, by the monotonic clock. */
+  /** Until when each peer is treated as an older release, by the monotonic clock. */
   readonly #olderUntil = new RecentMap<number>(MAX_KNOWN_PEERS)
 
   constructor({ transport, clock }: { readonly transport: Transport; readonly clock: Clock }) {
@@ -27,7 +27,7 @@ export class TransactionsById {
     this.#clock = clock
   }
 
-  /** Yields what the peer sends, which may be anything. Throws NetworkErrors. */
+  /** Yields the peer's transactions, unchecked. Throws NetworkErrors. */
   async *ask(
     peer: PeerName,
     ids: readonly Uint8Array[],

@@ -14,7 +14,7 @@ export interface Self {
   readonly signer: Signer
 }
 
-/** One set for each list of keys, so that the object stays the same while the list does. */
+/** Caches one set for each list of keys, so that the same list always gives the same object. */
 const sets = new WeakMap<readonly Uint8Array[], ValidatorSet>()
 
 export class ValidatorSets {
@@ -27,7 +27,7 @@ export class ValidatorSets {
     this.#chain = chain
   }
 
-  /** The validator set of a height. It may still change if {@link isCertain} is false for the height. */
+  /** Returns the validator set of a height. It may still change unless {@link isCertain} is true. */
   at(height: number): ValidatorSet {
     const keys = validatorsAt(this.#chain.state(), height)
     const set = sets.get(keys) ?? { keys }
@@ -46,13 +46,13 @@ export class ValidatorSets {
     return index < 0 ? undefined : { index, signer }
   }
 
-  /** The genesis file as it holds for the next block. */
+  /** Returns the genesis file with the amendments that apply to the next block. */
   genesis(): Genesis {
     const state = this.#chain.state()
     return genesisAt(state, state.head.height + 1)
   }
 
-  /** The key in hexadecimal of the validator that signed a statement. */
+  /** Returns the hexadecimal key of the validator that signed a statement. */
   nameOf({ validator, statement }: Pick<Signed, 'validator' | 'statement'>): string | undefined {
     const key = this.at(statement.height).keys[validator]
     return key && toHex(key)

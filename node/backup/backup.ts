@@ -1,6 +1,6 @@
 /**
  * `psephos backup`: copies a home from its files, whether its daemon runs or not. The copy has the settings,
- * genesis file, card, peer id, keys (as encrypted as they are), the record of the trustee's decryptions, and
+ * genesis file, card, peer id, keys (still encrypted, if they are), the record of the trustee's decryptions, and
  * the database. It does not have the journal and the last-signed record. They would be outdated when the
  * backup is restored, and an outdated guard is worse than none (T31). `../repair/recovery.ts` replaces them.
  *
@@ -100,15 +100,12 @@ async function copyChain(
     onCopied: (bytes) => onProgress?.(bytes, total),
   })
   const head = await headOfDatabase(copy, home)
-  // LevelDB's log and lock files. The log has names of directories.
+  // Remove LevelDB's lock and log files. The log contains names of directories.
   for (const name of ['LOG', 'LOG.old', 'LOCK']) await rm(join(copy, name), { force: true })
   return head
 }
 
-/**
- * Paths, relative to the home, of all existing files besides its data. A token file outside the home is not
- * copied.
- */
+/** Lists the home's files outside `data/`, by relative path. A token file outside the home is left out. */
 async function smallFiles({ directory, settings }: HomeOfNoNetwork): Promise<readonly string[]> {
   const folder = join(directory, DECRYPTED_FOLDER)
   const decrypted = (await exists(folder)) ? await readdir(folder) : []
@@ -133,9 +130,7 @@ async function smallFiles({ directory, settings }: HomeOfNoNetwork): Promise<rea
 
 const STAGING = 'backup-'
 
-/**
- * Removes the files that killed backups left. They keep tables on the disk that the database no longer needs.
- */
+/** Removes the files that killed backups left behind. They keep obsolete tables of the database on the disk. */
 async function removeStale(data: string): Promise<void> {
   for (const name of await readdir(data).catch(() => [])) {
     const pid = name.startsWith(STAGING) ? Number(name.slice(STAGING.length)) : Number.NaN

@@ -76,10 +76,7 @@ export function encodeManifest({ files, ...about }: BackupManifest): Uint8Array 
   return utf8(`${head},\n  "files": [\n${lines}\n  ]\n}\n`)
 }
 
-/**
- * Decodes a manifest. Checks that every path stays inside the backup and that none is a guard against double
- * signing.
- */
+/** Decodes a manifest. Checks that every path stays inside the backup and is not the journal or last-signed record. */
 export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, Refusal<'backup-invalid'>> {
   if (bytes.length > MAX_BACKUP_MANIFEST_BYTES)
     return refuse('backup-invalid', `${BACKUP_MANIFEST} has more than ${MAX_BACKUP_MANIFEST_BYTES} bytes`)

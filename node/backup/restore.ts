@@ -27,10 +27,7 @@ interface RestoreOptions {
 
 export interface Restored {
   readonly manifest: BackupManifest
-  /**
-   * `waits`: it asks the others first. `alone`: there are too few to ask. `joins`: it has no network yet.
-   * `observes`: no validator.
-   */
+  /** When the restored home votes. `waits`: after it has asked the other validators. `alone`: there are too few to ask. `joins`: it has no network yet. `observes`: never, because it is no validator. */
   readonly vote: 'waits' | 'alone' | 'joins' | 'observes'
 }
 
@@ -81,7 +78,7 @@ async function settleHome(manifest: BackupManifest, draft: string): Promise<Rest
   const { validator, trusteeSeed } = homeKeyFiles(draft)
   if (await exists(trusteeSeed.path)) await openDecryptions(draft).markRestored(systemClock.now())
   if (!(await exists(validator.path))) return 'observes'
-  // Also if the backup has no chain, because the original may have voted since.
+  // Mark it even if the backup has no chain, because the original may have voted since.
   const text = `Restored from a backup of ${manifest.madeAt}, height ${manifest.height}.`
   await markRestored(dataPaths(draft), text)
   if (!('genesis' in home)) return 'joins'

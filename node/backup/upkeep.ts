@@ -34,7 +34,7 @@ export function mendText({ directory }: PublicHome): string {
 
 export interface DatabaseFigures {
   readonly bytes: number
-  /** Approximate sizes by kind of data, without data that LevelDB has not merged yet. */
+  /** Approximate sizes by kind of data, excluding data that LevelDB has not merged yet. */
   readonly kinds: Readonly<Record<DataKind, number>>
   readonly height: number
   readonly elections: number
@@ -115,7 +115,7 @@ async function growthOf(
   const height = store.height()
   if (height < 2 || blocks === 0) return undefined
   const end = await timeOf(store, height)
-  // Binary search for the first height of those days, because block times ascend.
+  // Find the first height of the last GROWTH_DAYS by binary search, because block times ascend.
   let [low, high] = [1, height]
   while (low < high) {
     const middle = Math.floor((low + high) / 2)

@@ -12,17 +12,14 @@ import { NodeError } from '../error.ts'
 import { MAX_CACHED_BLOCKS } from './limits.ts'
 
 export interface BallotArchive {
-  /** A finalised ballot. The caller must know that it exists: if it is missing, the storage is damaged. */
+  /** Reads a finalised ballot. The caller must know that it exists: if it is missing, the storage is damaged. */
   ballot(id: Uint8Array): Promise<AnyBallot>
   transaction(id: Uint8Array): Promise<Uint8Array | undefined>
 }
 
-/** The same, for serving whole boards. */
+/** An archive that can also serve whole boards. */
 export interface BoardArchive extends BallotArchive {
-  /**
-   * Returns a function that reads the JSON of ballots. It is fast for callers that read a board in order,
-   * because it looks behind the last one first.
-   */
+  /** Returns a function that reads the JSON of ballots. It is fastest for a board in order, because it first tries the transactions that follow the previous ballot. */
   texts(): (id: Uint8Array) => Promise<string>
 }
 
@@ -91,7 +88,7 @@ export function createBallotArchive(store: ChainStore): BoardArchive {
   }
 }
 
-/** The ballot with this id, if it is one of the next transactions in the block. */
+/** Returns the ballot with this id if it is one of the next transactions in the block. */
 function textBehind(
   { block, index }: Pick<Found, 'block' | 'index'>,
   id: Uint8Array,

@@ -19,10 +19,7 @@ import type { Logger } from '../log.ts'
 import { type Chain, isWhole, type ProofsBy } from './chain.ts'
 import { divergence, fork } from './divergence.ts'
 
-/**
- * Why a block is not proven. Only `unknown-set` is not the sender's fault: earlier blocks, which name the
- * validators, are missing here.
- */
+/** Why a block is not proven. All codes but `unknown-set` are the sender's fault. `unknown-set` means that this node lacks the earlier blocks that name the validators. */
 export type ProofRefusal = Refusal<'malformed' | 'bad-certificate' | 'unknown-set'>
 /** `not-next`: the block is here already, or earlier blocks are missing. */
 export type ImportRefusal = ProofRefusal | Refusal<'not-next'>
@@ -35,7 +32,7 @@ export interface ImportOptions {
 /** A block that a quorum of this network's validators has signed. This node has not executed it yet. */
 export interface ProvenBlock {
   readonly height: number
-  /** Hexadecimal. */
+  /** The block's id in hexadecimal. */
   readonly id: string
   readonly bytes: Uint8Array
   readonly certificate: Certificate

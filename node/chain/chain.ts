@@ -45,20 +45,17 @@ import { demandKnownVersion } from './protocol-upgrade.ts'
 /** A block that was executed on top of the head at that time. */
 export interface ExecutedBlock extends WholeBlock {
   readonly execution: Execution
-  /** The proofs of some ballots were accepted on the certificate and must be verified later. */
+  /** Whether some ballots' proofs were accepted on the strength of the certificate, to be verified later. */
   readonly areProofsDeferred: boolean
 }
 
-/**
- * By `certificate`, this node relies on a quorum for now, because more than f honest validators have verified
- * the proofs.
- */
+/** How a block's proofs are accepted. With `certificate`, this node relies on the quorum for now, because more than f honest validators have verified them. */
 export type ProofsBy = 'verification' | 'certificate'
 
 /** The last finalised block. Certified answers are proved against it. */
 export interface CertifiedHeader {
   readonly header: BlockHeader
-  /** Encoded. */
+  /** The encoded certificate. */
   readonly certificate: Uint8Array
 }
 
@@ -77,7 +74,7 @@ export interface ChainDependencies {
   readonly clock: Clock
 }
 
-/** The ports and parts that most others of a node need. */
+/** The ports and parts that most components of a node need. */
 export interface CommonParts {
   readonly clock: Clock
   readonly chain: Chain
@@ -166,10 +163,7 @@ export class Chain {
     this.#verified.set(id, true)
   }
 
-  /**
-   * Also counts the transactions as verified for which this function is true. The pool has most of them
-   * anyway, and a second table would cost time.
-   */
+  /** Adds a second source of verified ids. The pool has most of them anyway, and a second table would cost time. */
   relyOn(isVerified: (id: string) => boolean): void {
     this.#isVerifiedElsewhere = isVerified
   }
@@ -204,7 +198,7 @@ export class Chain {
     return { block: remembered, rejected }
   }
 
-  /** The execution of a block, if it was executed on top of the current head. */
+  /** Returns a block's execution, if the block was executed on top of the current head. */
   executed(id: string): ExecutedBlock | undefined {
     const block = this.#executed.get(id)
     return block !== undefined && block.header.height === this.height() + 1 ? block : undefined
@@ -244,18 +238,12 @@ export class Chain {
     return ok(areProofsDeferred ? executed : this.#remember(executed))
   }
 
-  /**
-   * This node has verified the proofs of all ballots up to this height. Above it, some are accepted on
-   * certificates.
-   */
+  /** Returns the height up to which this node has verified all ballots' proofs. Above it, some proofs were accepted on certificates. */
   proofsVerifiedTo(): number {
     return this.#dependencies.store.proofsVerifiedTo()
   }
 
-  /**
-   * Commits a block whose certificate the caller has verified. Returns false if its height is committed
-   * already; fails with `fork` if by another block.
-   */
+  /** Commits a block whose certificate the caller has verified. Returns false if the block is committed already. Fails with `fork` if the head is another block of that height. */
   commit(block: ExecutedBlock, certificate: Certificate): Promise<boolean> {
     return this.#commits.take(() => this.#commit(block, certificate))
   }

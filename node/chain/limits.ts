@@ -5,23 +5,17 @@ import { MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
 /** How often long work logs its progress. */
 export const PROGRESS_INTERVAL_MS = 5000
 
-/** Remembered ids of verified transactions that are not final: those of a full pool and of some proposals. */
+/** Maximum remembered ids of verified transactions that are not final: a full pool and some proposals. */
 export const MAX_VERIFIED_IDS = 65_536
 
-/**
- * Ballots of past blocks that go to the verifier at once. Small, so that the node notices a stop or a failure
- * soon.
- */
+/** Maximum ballots of past blocks in one call of the verifier, so that the node soon notices a stop or a failure. */
 export const RECHECK_BALLOTS = 16
-/**
- * Blocks without such ballots that are passed before the progress is saved. Saving after every block would
- * cost more than checking it.
- */
+/** Maximum blocks without unverified ballots between two saves of the progress. Saving after every block would cost more than checking it. */
 export const RECHECK_BLOCKS = 256
 
-/** Remembered executed proposals. A height needs one, and one more for each round change. */
+/** Maximum remembered executed proposals. A height needs one, and one more for each round change. */
 export const MAX_EXECUTED_BLOCKS = 8
-/** Decoded blocks that are cached while replaced ballots are looked up. */
+/** Maximum decoded blocks that are cached while replaced ballots are looked up. */
 export const MAX_CACHED_BLOCKS = 8
 
 /**

@@ -20,7 +20,7 @@ export interface ProtocolStanding {
     readonly version: number
     readonly from: number
     readonly blocksLeft: number
-    /** Estimated time until then, at the current pace. */
+    /** Estimated time until the upgrade, at the current pace. */
     readonly aboutMs: number
     readonly isKnown: boolean
   }

@@ -44,9 +44,7 @@ export class Recheck {
     })
   }
 
-  /**
-   * Any block can leave work: one that is stored while progress is being saved does not count as verified.
-   */
+  /** Checks for work after every block, because one that is stored during a save does not count as verified. */
   afterCommit(): void {
     this.#startIfBehind()
   }
@@ -134,7 +132,7 @@ export class Recheck {
     return jobs.length
   }
 
-  /** The ballots of a block that still need verification. Undefined if the block cannot be read. */
+  /** Returns the ballots of a block that still need verification, or undefined if the block cannot be read. */
   #jobsOf(height: number, bytes: Uint8Array): readonly BallotJob[] | undefined {
     const { chain } = this.#dependencies
     const block = decodeBlock(bytes)

@@ -25,9 +25,9 @@ export interface Check {
   readonly name: CheckName
   readonly ok: boolean
   readonly state: 'ok' | 'warn' | 'fail'
-  /** Absent if it could not be measured. That is not a failure. */
+  /** The measured value. Absent if it could not be measured, which is not a failure. */
   readonly value?: number
-  /** The highest value allowed, or the lowest for values such as free space. */
+  /** The highest allowed value, or the lowest for values such as free space. */
   readonly limit: number
   readonly unit: 'blocks' | 'ms' | 'validators' | 'nodes' | 'ballots' | 'bytes'
   readonly advice?: string
@@ -35,7 +35,7 @@ export interface Check {
 
 interface Rule extends Pick<Check, 'name' | 'unit'> {
   readonly value: (vitals: Vitals) => number | undefined
-  /** The values beyond which the check warns and fails. At least one of them exists. */
+  /** Returns the values beyond which the check warns and fails. At least one of them is present. */
   readonly limits: (
     vitals: Vitals,
   ) => { readonly warn?: number; readonly fail: number } | { readonly warn: number; readonly fail?: never }
@@ -89,8 +89,7 @@ const RULES: readonly Rule[] = [
     name: 'verification',
     unit: 'ballots',
     value: ({ verifying }) => verifying,
-    // Above the first limit, clients will soon be told to come again. At the second, other nodes' ballots
-    // also have to wait.
+    // Above `warn`, clients will soon be told to try again. At `fail`, other nodes' ballots have to wait, too.
     limits: () => ({ warn: MAX_SUBMITTED_JOBS / 2, fail: MAX_VERIFIER_JOBS }),
     advice: 'give the node more cores, and see verifierThreads in node.yaml',
     problem: (ballots) => `${ballots} ballots wait to be verified`,

@@ -1,7 +1,4 @@
-/**
- * Records how the last heights went: how long each took, how many rounds it needed, and which validators
- * delayed it. Logs the slow ones.
- */
+/** Records the last heights: how long each took, how many rounds it needed, and which validators delayed it. Logs the slow ones. */
 
 import { type HeightReport, maxFaulty, proposerOf, quorum } from '../../consensus/index.ts'
 import { durationText, listText } from '../../core/base/index.ts'
@@ -16,11 +13,11 @@ import { progressLimitMs } from './vitals.ts'
 export interface PastHeights {
   afterCommit(committed: Committed): void
   last(): PastHeight | undefined
-  /** The last slow height, with the time when it became final, by the monotonic clock. */
+  /** Returns the last slow height, and when it became final by the monotonic clock. */
   slow(): (PastHeight & { readonly at: number }) | undefined
 }
 
-/** Records each height that this node followed. Fetched heights do not count. */
+/** Records each height whose agreement this node followed. Fetched heights do not count. */
 export function watchHeights(
   validatorSets: Pick<ValidatorSets, 'genesis'>,
   {
@@ -51,10 +48,7 @@ export function watchHeights(
   return { afterCommit, last: () => last, slow: () => slow }
 }
 
-/**
- * Returns the validators that delayed the rounds before the last one. That is a round's proposer, unless more
- * than f others neither voted nor asked for the next round: a late proposal keeps honest ones from voting.
- */
+/** Returns the validators that delayed the lost rounds. A round's proposer is blamed, because a late proposal keeps honest validators from voting. But if the proposal got votes, and more than f validators neither voted nor asked for the next round, these are blamed. */
 export function lateIn(report: HeightReport, lastRound: number, n: number): readonly number[] {
   const late = new Set<number>()
   const needed = quorum(n)
@@ -73,9 +67,9 @@ export function lateIn(report: HeightReport, lastRound: number, n: number): read
 
 export interface PastHeight {
   readonly height: number
-  /** Milliseconds from its beginning (a waiting transaction or the heartbeat) until it was final here. */
+  /** Milliseconds from the height's beginning (a waiting transaction or the heartbeat) until it was final here. */
   readonly tookMs: number
-  /** 1 if no round was lost. */
+  /** Number of rounds; 1 if none was lost. */
   readonly rounds: number
   readonly late: readonly string[]
 }
@@ -97,11 +91,7 @@ interface Series {
   readonly toldAt: number
 }
 
-/**
- * Logs slow heights. While one of n validators is offline, every n-th height loses a round. So the log has
- * only the first slow height, those with news (another late validator, or a much longer time), their number
- * once an hour, and the end.
- */
+/** Logs slow heights. While one of n validators is offline, every n-th height loses a round. So it logs only the first slow height, changes (another late validator, or a much longer time), an hourly count, and the end. */
 export class SlowHeights {
   readonly #logger: Logger
   #series: Series | undefined

@@ -6,37 +6,22 @@ import { GIB } from '../limits.ts'
 
 /** After this many heartbeats without a block, diagnostics say what the network waits for. */
 export const WAITING_AFTER_HEARTBEATS = 3
-/**
- * Elections waiting for trustees that a report names: as many as an operator reads at once. The report's
- * counts include all.
- */
+/** Maximum waiting elections that a report names: as many as an operator reads at once. */
 export const MAX_WAITING_ELECTIONS = 16
 
-/**
- * A validator votes at each height. It counts as silent if nothing was heard of it for a heartbeat and this
- * many rounds.
- */
+/** A validator counts as silent if it was not heard for a heartbeat plus this many rounds. */
 export const SILENT_ROUNDS = 2
-/**
- * Rounds in a row that faulty proposers may cost before a node counts as stuck. If fewer validators may be
- * faulty, their number is used instead.
- */
+/** Maximum rounds in a row that faulty proposers may cost before a node counts as stuck. If f is smaller, f is used. */
 export const MAX_LOST_ROUNDS = 2
-/** A height that took this many rounds of the first length lost at least one. It is logged as slow. */
+/** A height is logged as slow if it took this many times the first round's timeout. */
 export const SLOW_HEIGHT_ROUNDS = 1
 /** How long `psephos status` mentions the last slow height. */
 export const SLOW_HEIGHT_MEMORY_MS = 60_000
-/**
- * Slow heights count as over after this time without one. With 100 validators and one of them away, one
- * height in 100 is slow.
- */
+/** How long no height must be slow before the log says that the slowness is over. With one of 100 validators offline, one height in 100 is slow. */
 export const SLOW_HEIGHTS_OVER_MS = 600_000
 /** How often the log repeats that heights are slow. */
 export const SLOW_HEIGHTS_REMINDER_MS = 3_600_000
-/**
- * How many blocks a node may be behind. It asks the others for their height every two seconds, and they may
- * finalise twenty blocks in that time.
- */
+/** Maximum blocks that a ready node may be behind. It asks the others for their height every two seconds, and they may finalise twenty blocks in that time. */
 export const MAX_BLOCKS_BEHIND = 32
 /**
  * Free disk space below which the operator is warned. A board of a million ballots takes half a GiB, and
@@ -48,11 +33,11 @@ export const LOW_DISK_BYTES: number = 2 * GIB
  * compaction need space at the same time.
  */
 export const MIN_DISK_BYTES: number = GIB / 4
-/** Clocks with NTP differ by some milliseconds. Half a second means that this clock is not synchronised. */
+/** Clock offset above which the operator is warned. Clocks with NTP differ by only some milliseconds. */
 export const HIGH_CLOCK_OFFSET_MS = 500
-/** Event loop delay that peers notice. */
+/** Event loop delay above which the operator is warned, because peers notice it. */
 export const HIGH_LAG_MS = 500
-/** Event loop delay that costs the peers half of a round of the default length. */
+/** Maximum event loop delay of a ready node: half of a round of the default length. */
 export const MAX_LAG_MS = 1500
 /** How often the machine is measured. The longest delay of the event loop is remembered for the same time. */
 export const MACHINE_INTERVAL_MS = 5000

@@ -16,11 +16,11 @@ import { type Presence, silenceLimitMs, type Vitals } from './vitals.ts'
 export interface Scene {
   readonly timing: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>
   readonly vitals: Vitals
-  /** The current height. Undefined while this node does not take part in it. */
+  /** The current height's report. Undefined while this node does not take part. */
   readonly report?: HeightReport | undefined
   /** Whether the journal has signatures for a later height than the next one. */
   readonly isBehindJournal?: boolean
-  /** Only in a restored home: why it cannot vote yet. */
+  /** Why a restored home cannot vote yet. */
   readonly restored?: string | undefined
   readonly slow?: (PastHeight & { readonly agoMs: number }) | undefined
 }
@@ -39,7 +39,7 @@ export type SituationCode =
 
 export interface Situation {
   readonly code: SituationCode
-  /** Whether no block becomes final here meanwhile. */
+  /** Whether this situation keeps blocks from becoming final here. */
   readonly isWaiting: boolean
   readonly text: string
 }
@@ -65,10 +65,7 @@ const ROWS: readonly Row[] = [
   { code: 'late-validators', isWaiting: false, say: lateValidators },
 ]
 
-/**
- * All current problems: at most one that stops this node, then those that do not stop it, then those of its
- * machine.
- */
+/** Lists the current problems: first at most one that stops this node, then minor ones, then the machine's. */
 export function situationsOf(scene: Scene): readonly Situation[] {
   const found: Situation[] = []
   for (const { code, isWaiting, say } of ROWS) {
@@ -103,7 +100,7 @@ function noQuorum({ timing, vitals: { validators, quorum, progressAgeMs } }: Sce
   return `nothing was finalised for ${durationText(progressAgeMs)}: ${silentText(silent, timing)}; ${standing(validators, silent, quorum)}. Call those who run ${whom}; where they do run, the connection to them is cut`
 }
 
-/** Validators of older releases do not vote for a block with a time ahead of their clocks. */
+/** Explains a stall by validators of older releases, which do not vote for a block that is ahead of their clocks. */
 function clocksBehind({ timing, vitals: { progressAgeMs, chainLeadMs } }: Scene): string | undefined {
   if (chainLeadMs <= MAX_CLOCK_LEAD_MS || progressAgeMs < WAITING_AFTER_HEARTBEATS * timing.heartbeatMs)
     return undefined

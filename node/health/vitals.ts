@@ -52,21 +52,18 @@ export interface Presence {
   }
   /** Milliseconds since the last vote or, if there was none, since this node started. 0 for this node. */
   readonly silentMs: number
-  /** Whether this is longer than an honest validator needs. */
+  /** Whether `silentMs` is longer than an honest validator needs to vote. */
   readonly isSilent: boolean
-  /** The last known height of its node. Absent if the node is not connected. */
+  /** The last known height of the validator's node. Absent if that node is not connected. */
   readonly standsAt?: number
-  /**
-   * How long its node has answered every question about its height. Absent if the node did not answer the
-   * last one.
-   */
+  /** How long the validator's node has answered every status request. Absent if it did not answer the last one. */
   readonly answersForMs?: number
 }
 
 export interface VitalsSources {
-  /** As it holds for the next block. */
+  /** The genesis file with the amendments that apply to the next block. */
   readonly genesis: Genesis
-  /** Our index among its validators. Undefined for an observer. */
+  /** Our index among the validators. Undefined for an observer. */
   readonly self: number | undefined
   /** When this node started, by the monotonic clock. */
   readonly startedAt: number
@@ -133,7 +130,7 @@ function presencesOf(sources: VitalsSources, nodes: readonly PeerName[]): readon
   })
 }
 
-/** How long an honest validator needs at most to vote. */
+/** Returns the maximum time that an honest validator needs to vote. */
 export function silenceLimitMs({
   heartbeatMs,
   roundTimeoutMs,
@@ -146,10 +143,7 @@ interface Claim {
   readonly clockLeadMs: number
 }
 
-/**
- * What validators' nodes report. Other nodes count only if there are none, because anyone can run any number
- * of them.
- */
+/** Returns the heights and clocks that validators' nodes report. Other nodes count only if no validator is connected, because anyone can run any number of them. */
 function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]): readonly Claim[] {
   const validators = nodes.filter((id) => genesis.validators.some((validator) => isPeerOf(validator, id)))
   return (validators.length > 0 ? validators : nodes).flatMap((id) => {
@@ -158,19 +152,13 @@ function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]):
   })
 }
 
-/**
- * The highest height that more than `faulty` nodes claim, or the lowest claim if there are fewer. So `faulty`
- * liars cannot make this node look late.
- */
+/** Returns the highest height that more than `faulty` nodes claim, or the lowest claim if there are fewer. So `faulty` liars cannot make this node look behind. */
 export function honestHeight(claims: readonly Pick<Claim, 'height'>[], faulty: number): number | undefined {
   const descending = claims.map(({ height }) => height).sort((a, b) => b - a)
   return descending[Math.min(faulty, descending.length - 1)]
 }
 
-/**
- * The median or, of two middle values, the one nearer to 0. So if half of the answers are lies, they can hide
- * a wrong clock but not make a right one look wrong.
- */
+/** Returns the median; of two middle values, the one nearer to 0. So if half of the answers are lies, they can hide a wrong clock but not make a right one look wrong. */
 export function medianTowardsZero(values: readonly number[]): number | undefined {
   const sorted = [...values].sort((a, b) => a - b)
   const low = sorted[Math.floor((sorted.length - 1) / 2)]
@@ -179,10 +167,7 @@ export function medianTowardsZero(values: readonly number[]): number | undefined
   return low > 0 ? low : Math.min(high, 0)
 }
 
-/**
- * A node counts as stuck after this time without a block: a heartbeat, the rounds that faulty proposers may
- * cost in a row, and one more round.
- */
+/** Returns how long a node may go without a block before it counts as stuck: a heartbeat, the rounds that faulty proposers may cost in a row, and one more round. */
 export function progressLimitMs(parameters: Parameters, validators: number): number {
   const lost = Math.min(maxFaulty(validators), MAX_LOST_ROUNDS)
   let limit = parameters.heartbeatMs

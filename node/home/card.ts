@@ -50,7 +50,7 @@ interface CardFields {
 export interface ValidatorFields extends CardFields {
   readonly office: 'validator'
   readonly trustee: string
-  /** Public addresses of its node, with the peer id. */
+  /** Public addresses of the validator's node, with the peer id. */
   readonly addresses: readonly string[]
 }
 
@@ -157,7 +157,7 @@ export function decodeCard(file: Uint8Array): ReturnType<typeof verifyCard> {
     : verifyCard(value)
 }
 
-/** The public keys in a card, in the order of its signatures. */
+/** Returns the public keys of a card, in the order of its signatures. */
 export function keysOf(card: ValidatorFields | OfficeFields): readonly string[] {
   return card.office === 'validator' ? [card.publicKey, card.trustee] : [card.publicKey]
 }
@@ -183,10 +183,7 @@ export function decodeTrusteeCard(file: Uint8Array): TrusteeCard | undefined {
   return short.success ? short.data : trusteeOf(value)
 }
 
-/**
- * The signed bytes: a domain tag and a JSON array of the fields in a fixed order. They do not depend on the
- * form of the file.
- */
+/** Returns the signed bytes: a domain tag and a JSON array of the fields in a fixed order. They do not depend on the file's formatting. */
 function signedBytes(card: ValidatorFields | OfficeFields): Uint8Array {
   const { office, name, made } = card
   const addresses = card.office === 'validator' ? card.addresses : []

@@ -11,7 +11,7 @@ import { type NodeSettings, SETTING_NAMES } from './settings.ts'
 
 export interface Reloadable {
   readonly logger: RootLogger
-  /** Absent if a change of peers needs a restart. */
+  /** Applies a new list of peers. Absent if that needs a restart. */
   readonly keepPeers?: (peers: readonly string[]) => void
 }
 

@@ -24,7 +24,7 @@ import {
 } from '../web/index.ts'
 import { type Fault, parseYaml } from './yaml-file.ts'
 
-/** The settings. The schema below describes each one, and what happens without an optional one. */
+/** The settings. The schema below describes each one and its default. */
 export interface NodeSettings {
   readonly name: string
   readonly listen: readonly string[]
@@ -102,10 +102,7 @@ const SETTINGS = z.strictObject({
   ),
 })
 
-/**
- * The settings with the defaults of this machine for missing values. Settings whose absence switches
- * something off stay absent.
- */
+/** Adds this machine's defaults to the settings. Settings whose absence switches a feature off stay absent. */
 export function inForce(
   settings: NodeSettings,
 ): NodeSettings & Required<Pick<NodeSettings, 'logFormat' | 'verifierThreads'>> {
@@ -129,7 +126,7 @@ export interface SettingFault extends Fault {
 export interface CheckedSettings {
   readonly settings?: NodeSettings
   readonly faults: readonly SettingFault[]
-  /** Line of a setting. Undefined if the file does not contain it, so that its default is used. */
+  /** Returns the line of a setting, or undefined if the file does not contain it. */
   readonly lineOf: YamlFile['lineOf']
 }
 
@@ -217,7 +214,7 @@ function isPeerAddress(text: string): boolean {
   }
 }
 
-/** The text of `node.yaml`: each setting below its description, commented out without a value. */
+/** Returns the text of `node.yaml`: each setting below its description, commented out if it has no value. */
 export function settingsFile(settings: NodeSettings): string {
   const parts = SETTING_NAMES.map((name) => {
     const value = settings[name]
@@ -230,7 +227,7 @@ export function settingsFile(settings: NodeSettings): string {
 interface YamlFile {
   readonly value: unknown
   readonly fault?: Fault
-  /** Line of a value, or of its key if it is in a mapping. Undefined if the path does not exist. */
+  /** Returns the line of a value, or of its key in a mapping. Undefined if the path does not exist. */
   lineOf(path: readonly PropertyKey[]): number | undefined
 }
 

@@ -32,10 +32,7 @@ export interface DecryptionOf {
   readonly election: string
   /** The trustee's public key in hexadecimal. */
   readonly trustee: string
-  /**
-   * `tickets`: batches of tickets of voters who voted on paper. `ceremony`: a step that waits for the
-   * operator. Later protocol versions may add kinds.
-   */
+  /** `tickets`: batches of tickets of voters who voted on paper. `ceremony`: a step that waits for the operator. Later protocol versions may add kinds. */
   readonly kind: 'tally' | 'tickets' | 'ceremony'
 }
 
@@ -53,7 +50,7 @@ export interface Decryption extends DecryptionOf {
 /** A batch of tickets. A trustee decrypts many for an election, but each ticket only once. */
 export interface TicketDecryption extends Decryption {
   readonly kind: 'tickets'
-  /** In hexadecimal. */
+  /** The tickets in hexadecimal. */
   readonly tickets: readonly string[]
 }
 
@@ -61,10 +58,7 @@ export interface WaitingDecryption extends Omit<Decryption, 'at'> {
   readonly name: string
   /** ISO 8601. Empty for a ceremony. */
   readonly closedAt: string
-  /**
-   * `few-voters`: fewer than the settings require. `restored`: this home was restored after the closing.
-   * `earlier-release`: it began the ceremony.
-   */
+  /** `few-voters`: the tally has fewer voters than the settings require. `restored`: this home was restored after the closing. `earlier-release`: an earlier release began the ceremony. */
   readonly reason: 'few-voters' | 'restored' | 'earlier-release'
 }
 
@@ -74,9 +68,9 @@ type ElectionOf = Omit<DecryptionOf, 'kind'>
 export interface CeremonyAnswers extends ElectionOf {
   /** The hash of the draft and its administrator. */
   readonly draft: string
-  /** The newest attempt that it has answered; 0 for none. */
+  /** The newest attempt that the trustee has answered; 0 for none. */
   readonly attempt: number
-  /** The hash of what it was shown, for each step of that attempt. */
+  /** For each step of that attempt, the hash of the data that the trustee answered. */
   readonly steps: Readonly<Record<string, string>>
   readonly isEnded?: boolean | undefined
 }
@@ -118,7 +112,7 @@ const WAITING = z.looseObject({
 })
 const ALLOWED = z.looseObject({ version: z.literal(1), allowed: z.array(TALLY) })
 
-/** Access to the files. Each method reads them again, and rejects if one cannot be read or written. */
+/** Reads and writes the trustee's records. Each method reads the files again, and rejects if that fails. */
 export class Decryptions {
   readonly home: string
   readonly #files: Files
@@ -132,7 +126,7 @@ export class Decryptions {
     return (await this.#allOf(of))[0]
   }
 
-  /** Resolves when the record is durable. Rejects if a different tally is on record for this decryption. */
+  /** Records a decryption durably. Rejects if a different tally is on record for it. */
   async record(decryption: Decryption): Promise<void> {
     const known = await this.recorded(decryption)
     if (known?.hash === decryption.hash) return
@@ -144,10 +138,7 @@ export class Decryptions {
     await this.#add(decryption)
   }
 
-  /**
-   * Resolves when the record of a batch is durable. Rejects if one of its tickets is on record in another
-   * batch.
-   */
+  /** Records a batch durably. Rejects if one of its tickets is on record in another batch. */
   async recordTickets(batch: TicketDecryption): Promise<void> {
     const before = (await this.#allOf(batch)) as readonly TicketDecryption[]
     if (before.some(({ hash }) => hash === batch.hash)) return
@@ -161,7 +152,7 @@ export class Decryptions {
     await this.#add(batch)
   }
 
-  /** What is on record about an election's ceremony, in the file with this number. */
+  /** Reads the record of an election's ceremony from the file with this number. */
   async answers(file: number, of: ElectionOf): Promise<CeremonyAnswers | undefined> {
     const content = await this.#read(CEREMONY_PATHS[file]!, CEREMONIES)
     return content?.elections.find((one) => isSameElection(one, of))
@@ -175,7 +166,7 @@ export class Decryptions {
     await this.#write(path, { ...content, elections: [...others, answers] })
   }
 
-  /** When this home was restored from a backup, in milliseconds since 1970. Undefined if it was not. */
+  /** Returns when this home was restored from a backup, in milliseconds since 1970, or undefined if never. */
   async restoredAt(): Promise<number | undefined> {
     const { restoredAt } = await this.#decrypted()
     return restoredAt === undefined ? undefined : Date.parse(restoredAt)
@@ -258,7 +249,7 @@ function encode(content: object): Uint8Array {
   return utf8(`${JSON.stringify(content, null, 2)}\n`)
 }
 
-/** The name is a hash, because some file systems do not tell the cases of a uuid's letters apart. */
+/** Returns the path of an election's own file. Its name is a hash, because uuids are case-sensitive and some file systems are not. */
 function ownPath({ election }: ElectionOf): string {
   return `${DECRYPTED_FOLDER}/${toHex(sha256(election))}.json`
 }

@@ -15,10 +15,7 @@ export interface YamlDocument {
   lineAt(offset: number): number
 }
 
-/**
- * Parses a text whose lines end in \n. Blanks and tabs that people type or paste count as plain blanks before
- * a value and at the beginning of a line.
- */
+/** Parses a text whose lines end in \n. Before a value and at the beginning of a line, tabs and unusual blanks count as plain spaces. */
 export function parseYaml(typed: string): YamlDocument {
   const text = withPlainBlanks(typed)
   const lines = new LineCounter()
@@ -39,9 +36,9 @@ const EXPLAINED: Readonly<Record<string, (line: string) => string>> = {
   TAB_AS_INDENT: () => 'the line begins with a tab, others with blanks; use blanks',
 }
 
-/** Replaces blanks beside names of fields and list marks; blanks in texts stay. */
+/** Replaces unusual blanks beside field names and list marks by spaces. Values stay as they are. */
 function withPlainBlanks(text: string): string {
-  // Chats and web pages put such lines around a file.
+  // Remove a Markdown code fence, which chats and web pages put around a file.
   const fenced = /^\s*```[^\n]*(\n[\s\S]*\n)```\s*$/.exec(text)?.[1] ?? text
   const hasOnlyTabs = !/^ /m.test(fenced)
   return fenced

@@ -23,7 +23,7 @@ export function endpointsOf({
   ]
 }
 
-/** Status 200 or 503 with the names of the failing checks. With `verbose`, all checks. */
+/** Answers 200 or 503 with the names of the failing checks, or with all checks if `verbose` is set. */
 function readiness(vitals: Vitals, isVerbose: boolean): HttpAnswer {
   const checks = checksOf(vitals)
   const ready = isReady(checks)
@@ -36,10 +36,7 @@ function readiness(vitals: Vitals, isVerbose: boolean): HttpAnswer {
   return { ...jsonAnswer({}, status), body: `{${head},"checks":[\n${lines}\n]}\n` }
 }
 
-/**
- * The current height with the names of validators, for people and dashboards: who voted in which round, and
- * what the height waits for.
- */
+/** Describes the current height with validators' names, for people and dashboards: who voted in which round, and what the height waits for. */
 function consensusView({
   height,
   consensus,

@@ -45,7 +45,7 @@ export async function startHttpServer(
   { address, token }: { readonly address: HttpAddress; readonly token?: string | undefined },
   endpoints: readonly Endpoint[],
 ): Promise<HttpServer> {
-  // For the second address of `localhost`, fastify would start a server without the guard.
+  // Serve each address of `localhost` ourselves, because fastify's server for the second one would lack our limits.
   const found = address.host === 'localhost' ? await lookup(address.host, { all: true }).catch(() => []) : []
   const [host = address.host, ...others] = found.map((one) => one.address)
   const first = await serve({ ...address, host }, token, endpoints)

@@ -1,4 +1,4 @@
-/** Metrics of events that cannot be read later. Labels name topics and protocols, never a peer (T38). */
+/** Counts events as they happen, for metrics. Labels name topics and protocols, never a peer (T38). */
 import { NetworkError, type Transport } from '../../network/index.ts'
 import type { Database } from '../../storage/index.ts'
 import type { Chain } from '../chain/chain.ts'

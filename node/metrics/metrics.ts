@@ -20,7 +20,7 @@ export interface Metrics {
   readonly registry: Registry
   readonly host: Required<Pick<Libp2pOptions, 'metrics' | 'onOverflow'>>
   over(ports: Pick<NodePorts, 'database' | 'transport'>): Pick<NodePorts, 'database' | 'transport' | 'meter'>
-  /** The endpoint `/metrics` of the node that uses these ports. */
+  /** Creates the endpoint `/metrics` of the node that uses these ports. */
   endpointOf(node: RunningNode, ports: Pick<NodePorts, 'lastSigned'>): Endpoint
 }
 
@@ -73,10 +73,7 @@ export function createMetrics(): Metrics {
   }
 }
 
-/**
- * Metrics of libp2p without peers in their labels (T38). If several daemons run in one process, only the last
- * one's are complete.
- */
+/** The metrics of libp2p that are shown: those without peers in their labels (T38). If several daemons run in one process, only the last daemon's values are complete. */
 const SHOWN = [
   'libp2p_data_transfer_bytes_total',
   'libp2p_protocol_streams_total',

@@ -30,10 +30,7 @@ const one = (help: string, read: (moment: Moment) => number | undefined): Readin
   read: (moment) => [['', read(moment)]],
 })
 
-/**
- * One value for each validator. Omitted while the node catches up, because it does not listen to agreement
- * then.
- */
+/** Defines a metric with a value for each validator. It is omitted while the node catches up, because the node does not follow agreement then. */
 const each = (help: string, read: (validator: Presence, moment: Moment) => number | undefined): Reading => ({
   help,
   label: 'validator',
@@ -180,17 +177,14 @@ export function createReadings(instruments: Instruments): (moment: Moment) => vo
   }
 }
 
-/**
- * Certificates have only a quorum's commits. So a validator missed a block if nothing was heard of it at that
- * height or the next one.
- */
+/** Counts missed blocks. A certificate has only a quorum's commits, so it cannot tell who missed. Instead, a validator has missed a block if it was not heard at that height or the next one. */
 export function createMissedBlocks(instruments: Instruments): (moment: Moment) => void {
   const missed = instruments.counter(
     'consensus_validator_missed_blocks_total',
     'Blocks that became final without a vote of a validator.',
     'validator',
   )
-  /** The height up to which blocks are counted. Undefined: counting starts at the next moment. */
+  /** The height up to which blocks are counted. If undefined, counting starts at the next reading. */
   let counted: number | undefined
   return ({ vitals }) => {
     // Judge a height only one block later, because slow validators may still vote for it.

@@ -29,7 +29,7 @@ export type ArchiveAnswers = (
   host?: string,
 ) => AsyncGenerator<Uint8Array>
 
-/** Serves at most MAX_ARCHIVES_AT_ONCE archives at once. Hosts share the places; others come again. */
+/** Serves at most MAX_ARCHIVES_AT_ONCE archives at once. Hosts share these places; further readers get `busy`. */
 export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
   const { clock } = source
   const readers = new Set<Holder>()
@@ -68,7 +68,7 @@ export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
   }
 }
 
-/** The archive shows the state at this moment, without blocks that become final later. */
+/** Yields the proof and the archive as of the current state. Blocks that become final later are not included. */
 async function* openArchive(
   { chain, ballots, clock }: ArchiveSource,
   uuid: string,

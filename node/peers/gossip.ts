@@ -36,10 +36,7 @@ export function receiveGossip(options: AgreementOptions, dependencies: GossipDep
   subscribe('blocks', (from, payload) => receiveBlock(options, dependencies, from, payload))
 }
 
-/**
- * Returns whether this peer is a validator's node. Such a peer is never refused for
- * gossip. It may only have forwarded the message, and without it the others may lack a quorum.
- */
+/** Whether this peer is a validator's node. Such a peer is never penalised for gossip: it may only have forwarded the message, and the others may lack a quorum without it. */
 function isValidator(peer: PeerName, { validatorSets }: AgreementOptions): boolean {
   const { validators } = validatorSets.genesis()
   return validators.some((validator) => isPeerOf(validator, peer))
@@ -60,11 +57,9 @@ async function receiveTransactions(
   const bad = outcomes.filter(
     ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,
   )
-  // An honest node forwards a batch for one good transaction, and may not have verified the others. So only a
-  // batch without any good one is held against its sender. Otherwise a stranger could make honest nodes
-  // refuse each other. The good one may be known here already, so a known transaction counts as good.
+  // Only a batch without any good transaction counts against its sender, because an honest node forwards a batch for one good transaction and may not have verified the others. Otherwise a stranger could make honest nodes refuse each other. A known transaction counts as good.
   if (bad.length > 0) return bad.length === outcomes.length ? 'reject' : 'ignore'
-  // Gossip forwards a batch as it came. Older releases forward padded ones, so the sender is not at fault.
+  // Do not forward padded accelerators. Older releases do, so the sender is not at fault.
   const isPadded = batch.value.some(
     ({ bytes, accelerator }) => (accelerator?.length ?? 0) > MAX_ACCELERATOR_RATIO * bytes.length,
   )

@@ -1,7 +1,4 @@
-/**
- * Answers clients that ask for the ballots which a closed board has lost because their voters were struck
- * off.
- */
+/** Serves the ballots that were left out of a closed board because their voters were struck off. */
 import { electionRecord, leftOutBallots } from '../../core/ledger/index.ts'
 import { decodeLeftOutRequest, encodePlacedBallot, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
@@ -15,13 +12,10 @@ export interface LeftOutSource {
   readonly clock: Pick<Clock, 'pause'>
 }
 
-/** Ballots that are looked at between two pauses. This takes about a millisecond. */
+/** Maximum ballots searched between two pauses. This takes about a millisecond. */
 const BALLOTS_AT_ONCE = 2048
 
-/**
- * The ballots from the requested position on, each with its position. Others have their turn while the node
- * searches a long board.
- */
+/** Yields the left-out ballots from the requested position on, each with its position. Pauses during a long search, so that other work can run. */
 export async function* leftOutAnswer(
   request: Uint8Array,
   { chain, ballots, clock }: LeftOutSource,

@@ -2,7 +2,7 @@
 import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
 import { MAX_GOSSIP_BATCH_BYTES } from './limits.ts'
 
-/** `find` returns undefined for transactions that this node does not have. */
+/** Yields batches of the requested transactions. Skips those for which `find` returns undefined. */
 export async function* offeredAnswer(
   ids: Iterable<Uint8Array>,
   find: (id: Uint8Array) => Promise<OfferedTransaction | undefined>,

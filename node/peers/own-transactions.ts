@@ -24,7 +24,7 @@ interface Offered {
   readonly pauseMs: number
 }
 
-/** Number of forms of a repeated batch. When the first form is sent again, gossip has forgotten it. */
+/** Number of variants of a repeated batch. By the time the first variant recurs, gossip has forgotten it. */
 const REPEAT_CYCLE = 4
 
 export class OwnTransactions {
@@ -34,12 +34,12 @@ export class OwnTransactions {
   #batchTimer: Timer | undefined
   /** The earliest time for the next batch that is not full. */
   #nextAt = Number.NEGATIVE_INFINITY
-  /** Whether the batch contains repeated transactions, and how often any were repeated. */
+  /** Whether the batch contains repeated transactions. `#repeats` counts the rounds of repeating. */
   #isRepeated = false
   #repeats = 0
   #repeatTimer: Timer | undefined
   #isStopped = false
-  /** The transactions that were sent, the one that was sent longest ago first. */
+  /** The sent transactions by id, the least recently sent first. */
   readonly #offered = new Map<string, Offered>()
 
   constructor(dependencies: OwnTransactionsDependencies) {
@@ -47,8 +47,7 @@ export class OwnTransactions {
     dependencies.pool.onAdded((entry) => {
       if (entry.isOurs && !this.#isStopped) this.#gather(entry, false)
     })
-    // Another node has usually gossiped it just now, so it counts as sent, and is sent again only if it is
-    // not final.
+    // Another node has usually just gossiped an adopted transaction, so it counts as sent.
     dependencies.pool.onAdopted(({ id }) => {
       if (this.#offered.has(id)) return
       const now = dependencies.clock.monotonic()
@@ -106,13 +105,7 @@ export class OwnTransactions {
     this.#dependencies.publish('transactions', encodeTransactionBatch(withCopies(batch, copies)))
   }
 
-  /**
-   * Sends transactions again that are not final after a while, because gossip may have lost them. Under
-   * overload, however, nothing is lost and all transactions wait. Sending them again would then reduce the
-   * network's capacity further. So while transactions become final, only those are sent again that a later
-   * one has overtaken. Their number is limited, the pause doubles each time, and the transactions that were
-   * sent longest ago come first.
-   */
+  /** Resends transactions that are not final after a while, because gossip may have lost them. Under overload nothing is lost, and resending would only add load. So while transactions become final, this resends only those that a later one has overtaken. Their number is limited, the pause doubles each time, and the least recently sent come first. */
   #repeat(): void {
     const { clock, pool } = this.#dependencies
     const now = clock.monotonic()

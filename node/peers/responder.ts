@@ -105,7 +105,7 @@ function serveChain(dependencies: ResponderDependencies): void {
   })
 }
 
-/** Answers a request of `acts`. */
+/** Returns the heights of the blocks with acts about a subject, for the protocol `acts`. */
 async function actHeights(store: ChainStore, subject: string, from: number): Promise<readonly number[]> {
   const beginning = idInSubject(subject)
   if (beginning === undefined) return store.heightsOf(subjectOf(subject), from, MAX_ACT_HEIGHTS)
@@ -113,9 +113,7 @@ async function actHeights(store: ChainStore, subject: string, from: number): Pro
   return [...new Set(heights)].filter((height) => height >= from)
 }
 
-/**
- * The ids of a request, until it is cancelled. Its place is free then, so no limit would count later reads.
- */
+/** Yields the ids of a request until it is cancelled. Later reads would escape the limit on running requests. */
 function* wantedIds(request: Uint8Array, signal: AbortSignal): Generator<Uint8Array> {
   for (const id of accepted(decodeIds(request))) {
     if (signal.aborted) return
@@ -123,7 +121,7 @@ function* wantedIds(request: Uint8Array, signal: AbortSignal): Generator<Uint8Ar
   }
 }
 
-/** Tells what this node has reached, signed and heard. */
+/** Serves this node's height, diagnostics, and the latest votes that it has heard. */
 function serveNode(dependencies: ResponderDependencies): void {
   const { transport, chain, clock, agreement, validatorSets, lastSigned, sync, diagnostics } = dependencies
   transport.handle('status', async function* () {
@@ -134,8 +132,7 @@ function serveNode(dependencies: ResponderDependencies): void {
     const signed = agreement.latestVote(accepted(decodeStatementRequest(request)).validator)
     if (signed !== undefined) yield encodeSigned(signed)
   })
-  // For a restored validator (`repair/recovery.ts`). Only a validator that is caught up with the others and
-  // with what it signed answers.
+  // A restored validator asks this (`repair/recovery.ts`). Answer only as a validator whose chain has caught up with the others and with its own last signature.
   transport.handle('reached', async function* (_from, request) {
     const { nonce } = accepted(decodeReachedRequest(request))
     const { networkId, head } = chain.state()

@@ -6,10 +6,7 @@ import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
 
 const peersAt = remembered((addresses: readonly string[]) => usableAddresses(addresses).map(peerAt))
 
-/**
- * Whether this is the one peer that nodes dial for the validator. Further ids in its addresses count for
- * nothing.
- */
+/** Whether this is the peer that nodes dial for the validator. Further peer ids in its addresses are ignored. */
 export function isPeerOf({ addresses }: Pick<GenesisValidator, 'addresses'>, peer: PeerName): boolean {
   return peersAt(addresses).includes(peer)
 }

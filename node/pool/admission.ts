@@ -1,4 +1,4 @@
-/** The ledger's cheap checks, as the pool answers them. */
+/** Runs the ledger's cheap checks, and turns their results into the pool's outcomes. */
 import { checkTransaction, type Decoded, isOnBoard, type State } from '../../core/ledger/index.ts'
 import type { PoolOutcome } from './entry.ts'
 

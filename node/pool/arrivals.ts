@@ -1,10 +1,7 @@
 /**
- * The space of transactions that are being verified. It is charged to the peer that sent them, because any
- * stranger may have written their names. A peer may use as much of the free space as a share (`shares.ts`).
+ * Counts the space of transactions that are being verified. The sending peer is charged for it, because the author that an unverified transaction names may be forged. A peer may use as much of the free space as a share may (`shares.ts`).
  *
- * If that space is full, a transaction can still arrive on the minimum of its group (`space.ts`). Forgeries
- * can use up this minimum, so each sender has one, too. Peer ids cost nothing, so the senders' minimums have
- * a common limit.
+ * If that space is full, a transaction can still use the guaranteed minimum of its group (`space.ts`). Forgeries can use up this minimum, so each sender has a minimum, too. Peer ids cost nothing, so the senders' minimums have a common limit.
  */
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { MAX_VERIFYING_BYTES } from './limits.ts'
@@ -18,7 +15,7 @@ const SENDERS_MINIMUMS: Space = { count: MAX_SUBMITTED_JOBS, bytes: MAX_VERIFYIN
 
 export class Arrivals {
   readonly #all = new Usage<Sender>()
-  /** The transactions that arrived on a minimum. */
+  /** The transactions that use a guaranteed minimum, by group and by sender. */
   readonly #byGroup = new Usage<string>()
   readonly #bySender = new Usage<Sender>()
 
@@ -35,16 +32,13 @@ export class Arrivals {
     return fits(this.#all.of(from), size, left)
   }
 
-  /** Whether a transaction may arrive on the minimum of its group or of its sender. */
+  /** Whether the minimum of a transaction's group or of its sender has space left. */
   hasMinimum(from: Sender, group: string, minimum: Space): boolean {
     if (isBelow(this.#byGroup.of(group), minimum)) return true
     return isBelow(this.#bySender.of(from), minimum) && isBelow(this.#bySender, SENDERS_MINIMUMS)
   }
 
-  /**
-   * Counts a transaction whose verification begins (1) or ends (-1). `minimumOf`: its group, if it uses a
-   * minimum.
-   */
+  /** Counts a transaction whose verification begins (1) or ends (-1). `minimumOf` is its group if it uses a minimum. */
   note(from: Sender, minimumOf: string | undefined, size: number, change: 1 | -1): void {
     this.#all.note(from, size, change)
     if (minimumOf === undefined) return

@@ -1,6 +1,6 @@
 /**
  * Chooses the pool's transactions for the next block. The shares (`shares.ts`) divide the block's bytes
- * equally, and what one leaves goes to the others. A transaction counts against its share even if the ledger
+ * equally, and unused bytes go to the other shares. A transaction counts against its share even if the ledger
  * then rejects it.
  */
 import { blockRoom, type State } from '../../core/ledger/index.ts'
@@ -21,7 +21,7 @@ export function candidatesOf(
 ): readonly PoolEntry[] {
   const { shares } = space
   const { withPoints, spares } = dividePoints(space, state)
-  // Small transactions use up the block's number before its bytes.
+  // Each transaction costs a minimum, because a block also limits the number of transactions.
   const leastCost = Math.floor(maxBytes / maxTransactions)
   const chosen: PoolEntry[] = []
   // Other pools learn from a block's first transaction which share had the turn.
@@ -42,7 +42,7 @@ export function candidatesOf(
   return chosen.concat(spares.slice(0, maxTransactions - chosen.length))
 }
 
-/** Gives the block's points to the shares, for one transaction at a time. Ballots need no points. */
+/** Divides the block's budget of curve points among the shares, one transaction at a time. Ballots use none. */
 function dividePoints(
   { shares, waiting }: PoolSpace,
   state: State,

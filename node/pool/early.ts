@@ -1,4 +1,4 @@
-/** The waiting ballots that came too early (`EARLY`). Each group has its own limit for them (`space.ts`). */
+/** Tracks the waiting ballots that came too early (`EARLY`). Each group has its own limit (`space.ts`). */
 import type { PoolEntry } from './entry.ts'
 import type { PoolShares } from './shares.ts'
 import { Usage } from './usage.ts'
@@ -12,7 +12,7 @@ export class EarlyBallots {
     return this.#names.size > 0 && this.#names.has(id)
   }
 
-  /** The number of early ballots in a group or a share. */
+  /** Counts the early ballots of a group or a share. */
   countOf(name: string): number {
     return this.#usage.of(name)?.count ?? 0
   }

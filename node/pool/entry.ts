@@ -15,7 +15,7 @@ export interface PoolOutcome {
   /** `known`: the transaction waits in the pool or is final. `busy`: no space at the moment, try again. */
   readonly code: 'accepted' | 'known' | 'busy' | RejectionCode
   readonly detail: string
-  /** The transaction came with a wrong accelerator. Honest nodes never forward one. */
+  /** Whether the transaction came with a wrong accelerator. Honest nodes never forward one. */
   readonly hasWrongAccelerator?: true
 }
 
@@ -29,17 +29,14 @@ export interface Claim {
 export type Slot = string | number
 
 export interface PoolEntry extends Decoded {
-  /** The transaction came from a client or from this node, not by gossip, so this node must distribute it. */
+  /** Whether a client or this node submitted the transaction, so that this node must gossip it. */
   readonly isOurs: boolean
   readonly slot: Slot | undefined
-  /** A ballot that waits in the share of its election's repeats (`shares.ts`). */
+  /** Whether this ballot waits in its election's share for repeats (`shares.ts`). */
   readonly isRepeat?: true
 }
 
-/**
- * An unchecked accelerator, if it has the right length for a ballot in the form of a known election. That is
- * at most twice the ballot's length, so each limit on the bytes of transactions also bounds accelerators.
- */
+/** Returns an unchecked accelerator if its length fits the ballot, and the ballot has the form of a known election. The length is at most twice the ballot's, so each limit on transactions' bytes also bounds accelerators. */
 export function fitting(
   transaction: Transaction,
   accelerator: Uint8Array | undefined,
@@ -49,10 +46,7 @@ export function fitting(
   return ballot instanceof EncodedBallot && ballot.choiceEighths(accelerator) ? accelerator : undefined
 }
 
-/**
- * Whether these entries can stay views of their message, which saves a copy of each. They must fill half of
- * it, and be ballots of different voters in one election: then they leave the pool one after the other.
- */
+/** Whether these entries can stay views into their message, which saves copying them. They must fill half of the message, and be ballots of different voters in one election, so that they leave the pool at about the same time. */
 export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
   const first = entries[0]?.transaction
   if (first?.kind !== 'ballot') return false
@@ -65,14 +59,14 @@ export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
   return areDifferent && entries.every(({ bytes }) => bytes.buffer.byteLength <= 2 * used)
 }
 
-/** The entry of a first ballot with the accelerator that it came with, or with a copy of another one. */
+/** Returns the entry of a voter's first ballot with this accelerator. Copies it unless it came with the ballot. */
 export function withAccelerator(entry: PoolEntry, beside: Uint8Array | undefined): PoolEntry {
   if (beside === entry.accelerator) return entry
   const { transaction, bytes, hash, id, isOurs, slot } = entry
   return { transaction, bytes, hash, id, isOurs, slot, accelerator: beside && new Uint8Array(beside) }
 }
 
-/** The entry with bytes of its own. A view would keep its whole message, which the pool does not count. */
+/** Copies an entry's bytes. A view would keep the whole message in memory, which the pool does not count. */
 export function detached(
   entry: PoolEntry,
   beside: Uint8Array | undefined,
@@ -119,12 +113,7 @@ export function isAboutValidators(transaction: Transaction): boolean {
   return 'validator' in transaction
 }
 
-/**
- * Key for transactions of which only a few may wait at once, because only one will count: a voter's ballots,
- * a trustee's transactions for one duty, evidence against one validator, and one validator's motions,
- * approvals and acceptances. Undefined for transactions with other limits: rolls and strikes have many
- * chunks, and drafts need an administrator.
- */
+/** Returns the key of a transaction's slot. Only a few transactions may wait in a slot, because only one will count. Slots exist for a voter's ballots, a trustee's transactions for one duty, evidence against one validator, and one validator's motions, approvals and acceptances. Rolls and strikes have no slot because they have many chunks, and drafts have none because they need an administrator. */
 export function slotOf(transaction: Transaction, state: State): Slot | undefined {
   switch (transaction.kind) {
     case 'ballot':

@@ -3,22 +3,19 @@ import { assert } from '../../core/base/index.ts'
 import type { PoolEntry, PoolOutcome } from './entry.ts'
 import type { Link } from './line.ts'
 
-/** A transaction that is being verified, waits for a block, or for a moment both. */
+/** A transaction that is being verified or waits for a block. For a moment it can do both. */
 export interface Held {
   entry: PoolEntry
-  /**
-   * What blocks get of it during its verification. It is made once, because a block can name it thousands of
-   * times.
-   */
+  /** The copy that blocks get during the verification. It is made once, because a block can name a transaction thousands of times. */
   copy?: PoolEntry | undefined
   /** The head's height when the ledger's cheap checks passed. */
   readonly height: number
-  /** What these checks answered. */
+  /** The outcome of the cheap checks. */
   readonly admission: PoolOutcome
-  /** Its group, if it arrived on a minimum (`space.ts`). */
+  /** The transaction's group, if it uses a guaranteed minimum (`space.ts`). */
   readonly minimumOf: string | undefined
   isArriving: boolean
-  /** It came by gossip, and then also from a client or from this node. */
+  /** Whether the transaction came by gossip first, and then also from a client or from this node. */
   isAdopted: boolean
   /** Its place in the line of its election, while it waits for a block. */
   link: Link<PoolEntry> | undefined
@@ -28,7 +25,7 @@ export interface Held {
   outcome: PoolOutcome | undefined
 }
 
-/** An outcome that is clear at once, a transaction that is being verified, or another copy of one. */
+/** An immediate outcome, a transaction that is being verified, or a duplicate of such a transaction. */
 export type Received = PoolOutcome | Held | { readonly repeats: Held }
 
 export const KNOWN: PoolOutcome = { code: 'known', detail: 'waiting for a block' }
@@ -37,9 +34,7 @@ export const BUSY: PoolOutcome = {
   detail: 'the pool, or the share of this election or sender, is full',
 }
 export const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
-/**
- * Not `malformed`, because a relay that is over its budget can forward such a batch for a good transaction.
- */
+/** The code is not `malformed`, because a relay that is over its budget may forward such a batch if it contains a good transaction. */
 export const UNREAD: PoolOutcome = { code: 'busy', detail: 'not read, because many before it were malformed' }
 export const OVER_BUDGET: PoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
 

@@ -57,7 +57,7 @@ export class Holdings {
     return this.#early.countOf(share)
   }
 
-  /** Keeps an early ballot out of blocks until its time has come. */
+  /** Keeps an early ballot out of blocks until its voter may cast again. */
   defer(entry: PoolEntry): void {
     this.#early.add(entry, this.space.shares)
   }
@@ -77,10 +77,7 @@ export class Holdings {
     }
   }
 
-  /**
-   * Gossip does not forward a message with an invalid part, so other nodes may lack a transaction that waits
-   * here.
-   */
+  /** Makes this node responsible for gossiping a transaction that a peer sent first. Other nodes may lack it, because gossip does not forward a message with an invalid part. */
   adopt(one: Held): void {
     if (one.isAdopted || one.entry.isOurs) return
     one.isAdopted = true
@@ -91,16 +88,13 @@ export class Holdings {
     return admissionOf(decoded, this.#chain.state(), this.#clock.now())
   }
 
-  /**
-   * A block sorts its ballots by id and may refuse the last as too many. So it gets only a voter's oldest
-   * ballot.
-   */
+  /** Whether a ballot must stay out of the next block. A block takes only a voter's oldest ballot, because it sorts ballots by id and could refuse the newest as one too many. */
   #isDeferred(entry: PoolEntry): boolean {
     if (entry.isRepeat && this.space.slots.of(entry.slot)[0] !== entry) return true
     return this.#early.has(entry.id) && this.admission(entry) === EARLY
   }
 
-  /** The answer to a transaction whose slot is full. The pool asks before the verification and after it. */
+  /** Returns the outcome for a transaction whose slot is full. Called before and after the verification. */
   crowding(entry: PoolEntry, admission: PoolOutcome): PoolOutcome | undefined {
     const isFull = this.space.slots.isFull(entry)
     if (admission !== EARLY) return isFull ? SLOT_FULL : undefined
@@ -111,7 +105,7 @@ export class Holdings {
     return this.#early.countOf(this.space.shares.groupOf(transaction)) < this.space.limits.maxEarly
   }
 
-  /** The answer to a valid transaction. Its slot and its share may have filled during the verification. */
+  /** Returns the outcome for a valid transaction. Its slot or share may have filled during the verification. */
   placed(entry: PoolEntry, admission: PoolOutcome): PoolOutcome {
     if (!this.space.mayWait(entry)) return BUSY
     return this.crowding(entry, admission) ?? admission
@@ -143,7 +137,7 @@ export class Holdings {
     if (!one.isArriving) this.#held.delete(id)
   }
 
-  /** Checks a voter's waiting ballots again, because a final one may have been the last of this minute. */
+  /** Checks a voter's waiting ballots again, because a final ballot may have reached this minute's limit. */
   #checkAgain(voter: Slot): void {
     for (const entry of [...this.space.slots.of(voter)]) {
       const admission = this.admission(entry)

@@ -1,7 +1,4 @@
-/**
- * A queue from whose middle values can leave. Unlike a `Map`, it needs no search for that, which would wait
- * for the memory.
- */
+/** A doubly linked queue. Removing a value from its middle needs no lookup, which would cost a cache miss in a `Map`. */
 
 /** The place of a value in a line. */
 export interface Link<T> {
@@ -14,7 +11,7 @@ export class Line<T> {
   #first: Link<T> | undefined
   #last: Link<T> | undefined
 
-  /** The oldest value's place. Each place leads to the next one by `after`. */
+  /** The link of the oldest value. Follow `after` for the next ones. */
   get first(): Link<T> | undefined {
     return this.#first
   }
@@ -27,14 +24,14 @@ export class Line<T> {
     return link
   }
 
-  /** Removes a place, which must be in this line. */
+  /** Removes a link, which must be in this line. */
   remove(link: Link<T>): void {
     const { before, after } = link
     if (before === undefined) this.#first = after
     else before.after = after
     if (after === undefined) this.#last = before
     else after.before = before
-    // A removed place that is old would keep young neighbours in memory until the next full collection.
+    // A removed link in V8's old generation would keep its neighbours alive until the next full collection.
     link.before = undefined
     link.after = undefined
   }

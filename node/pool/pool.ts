@@ -84,7 +84,7 @@ export class Pool {
     return this.#space.arrivals.count
   }
 
-  /** Reads for the clients' line whose places a transaction would use. Undefined if it is malformed. */
+  /** Returns the group and share whose places a transaction would use, or undefined if it is malformed. */
   claimOf(bytes: Uint8Array): Claim | undefined {
     const form = decodeSparing(bytes, this.#electionBy)
     if (!form.ok) return undefined
@@ -95,10 +95,7 @@ export class Pool {
     return { group, share: shares.shareOf(form.value, isRepeat) }
   }
 
-  /**
-   * How many more ballots of a share may wait, if `most` may wait for all. Early ones and other kinds need
-   * none.
-   */
+  /** Returns how many more ballots of a share may wait, if `most` may wait in all. Early ballots and other kinds of transactions need no place. */
   placesOf({ group, share }: Claim, most: number): number {
     if (share === undefined) return Number.POSITIVE_INFINITY
     return this.#space.shares.placesOf(share, group, most) + this.#holdings.earlyIn(share)
@@ -122,10 +119,7 @@ export class Pool {
     this.#holdings.onAdded(listener)
   }
 
-  /**
-   * Reports each waiting transaction once that came by gossip first, and then from a client or from this
-   * node.
-   */
+  /** Calls `listener` once for each waiting transaction that came by gossip, and then from a client or this node. */
   onAdopted(listener: (entry: PoolEntry) => void): void {
     this.#holdings.onAdopted(listener)
   }
@@ -138,7 +132,7 @@ export class Pool {
   find(id: string): Decoded | undefined {
     const one = this.#holdings.find(id)
     if (one === undefined || one.link !== undefined) return one?.entry
-    // Its accelerator is unchecked, and a block may keep it longer than its sender's message lives.
+    // Return a copy, because the accelerator is unchecked and a block may outlive the sender's message.
     const { entry } = one
     one.copy ??= detached(entry, fitting(entry.transaction, entry.accelerator), this.#electionBy)
     return one.copy
@@ -149,7 +143,7 @@ export class Pool {
     return this.#holdings.entries()
   }
 
-  /** Transactions for the next block; see {@link candidatesOf}. */
+  /** Chooses the transactions for the next block; see {@link candidatesOf}. */
   candidates(maxTransactions: number, maxBytes: number): readonly Decoded[] {
     return candidatesOf(this.#space, this.#chain.state(), maxTransactions, maxBytes)
   }
@@ -168,10 +162,7 @@ export class Pool {
     return outcome
   }
 
-  /**
-   * Offers encoded transactions, and returns the outcomes in order. The budget of the peer `from` pays for
-   * them; undefined: they are our own.
-   */
+  /** Offers encoded transactions, and returns the outcomes in order. They are charged to the budget of the peer `from`, which is undefined for this node's own transactions. */
   addMany(
     all: readonly OfferedTransaction[],
     from: string | undefined,
@@ -211,8 +202,7 @@ export class Pool {
       this.#holdings.leave(arriving, from)
       return Promise.reject(error)
     }
-    // One promise for all that are verified together, because promises for each ballot would take longer than
-    // these steps.
+    // One promise for each batch, because a promise for each ballot would cost more than these steps.
     for (const { entries, done } of verifyEntries(arriving, from, this.#dependencies)) {
       const settled = done
         .then((results) => this.#settleAll(entries, results, from))

@@ -1,7 +1,4 @@
-/**
- * How many transactions a peer may send. An honest peer forwards those of all parties, so one party can use
- * up its budget. Therefore a peer has a further small budget for each group (`space.ts`).
- */
+/** Limits how many transactions a peer may send. An honest peer forwards the transactions of all parties, so one party could use up the peer's budget. Therefore a peer also has a small budget for each group (`space.ts`). */
 import { Budget } from '../../core/base/index.ts'
 import type { Clock } from '../clock.ts'
 import { MAX_PEER_BUDGETS } from '../limits.ts'
@@ -17,7 +14,7 @@ export class Rates {
   })
   readonly #ofGroups: Budget
 
-  /** `minimum`: the transactions a second of one group that a peer may send beyond its budget. */
+  /** `minimum` is how many transactions of one group a peer may send each second beyond its budget. */
   constructor(minimum: number, clock: Clock) {
     this.#clock = clock
     this.#ofGroups = new Budget({ perSecond: minimum, burst: minimum, keys: MAX_PEER_BUDGETS })

@@ -1,23 +1,13 @@
 /**
- * The pool's verified transactions by share. Each election has a share for its ballots, and each
- * administrator, registrar, trustee and validator has one. One of them must not take all space in the pool or
- * in the blocks from the others. A transaction counts here only after its verification, because until then
- * any stranger may have written its names (`arrivals.ts`).
+ * Divides the pool's verified transactions into shares, so that no party takes all space in the pool or in blocks. Each election has a share for its ballots, and each administrator, registrar, trustee and validator has one. A transaction counts here only after its verification, because until then its author may be forged (`arrivals.ts`).
  *
- * An election has a second share for repeats: ballots whose voter has a waiting ballot or a recent final one
- * (`slots.ts`). So voters who vote again and again wait behind each other, and not before a voter's first
- * ballot.
+ * An election has a second share for repeats: ballots whose voter has a waiting ballot or a recent final one (`slots.ts`). So voters who vote again and again delay only each other, not another voter's first ballot.
  *
- * An administrator can invent any number of elections and trustees. So the shares of its elections are one
- * group, and those of their trustees another. Every other share is a group of its own.
+ * An administrator can invent any number of elections and trustees. So the shares of its elections form one group, and the shares of their trustees another. Every other share is a group of its own.
  *
- * Space: a share may use up to ROOM_SHARE times the free space (Choudhury and Hahne, "Dynamic queue length
- * thresholds for shared-memory packet switches", 1998), and a group three times that. So a share leaves space
- * for another one of its group, and a group for other groups.
+ * Space: a share may use up to ROOM_SHARE times the free space (Choudhury and Hahne, "Dynamic queue length thresholds for shared-memory packet switches", 1998), and a group three times that. So a share leaves space for other shares of its group, and a group for other groups.
  *
- * Blocks: the groups get equal parts of a block, and so do the shares inside a group, the oldest transaction
- * first. The group and the share that waited longest for a place in a block begin with one transaction of any
- * size, so that each gets a turn even if a block has no space for all.
+ * Blocks: the groups get equal parts of a block, and so do the shares inside a group, the oldest transaction first. The group and the share that have waited longest begin with one transaction of any size, so that each gets a turn even if a block has no space for all.
  */
 import { assert, toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
@@ -36,16 +26,13 @@ export type IsDeferred = (entry: PoolEntry) => boolean
 /** How the shares take turns. By default each turn is one transaction, and all transactions get one. */
 export interface TurnRules {
   readonly costOf?: (entry: PoolEntry) => number
-  /** Whether the share gets no turn for this transaction and its later ones. */
+  /** Whether the share's turns end before this transaction. */
   readonly ends?: (entry: PoolEntry) => boolean
   /** Whether a transaction gets a turn. If not, it costs its share nothing. */
   readonly wants?: (entry: PoolEntry) => boolean
 }
 
-/**
- * Whether a transaction of this size fits into the space that is left, and a party that uses `own` may have
- * it.
- */
+/** Whether a transaction of this size fits into the free space, and into the part of a party that uses `own`. */
 export function fits(
   own: Space | undefined,
   size: number,
@@ -64,7 +51,7 @@ interface Group {
   readonly name: string
   count: number
   bytes: number
-  /** In the order of their turns. */
+  /** The group's shares in the order of their turns. */
   readonly shares: Set<Share>
 }
 
@@ -82,7 +69,7 @@ interface Share {
 export class PoolShares {
   /** The shares with transactions in the pool, by name. */
   readonly #shares = new Map<string, Share>()
-  /** Their groups, in the order of their turns. */
+  /** The groups of these shares, in the order of their turns. */
   readonly #groups = new Map<string, Group>()
   /** The number of groups with waiting ballots. */
   #ballotGroups = 0
@@ -101,12 +88,12 @@ export class PoolShares {
     return fits(share, size, left) && fits(group, size, left, 3 * ROOM_SHARE)
   }
 
-  /** The name of a transaction's group. */
+  /** Returns the name of a transaction's group. */
   groupOf(transaction: Transaction): string {
     return this.#shares.get(this.shareOf(transaction))?.group.name ?? this.#groupName(transaction)
   }
 
-  /** The waiting transactions of a group; undefined if it has none. */
+  /** Returns the space that a group's waiting transactions use, or undefined if it has none. */
   waitingOf(group: string): Space | undefined {
     return this.#groups.get(group)
   }
@@ -144,7 +131,7 @@ export class PoolShares {
     if (link.value.transaction.kind === 'ballot') this.#ballotGroups--
   }
 
-  /** The waiting transactions, without the ballots of elections that still take ballots. */
+  /** Returns the waiting transactions that a block may have invalidated: all but ballots of elections that still take ballots. */
   doubtful(takesBallots: (election: string) => boolean): readonly PoolEntry[] {
     const found: PoolEntry[] = []
     for (const { waiting } of this.#shares.values()) {
@@ -156,14 +143,9 @@ export class PoolShares {
   }
 
   /**
-   * Moves shares and groups that have had their turn to the end of the order. Call it before the transactions
-   * are removed. A share has had its turn if its oldest transaction is among `ids`, and a group if its first
-   * share has. Smaller transactions that only filled a block's rest must not push back a large one that did
-   * not fit. Deferred ballots do not count, or their share could stay first for good.
+   * Moves the shares and groups that have had their turn to the end of the order. Call it before the transactions are removed. A share has had its turn if its oldest transaction is among `ids`, and a group if its first share has. So small transactions that only filled up a block do not push back a large one that did not fit. Deferred ballots do not count, or their share could stay first forever.
    *
-   * A party can give each pool another oldest transaction, and another first share. So the shares in `named`
-   * have had their turn whatever this pool holds, and so have their groups. But each moves its group only
-   * once while the same share is first, or a cheating proposer could keep that share waiting for good.
+   * A party can give each node's pool a different oldest transaction and first share. So the shares in `named`, and their groups, have had their turn whatever this pool holds. But a named share moves its group only once while the same share is first. Otherwise a cheating proposer could keep that share waiting forever.
    */
   served(ids: ReadonlySet<string>, named: ReadonlyMap<string, Transaction> = new Map()): void {
     const moved = new Set<Group>()
@@ -186,10 +168,7 @@ export class PoolShares {
     }
   }
 
-  /**
-   * The transactions that wait for a block, without deferred ballots, in turns of the groups and their
-   * shares.
-   */
+  /** Yields the waiting transactions, without deferred ballots. Groups and their shares take turns. */
   inTurn(rules: TurnRules = {}): Generator<PoolEntry> {
     const groups = [...this.#groups.values()].map(({ shares }) => [...shares])
     const first = groups[0]?.[0]
@@ -209,7 +188,7 @@ export class PoolShares {
     }
   }
 
-  /** The oldest transaction of a share that is not a deferred ballot. */
+  /** Returns the oldest transaction of a share that is not a deferred ballot. */
   #oldestOf({ waiting }: Share): PoolEntry | undefined {
     let link = waiting.first
     while (link !== undefined && this.#isDeferred(link.value)) link = link.after
@@ -225,7 +204,7 @@ export class PoolShares {
     return share
   }
 
-  /** The name of a transaction's share. No group of ballots has the same name. */
+  /** Returns the name of a transaction's share. It differs from the names of all groups of ballots. */
   shareOf(transaction: Transaction, isRepeat = false): string {
     if (transaction.kind === 'ballot')
       return isRepeat ? `${transaction.ballot.uuid}/repeats` : transaction.ballot.uuid

@@ -1,6 +1,4 @@
-/**
- * The verified transactions that wait in each slot (`slotOf`). Unverified ones would let a stranger fill it.
- */
+/** Tracks the verified transactions in each slot (`slotOf`). With unverified ones, a stranger could fill a slot. */
 import { assert } from '../../core/base/index.ts'
 import { MAX_POOL_EVIDENCE, MAX_POOL_PER_SLOT } from './limits.ts'
 import { MINUTE_MS } from './admission.ts'

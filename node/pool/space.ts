@@ -1,17 +1,11 @@
 /**
- * Counts the space that the pool's transactions use, and decides whether one more has a place.
+ * Counts the space that the pool's transactions use, and decides whether another one fits.
  *
- * Invariant: whatever other groups (`shares.ts`) have waiting or in verification, a group that is below its
- * minimum gets its next valid transaction through the clients' line, into the pool, and into one of the next
- * blocks.
+ * Each group (`shares.ts`) has a guaranteed minimum. While a group is below it, its next valid transaction gets through the clients' line, into the pool, and into one of the next blocks, whatever other groups send.
  *
- * Other groups can use up every common limit. So the minimum is no part of such a limit, but is in addition
- * to it: in the line (`submissions.ts`), a peer's budget (`rates.ts`), the verification (`arrivals.ts`,
- * `verification.ts`) and the pool. Slots and early ballots have no common limit, and blocks give each group a
- * turn (`candidates.ts`).
+ * Other groups can use up every common limit. So the minimum is in addition to these limits: in the line (`submissions.ts`), a peer's budget (`rates.ts`), the verification (`arrivals.ts`, `verification.ts`) and the pool. Slots and early ballots have no common limit, and blocks give each group a turn (`candidates.ts`).
  *
- * Memory stays limited, because only the network's office holders have groups. A group exceeds its minimum by
- * at most one transaction, which may have any size.
+ * Memory stays limited, because only the network's office holders have groups. A group exceeds its minimum by at most one transaction, which may have any size.
  */
 import { assert } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
@@ -72,7 +66,7 @@ export class PoolSpace {
     return this.#hasLittle(group) && this.arrivals.hasMinimum(from, group, this.minimum)
   }
 
-  /** Returns the entry, marked if it would be a repeat now. */
+  /** Returns the entry, with `isRepeat` if its voter has a waiting ballot or a recent final one. */
   sorted(entry: PoolEntry): PoolEntry {
     const isRepeat = entry.transaction.kind === 'ballot' && this.slots.wouldRepeat(entry.slot)
     return isRepeat ? { ...entry, isRepeat } : entry
@@ -91,7 +85,7 @@ export class PoolSpace {
     return isBelow(this.shares.waitingOf(group), this.minimum)
   }
 
-  /** The common space that the waiting transactions leave for one of this kind. */
+  /** Returns the free common space for a transaction of this kind. */
   #left(transaction: Transaction): Space {
     const usable = isAboutValidators(transaction) ? 1 : 1 - VALIDATORS_RESERVE
     return {

@@ -6,8 +6,7 @@
  * Requests take turns with a few transactions each, so that a voter does not wait behind thousands of ballots
  * of one client.
  *
- * Gossip does not pass this line, and can use up its common places. Then the line holds back only the ballots
- * of shares that have their part of the places. While the verifier is busy, it serves only minimums
+ * Gossip bypasses this line, and can use up the common places. The line then still admits ballots of shares that are below their part of the places. While the verifier is busy, the line admits only guaranteed minimums
  * (`space.ts`). The transactions of one request keep their order. Each part goes to the pool in its client's
  * turn on the thread (`network/thread.ts`).
  */
@@ -30,9 +29,9 @@ export interface SubmissionsDependencies {
 interface Waiting {
   readonly from: PeerName
   readonly batch: readonly OfferedTransaction[]
-  /** When it leaves the line in any case, by the monotonic clock. */
+  /** When the request times out, by the monotonic clock. */
   readonly until: number
-  /** The number of its transactions that the pool got, and their outcomes in parts. */
+  /** How many of the request's transactions the pool has got. `parts` has their outcomes. */
   taken: number
   readonly parts: Promise<readonly PoolOutcome[]>[]
   /** The claim of its next transaction, if the line has read it. */
@@ -51,7 +50,7 @@ export class Submissions {
   readonly #dependencies: SubmissionsDependencies
   /** Number of requests in the line. */
   #length = 0
-  /** The requests that wait for a place, each with the function that lets it go on. */
+  /** The requests that wait for a place, each with the function that wakes it. */
   readonly #sleeping = new Map<Waiting, () => void>()
   /** Number of transactions in each of the last blocks. */
   #blocks: readonly number[] = []
@@ -101,7 +100,7 @@ export class Submissions {
     return signal?.aborted !== true
   }
 
-  /** The free common places. Waiting drafts and rolls do not count, or they could keep voters out. */
+  /** Counts the free common places. Waiting drafts and rolls use none, or they could keep voters out. */
   #places(): number {
     const { pool } = this.#dependencies
     return Math.min(this.#most - pool.ballots, MAX_VERIFYING) - pool.verifying
@@ -152,7 +151,7 @@ export class Submissions {
     })
   }
 
-  /** The timer runs outside all turns, so it only wakes requests and reads none of their transactions. */
+  /** Schedules a check for free places. The timer only wakes requests, because it runs outside the peers' turns on the thread. */
   #lookSoon(): void {
     const { clock } = this.#dependencies
     this.#timer ??= clock.setTimer(SUBMISSION_LOOK_MS, () => {

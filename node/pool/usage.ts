@@ -19,7 +19,7 @@ export class Usage<Party> {
     return this.#bytes
   }
 
-  /** Undefined if the party uses nothing. */
+  /** Returns the space that a party uses, or undefined if it uses none. */
   of(party: Party): Space | undefined {
     return this.#byParty.get(party)
   }

@@ -29,10 +29,7 @@ export interface Verification extends Pick<BallotOutcome, 'accelerator' | 'made'
 
 const VALID: Verification = { accelerator: 'none' }
 
-/**
- * Before this protocol version, the ledger can drop transactions of these kinds, and then takes them a second
- * time.
- */
+/** Before this protocol version, the ledger can drop a `REPEATABLE` transaction and then accept it a second time. */
 const STEPS_VERSION = 4
 const REPEATABLE: ReadonlySet<TransactionKind> = new Set([
   'rollChunk',
@@ -57,7 +54,7 @@ export interface Verifying<T> {
 
 /**
  * Verifies the transactions that are not known to be valid: ballots in batches, others one after the other.
- * The chain remembers the others if they are valid, and asks the pool about ballots.
+ * The chain remembers which of the others are valid. For ballots, it asks the pool.
  */
 export function verifyEntries<T extends Pick<Held, 'entry' | 'minimumOf'>>(
   all: readonly T[],
@@ -104,7 +101,7 @@ async function verifyOther(
   const { transaction, id } = entry
   if (!chain.isVerified(id)) {
     if (from !== undefined && transport !== undefined) await transport.takeTurn?.(from, 'transactions')
-    // A block may have come since the pool's cheap checks, on which the verification relies.
+    // Repeat the cheap checks: the verification relies on them, and a block may have come meanwhile.
     const state = chain.state()
     const checked = checkTransaction(state, transaction, Math.max(clock.now(), state.head.time + 1))
     const verified = checked.ok ? verifyTransaction(state, transaction) : checked
@@ -115,9 +112,7 @@ async function verifyOther(
   return (await isRepeated(entry, from, chain)) ? { ...VALID, fault: REPEATED } : VALID
 }
 
-/**
- * Whether a transaction was final before, on a network whose ledger would take it again from any stranger.
- */
+/** Whether a transaction was final before, on a network whose ledger would accept a stranger's replay of it. */
 async function isRepeated(
   { transaction: { kind }, hash }: PoolEntry,
   from: Sender,
@@ -125,7 +120,7 @@ async function isRepeated(
 ): Promise<boolean> {
   if (!REPEATABLE.has(kind) || protocolVersionAt(chain.state(), chain.height() + 1) >= STEPS_VERSION)
     return false
-  // This node's trustee must begin again if an older node has let a stranger drop its parts.
+  // This node's trustee must resend its parts if an older node has let a stranger drop them.
   if (kind === 'mixingPart' && from === undefined) return false
   return chain.isFinal(hash)
 }

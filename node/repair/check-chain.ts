@@ -75,9 +75,7 @@ export async function faultsOfChain(
   return { height, faults: [...faults], count }
 }
 
-/**
- * The message of an error that reports damaged data. Undefined for other errors, which a repair cannot solve.
- */
+/** Returns the message of an error that reports damaged data, or undefined for errors that a repair cannot solve. */
 export function damageOf(error: unknown): string | undefined {
   const isDamage =
     (error instanceof StorageError && (error.code === 'damaged' || error.code === 'wrong-schema')) ||
@@ -101,7 +99,7 @@ export async function checkChain(
     sets = await provenSets(store, trust)
   })
   const rules = sets?.rules
-  /** Undefined after a block that cannot be read. */
+  /** The id of the previous block, or undefined if that block cannot be read. */
   let parent: Uint8Array | undefined = genesisState(trust.genesis, trust.networkId).head.id
   for (let at = 1; at <= height; at++) {
     const before: Uint8Array | undefined = parent
@@ -199,7 +197,7 @@ async function checkState(
     throw damaged(`the stored state has not the root of block ${height}`)
 }
 
-/** The chain store uses the same prefix. A list of errors omits it. */
+/** The chain store's errors have the same prefix. A list of errors omits it. */
 const PREFIX = 'the database does not add up: '
 
 function damaged(what: string): NodeError {
@@ -221,10 +219,7 @@ export interface StoredSets {
   readonly rules: ImportOptions
 }
 
-/**
- * The stored state names the validator sets but is not trusted: the last block of each set must announce the
- * next one.
- */
+/** Loads the validator sets from the stored state. The state is not trusted, so the last block of each set must announce the next set. Returns undefined otherwise. */
 export async function storedSets(
   store: ChainStore,
   { genesis, networkId }: Trust,

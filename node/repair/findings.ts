@@ -1,7 +1,4 @@
-/**
- * The state of a home's database, journal and last-signed record, as found by a repair: sound, missing or
- * damaged.
- */
+/** Finds out whether a home's database, journal and last-signed record are sound, missing or damaged. */
 import { readdir } from 'node:fs/promises'
 import type { Trust } from '../../client/index.ts'
 import {
@@ -41,7 +38,7 @@ export interface Findings {
   readonly lastSigned: LastSignedFinding
 }
 
-/** The findings in any home. A home without a validator key has no journal and no last-signed record. */
+/** The findings about a home. A home without a validator key has no journal and no last-signed record. */
 export interface HomeFindings extends Partial<Omit<Findings, 'database'>> {
   readonly database: DatabaseFinding
   readonly isRestored: boolean

@@ -15,7 +15,7 @@
  *   committed, and each validator in that quorum had block h - 1 in its database. Any quorum of other
  *   validators shares an honest one with that quorum [R1]. So at least one height that they show now is h - 1
  *   or more, and two above the highest one is enough. Therefore the barrier is two above our own database,
- *   which must be as far as theirs.
+ *   which must have caught up with theirs.
  * - The database is damaged: LevelDB recovers what it can. If the result is not a complete chain, it is set
  *   aside, and the node fetches the chain from the network. The database's height then no longer tells what
  *   was signed.
@@ -30,9 +30,9 @@ import { barrierAt, slotText } from './signed-slots.ts'
 
 export interface PlanOptions {
   readonly canOthersGoOn: boolean
-  /** The operator confirms that no node has a block above this database. */
+  /** Whether the operator confirms that no node has a block above this database. */
   readonly isAlone: boolean
-  /** The operator states that this validator may have signed up to this height. */
+  /** The highest height at which this validator may have signed, if the operator states one. */
   readonly signedUpTo: number | undefined
 }
 
@@ -49,7 +49,7 @@ export type RepairStep =
       readonly isSilent: boolean
     }
   | { readonly act: 'mend-database' }
-  /** This validator votes before the other restored ones (`recovery.ts`). */
+  /** Lets this validator vote before the other restored ones (`recovery.ts`). */
   | { readonly act: 'go-first' }
 
 /**
@@ -108,7 +108,7 @@ function planBarrier(findings: Findings, { canOthersGoOn, isAlone, signedUpTo }:
   return { ok: true, steps: [{ act: 'bar', height, recorded, isSilent: recorded === barrier }] }
 }
 
-/** The highest height at which this validator may have signed. Undefined if this cannot be known here. */
+/** Returns the highest height at which this validator may have signed, or undefined if the home cannot tell. */
 function barrierHeight(findings: Findings, signedUpTo: number | undefined): number | undefined {
   const { journal, lastSigned } = findings
   const ofJournal =

@@ -21,7 +21,7 @@
  * that height. So a statement of this key there can only come from the original home, if that still runs. It
  * stops this node (`../agreement/own-key.ts`) before the node signs anything.
  *
- * If so many validators were restored that the others are one short of a quorum, those silent heights would
+ * Many validators may be restored at once. If the others are then one short of a quorum, those silent heights would
  * never be finalised. Then one restored validator *goes first*, if its operator says so:
  *
  * - All other validators that were not restored must have answered. Together with this one they are exactly a
@@ -65,10 +65,7 @@ export function mayTellHeight(last: SigningSlot | undefined, height: number): bo
   return (last?.height ?? 0) <= height + 1
 }
 
-/**
- * Whether a restored validator may go first: with quorum - 1 others it is a quorum, and each earlier quorum
- * had one of them.
- */
+/** Whether a restored validator may go first. It needs quorum - 1 others, and every earlier quorum must include one of them. */
 export function canGoFirst(n: number): boolean {
   return 2 * quorum(n) >= n + 2
 }
@@ -84,7 +81,7 @@ interface Dependencies {
   readonly transport: Transport
   readonly random: Random
   readonly logger: Logger
-  /** The last statement of this validator that any node has heard. */
+  /** Returns the last statement of this validator that any node has heard. */
   readonly lastHeard: () => Statement | undefined
   readonly onOpen: () => void
 }
@@ -96,7 +93,7 @@ export class Recovery {
   /** The highest answer of each validator, by its key in hexadecimal. */
   readonly #heights = new Map<string, number>()
   #opening: Promise<void> | undefined
-  /** Another node heard this validator at a height that no other validator has reached. */
+  /** Whether another node has heard this validator at a height that no other validator has reached. */
   #isAhead = false
   #hasToldOfOthers = false
 
@@ -119,7 +116,7 @@ export class Recovery {
     return this.#options.validatorSets.genesis().validators
   }
 
-  /** In a network of two there is only one other validator to ask, so this one always goes first. */
+  /** Whether this validator goes first. In a network of two it always does, because it can ask only one other. */
   get #goesFirst(): boolean {
     const n = this.#validators.length
     return canGoFirst(n) && (this.#dependencies.guards.goesFirst || n - 1 < quorum(n))

@@ -84,10 +84,7 @@ async function look(options: RepairOptions): Promise<Repair> {
   }
 }
 
-/**
- * Undefined without a validator key, because there is nothing to guard. Without a sound database, the
- * validators of a height are only assumed.
- */
+/** Returns undefined without a validator key, because there is nothing to guard. Without a sound database, it assumes the validators of the genesis file. */
 function signatoryOf(
   { genesis, networkId, keys }: Home,
   sets: StoredSets | undefined,

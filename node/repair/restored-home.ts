@@ -1,9 +1,4 @@
-/**
- * A restored home has the mark `data/restored`. While the mark exists, it is unknown what the validator
- * signed last, and its guards (the journal and the last-signed record) are locked until `recovery.ts` knows
- * it. The mark is removed last, when both guards are on disk. So after a crash in between, the node asks the
- * other validators again.
- */
+/** Keeps a restored home from signing. While the mark `data/restored` exists, it is unknown what the validator signed last, and its guards (the journal and the last-signed record) are locked until `recovery.ts` finds out. The mark is removed last, when both guards are on disk. So after a crash in between, the node asks the other validators again. */
 import { rm } from 'node:fs/promises'
 import { MAX_HEIGHT, MAX_ROUND } from '../../consensus/index.ts'
 import { assert, refuse, utf8 } from '../../core/base/index.ts'
@@ -34,7 +29,7 @@ export interface VotingStart {
   readonly isSilent: boolean
 }
 
-/** Continues after a silent height, the one after that of the record. */
+/** Returns a start at the height after the record, at which the validator stays silent. */
 export function afterSilence(recorded: SignedSlot): VotingStart {
   return { recorded, height: recorded.slot.height + 1, isSilent: true }
 }
@@ -78,14 +73,11 @@ export function lockGuards(make: (start: VotingStart) => Promise<Guards>, goesFi
   }
 }
 
-/**
- * The locked guards of a restored home. When they unlock, the new record covers everything that may have been
- * signed, and the journal begins after it.
- */
+/** Creates the locked guards of a restored home. When they unlock, the new record covers everything that may have been signed, and the journal begins after it. */
 export async function restoredGuards(paths: DataPaths): Promise<LockedGuards> {
   return lockGuards(
     async (start) => {
-      // A record from an attempt before a crash. The record must never go back.
+      // An attempt before a crash may have left a record, and the record must never go back.
       const known = (await readLastSigned(paths.lastSigned))?.recorded
       const isHigher = known !== undefined && compareSlots(known.slot, start.recorded.slot) > 0
       const { recorded, height, isSilent } = isHigher ? afterSilence(known) : start

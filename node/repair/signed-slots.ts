@@ -22,7 +22,7 @@ import { decodeRecord, isSilent } from '../agreement/journal-record.ts'
 export interface Signatory {
   readonly networkId: Uint8Array
   readonly publicKey: Uint8Array
-  /** The genesis file as it holds at a height. */
+  /** Returns the genesis file with the amendments that apply at a height. */
   readonly genesisAt: (height: number) => Genesis
   /**
    * Whether `genesisAt` is reliable. If the database is lost, the validators may have changed since the
@@ -31,19 +31,16 @@ export interface Signatory {
   readonly isCertain: boolean
 }
 
-/** A record that forbids all signatures up to and including a height: its last slot, with an empty hash. */
+/** Returns a record that forbids all signatures up to and including a height: its last slot, with an empty hash. */
 export function barrierAt(height: number): SignedSlot {
   assert(Number.isSafeInteger(height) && height >= 0, 'a barrier is at a height')
   return { slot: { height, round: MAX_ROUND, step: 3 }, hash: new Uint8Array(32) }
 }
 
 /**
- * The last-signed record that follows from a sound journal. It is exact: before a statement was signed, all
- * inputs that led to it were durable. So stepping through the inputs again requests every statement that was
- * signed, and otherwise only those that were about to be signed. Below the journal's height the validator
- * signs nothing more. Undefined if a record was not written by a runner. If the validators of that height are
- * only assumed, and a signature shows that the assumption is wrong, everything at that height counts as
- * signed.
+ * Derives the last-signed record from a sound journal. The result is exact, because all inputs that led to a statement were durable before it was signed. So a replay requests every statement that was signed, and otherwise only those that were about to be. The validator signs nothing more below the journal's height.
+ *
+ * Returns undefined if a record was not written by a runner. If the validators of that height are only assumed, and a signature shows that the assumption is wrong, everything at that height counts as signed.
  */
 export function signedAccordingTo(
   journal: { readonly height: number; readonly records: readonly Uint8Array[] },

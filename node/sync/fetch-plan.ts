@@ -4,8 +4,7 @@
  * come first. Each range goes to one peer, and each peer has one range at a time.
  *
  * The next height to import has a request slot of its own, so that neither slow peers nor a full buffer can
- * block it. If it does not arrive in time, a second peer gets the same range. Near the others' head this time
- * is short, because they may need this node's vote.
+ * block it. If it does not arrive in time, a second peer gets the same range. That happens sooner if this node has nearly caught up, because the others may need its vote.
  */
 import { SYNC_BATCH_BLOCKS, SYNC_BUFFER_BYTES, SYNC_GRACE_MS, SYNC_HEDGE_MS, SYNC_NEAR_BLOCKS, SYNC_RANGE_BYTES, SYNC_RANGES, SYNC_WINDOW_BLOCKS } from './limits.ts'
 
@@ -66,7 +65,7 @@ export function planFetches(view: FetchView): readonly FetchRange[] {
   return ranges
 }
 
-/** The range with the next height to import, if it is late and only one peer was asked for it. */
+/** Returns the range with the next height to import, if it is late and only one peer was asked for it. */
 function lateRange({ head, nowMs, free, underWay, hasArrived }: FetchView): FetchRange | undefined {
   if (hasArrived(head + 1)) return undefined
   const awaited = underWay.filter(({ from, to }) => from <= head + 1 && head + 1 < to)

@@ -6,8 +6,7 @@
  *
  * A peer that sends a wrong block is disconnected. If a peer sends nothing, or less than it claims, the node
  * lowers the height that it assumes for the peer. If another peer delivers a peer's range first, the slow
- * peer is not asked for a while. In all cases another peer gets the range. An answer ends with the first
- * block after BLOCKS_TIMEOUT_MS, so that a slow peer cannot keep its range.
+ * peer is not asked for a while. In all cases another peer gets the range. The node stops reading an answer after BLOCKS_TIMEOUT_MS, so that a slow peer cannot keep its range.
  */
 import { type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -45,7 +44,7 @@ export class Fetching {
   readonly #arrived = new Map<number, ProvenBlock>()
   #heldBytes = 0
   #highestProven = 0
-  /** When the node started, or a fetched block last showed that it is behind. Claims never change this. */
+  /** When the node started, or a fetched block last showed that it is behind. Peers' claims never change it. */
   #behindAt = 0
   #isBehind = false
   /**
@@ -66,7 +65,7 @@ export class Fetching {
     this.#behindAt = this.#dependencies.clock.monotonic()
   }
 
-  /** Plans again, because the chain has grown or a peer claims more. */
+  /** Plans again, because the chain has grown or a peer claims a higher block. */
   wake(): void {
     this.#news.abort()
   }
@@ -76,10 +75,7 @@ export class Fetching {
     return this.#dependencies.clock.monotonic() - this.#behindAt < BLOCKS_TIMEOUT_MS
   }
 
-  /**
-   * Whether certificates have proved that this node misses blocks. It ends when all proven blocks are here.
-   * Claims and block times never prolong it, because a faulty validator can choose both.
-   */
+  /** Whether certificates have proved that this node lacks blocks, until all proven blocks are here. Claims and block times never prolong this, because a faulty validator can choose both. */
   get isBehind(): boolean {
     if (this.#hasAllProven()) this.#isBehind = false
     return this.#isBehind
@@ -119,8 +115,7 @@ export class Fetching {
       for (const { done } of this.#underWay.values()) done.abort()
       await Promise.all(tasks)
       this.#arrived.clear()
-      // Only a faulty validator may have the certificate of a dropped block, so the node must not wait for
-      // it.
+      // Do not wait for a dropped block, because a faulty validator may be the only one with its certificate.
       this.#highestProven = 0
       this.#heldBytes = 0
     }
@@ -136,10 +131,7 @@ export class Fetching {
     return clock.now() - chain.state().head.time >= BLOCKS_TIMEOUT_MS
   }
 
-  /**
-   * Being one block behind is normal. So a new block shows nothing, or a peer could hold a node by relaying
-   * each.
-   */
+  /** Notes whether an imported block shows that this node is behind. A gap of one recent block does not count. Otherwise a peer could keep a node from voting by relaying each new block. */
   #noteProgress(): void {
     const { chain, clock } = this.#dependencies
     const isBehind = this.#highestProven > chain.height() + 1
@@ -166,7 +158,7 @@ export class Fetching {
     if (this.#options.validatorSets.isCertain(this.#unknownFrom)) this.#unknownFrom = Number.POSITIVE_INFINITY
     const free = standings.above(head).filter(({ peer }) => !this.#underWay.has(peer))
     const isKept = ({ peer }: { readonly peer: PeerName }): boolean => transport.isKept?.(peer) === true
-    // A kept peer that has the next block does not wait for strangers that were asked for it.
+    // If a kept peer has the next block, ask it even though strangers were asked already.
     const counts = (range: UnderWay): boolean => range.from > head + 1 || isKept(range) || !free.some(isKept)
     return planFetches({
       head,
@@ -260,7 +252,7 @@ export class Fetching {
     if (height <= chain.height() + 1) this.#news.abort()
   }
 
-  /** Removes blocks that the chain has passed. If one contradicts the head, the node stops. */
+  /** Removes the blocks that the chain has passed. If one contradicts the head, the node stops. */
   async #dropOld(): Promise<void> {
     const { chain } = this.#dependencies
     for (const [height, block] of this.#arrived) {
@@ -272,7 +264,7 @@ export class Fetching {
     this.#endOvertaken()
   }
 
-  /** Ends requests whose blocks have all arrived from others. A late peer is not asked for a while. */
+  /** Ends requests whose blocks have all arrived from other peers. A late peer is not asked for a while. */
   #endOvertaken(): void {
     const { chain, clock, standings } = this.#dependencies
     for (const { peer, from, to, sinceMs, done } of this.#underWay.values()) {

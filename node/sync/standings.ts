@@ -1,6 +1,5 @@
 /**
- * Remembers the height of each peer, and which peers not to ask for a while. A height is what the peer last
- * claimed or showed. If it does not deliver the blocks, the height is lowered, so that the node does not wait
+ * Remembers the height of each peer, and which peers not to ask for a while. The height is the peer's last claim. It is lowered if the peer does not deliver the blocks, so that the node does not wait
  * for a peer because of its claim alone.
  */
 import { RecentMap } from '../../core/base/index.ts'
@@ -12,19 +11,13 @@ interface Standing {
   readonly height: number
   /** The peer is not asked for blocks before this time. All times here are of the monotonic clock. */
   readonly avoidedUntil: number
-  /** When the peer was last asked for blocks, or else first noted. The peer that waited longest is next. */
+  /** When the peer was last asked for blocks, or else first seen. The peer that has waited longest is next. */
   readonly askedAt: number
   /** Whether the peer delivered all blocks of its last request in time. Such peers are preferred. */
   readonly hasServed: boolean
-  /**
-   * How far the peer's clock was at least ahead of ours at its last status, or behind if negative. 0 if the
-   * duration of the request explains it.
-   */
+  /** The minimum lead of the peer's clock over ours at its last status; negative if it is behind. 0 if the duration of the request explains the difference. */
   readonly clockLeadMs?: number
-  /**
-   * Since when the peer has answered each time, and when it did so last. Absent if it did not answer the last
-   * time.
-   */
+  /** The times of the first and last answer in the peer's current run of answers. Absent after a missed one. */
   readonly answers?: { readonly since: number; readonly last: number } | undefined
   /**
    * A peer that never answered is not asked for its status before this time. Most such peers are clients,
@@ -54,15 +47,12 @@ export class Standings {
     return this.#of(peer).clockLeadMs !== undefined
   }
 
-  /** How far the peer's clock is ahead of ours, if it has sent a status. */
+  /** Returns how far the peer's clock is ahead of ours, if it has sent a status. */
   clockLeadMs(peer: PeerName): number | undefined {
     return this.#of(peer).clockLeadMs
   }
 
-  /**
-   * Since when the peer has answered all questions for its status. Undefined if it did not answer the last
-   * one.
-   */
+  /** Returns since when the peer has answered all status requests, or undefined if it missed the last one. */
   answersSince(peer: PeerName): number | undefined {
     return this.#of(peer).answers?.since
   }
@@ -72,7 +62,7 @@ export class Standings {
     return this.#connected().filter((peer) => this.#of(peer).silentUntil <= now)
   }
 
-  /** Takes a peer's status. `askedAt` is the time of the request by our wall clock. */
+  /** Records a peer's status. `askedAt` is the time of the request by our wall clock. */
   answered(
     peer: PeerName,
     { height, time }: { readonly height: number; readonly time: number },
@@ -82,7 +72,7 @@ export class Standings {
     const clockLeadMs = time > now ? time - now : Math.min(0, time - askedAt)
     const last = this.#clock.monotonic()
     const before = this.#of(peer).answers
-    // A peer that was away was not asked meanwhile.
+    // After a long gap the run of answers begins anew, because a disconnected peer is not asked.
     const isAgain = before !== undefined && last - before.last <= STATUS_SILENCE_MS
     this.#change(peer, { height, clockLeadMs, answers: { since: isAgain ? before.since : last, last } })
   }
@@ -92,19 +82,19 @@ export class Standings {
     this.#change(peer, this.hasAnswered(peer) ? { answers: undefined } : { silentUntil })
   }
 
-  /** Takes note that a peer named a height as final. Returns false if this was known. */
+  /** Records that a peer named a height as final. Returns false if this was known. */
   claims(peer: PeerName, height: number): boolean {
     if (height <= this.#of(peer).height) return false
     this.#change(peer, { height })
     return true
   }
 
-  /** A quorum has finalised this height, so assume that every peer has it. */
+  /** Assumes that every peer has a height that a quorum has finalised. */
   claimForAll(height: number): void {
     for (const peer of this.#connected()) this.claims(peer, height)
   }
 
-  /** Lowers a peer's height to what it has delivered. */
+  /** Lowers a peer's height to the last block that it has delivered. */
   showed(peer: PeerName, height: number): void {
     this.#change(peer, { height: Math.min(height, this.#of(peer).height) })
   }
@@ -122,11 +112,7 @@ export class Standings {
     this.#change(peer, { avoidedUntil: Math.max(until, this.#of(peer).avoidedUntil), hasServed: false })
   }
 
-  /**
-   * Connected peers above a height that may be asked for blocks. Kept peers come first, because strangers can
-   * claim a height with any number of peer ids. Then come peers that delivered their last request, then those
-   * that waited longest.
-   */
+  /** Lists the connected peers above a height that may be asked for blocks. Kept peers come first, because strangers can claim a height with any number of peer ids. Next are peers that delivered their last request, then the peers that have waited longest. */
   above(height: number): readonly { readonly peer: PeerName; readonly height: number }[] {
     const now = this.#clock.monotonic()
     return this.#connected()

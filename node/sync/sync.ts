@@ -9,9 +9,7 @@
  * and the last-signed record are what prevents the validator from equivocating.
  *
  * Status requests and fetching run in separate loops, so that neither waits for the other's peers. A round of
- * status requests lasts at most STATUS_TIMEOUT_MS. Claims hold up the start only while
- * `Fetching.mayBeBehind`. Old blocks prolong that, and a faulty validator can supply them. So
- * BLOCKS_TIMEOUT_MS after its start a validator votes whenever it has all proven blocks, even if it still
+ * status requests lasts at most STATUS_TIMEOUT_MS. Peers' claims delay the start only while `Fetching.mayBeBehind` is true. A faulty validator can prolong that by supplying old blocks. So from BLOCKS_TIMEOUT_MS after its start on, a validator votes whenever it has all proven blocks, even if it still
  * counts as catching up.
  */
 import { setMaxListeners } from 'node:events'
@@ -30,7 +28,7 @@ import { Standings } from './standings.ts'
 /** The parts of the node that sync drives. */
 export interface SyncListener {
   readonly onMayVote: (mayVote: boolean) => void
-  /** Asks a peer that is a node for further information that this node needs before it votes. */
+  /** Called for each node that answers, to ask it anything else that this node needs before it votes. */
   readonly onNode: (peer: PeerName, signal: AbortSignal) => Promise<void>
 }
 
@@ -49,9 +47,9 @@ export class Sync {
   #hasAskedEnough = false
   #isCaughtUp = false
   #mayVote = false
-  /** Requests for a peer's other block at the height of our head. */
+  /** Running requests for a peer's block that differs from our head. */
   readonly #comparisons = new Map<PeerName, Promise<void>>()
-  /** Status requests because a height is overdue. */
+  /** Running status requests for an overdue height. */
   readonly #overdueAsks = new Map<PeerName, Promise<void>>()
   #overdueTimer: Timer | undefined
   #waking = new AbortController()
@@ -118,10 +116,7 @@ export class Sync {
     return this.#standings.heightOf(peer)
   }
 
-  /**
-   * Since when a peer has answered all status requests, by the monotonic clock. Undefined if it did not
-   * answer the last one.
-   */
+  /** Returns since when a peer has answered all status requests, by the monotonic clock, or undefined if it missed the last one. */
   answersSince(peer: PeerName): number | undefined {
     return this.#standings.answersSince(peer)
   }
@@ -130,10 +125,7 @@ export class Sync {
     return this.#standings.clockLeadMs(peer)
   }
 
-  /**
-   * Takes note that a peer named a height as final. Requests a single missing block only if it does not
-   * arrive soon by itself.
-   */
+  /** Records that a peer named a height as final. A single missing block is requested only if gossip does not bring it soon. */
   noteHeight(peer: PeerName, height: number): void {
     const { chain, clock } = this.#dependencies
     if (height <= chain.height() || !this.#standings.claims(peer, height)) return
@@ -144,17 +136,13 @@ export class Sync {
     })
   }
 
-  /** Requests a final block at once that this node does not have. */
+  /** Requests a missing final block at once. */
   wantBlock(height: number): void {
     this.#standings.claimForAll(height)
     this.#wake()
   }
 
-  /**
-   * Asks a few nodes for their heights again and again until the next block is final here. Another validator
-   * may have the block already. It then takes no more part in this height, and a faulty proposer announces
-   * nothing.
-   */
+  /** Polls a few nodes for their heights until the next block is final here. Other validators may already have the block and so no longer vote at this height, and a faulty proposer does not announce it. */
   expectBlock(turn = 0): void {
     const { clock, transport } = this.#dependencies
     this.#overdueTimer?.cancel()
@@ -282,7 +270,7 @@ export class Sync {
   }
 }
 
-/** At most `count` items, different ones each turn. */
+/** Picks at most `count` items, different ones in each turn. */
 function pick<T>(all: readonly T[], count: number, turn: number): readonly T[] {
   if (all.length <= count) return all
   const first = (turn * count) % all.length

@@ -56,10 +56,7 @@ export interface Actor {
   readonly transaction: (id: Uint8Array) => Promise<Transaction | undefined>
 }
 
-/**
- * The transaction, or why it cannot be created. `later`: try again. `other-seed`: an operator must act.
- * `refused`: the trustee must not do it.
- */
+/** The transaction, or why it cannot be created. `later`: try again. `other-seed`: an operator must act. `refused`: the trustee must not create it. */
 export type Act = Result<Transaction, ActRefusal>
 export type ActRefusal = Refusal<'later' | 'other-seed' | 'refused'>
 
@@ -89,7 +86,7 @@ export async function act(actor: Actor, duty: Duty, election: ElectionWithCeremo
   }
 }
 
-/** The private key with which this trustee decrypts. */
+/** Derives the private key with which this trustee decrypts. */
 export async function decryptionKey(
   actor: Actor,
   duty: Duty,
@@ -99,13 +96,13 @@ export async function decryptionKey(
   return secrets === undefined ? OTHER_SEED : await new Part(actor, duty, election, secrets).decryptionKey()
 }
 
-/** A share that a member dealt to this trustee and that does not open. */
+/** A share that a member dealt to this trustee, and that fails to decrypt or verify. */
 interface BadShare {
   readonly dealer: number
   readonly dealt: TransactionOf<'ceremonyDealing'>
 }
 
-/** The part of one trustee in one attempt at an election's key ceremony, and in its decryption. */
+/** Creates one trustee's transactions for an attempt at an election's key ceremony, and for its decryption. */
 class Part {
   readonly #actor: Actor
   readonly #place: number
@@ -215,10 +212,7 @@ class Part {
     return signTransaction(this.#actor.networkId, body, trusteeSigningKey(this.#actor.seed))
   }
 
-  /**
-   * This trustee's share of the key: the sum of the shares from all members. Or the first share that does not
-   * open. Undefined if a dealing is not available.
-   */
+  /** Returns this trustee's share of the key, the sum of the shares from all members, or else the first bad share. Returns undefined if a dealing is not available. */
   async #ownShare(): Promise<bigint | BadShare | undefined> {
     const { members } = this.#ceremony
     const recipient = certificateOf(members[this.#number]!)
@@ -247,10 +241,7 @@ class Part {
     return share.value
   }
 
-  /**
-   * Whether the dealer signed this dealing for these members. A complaint opens a share, so a quorum's word
-   * is not enough.
-   */
+  /** Whether the dealer signed this dealing for these members. A quorum's certificate is not enough, because a complaint reveals a share. */
   #isDealers({ dealer, dealt }: BadShare): boolean {
     const { draft } = this.#record
     const { members, attempt } = this.#ceremony

@@ -8,8 +8,7 @@
  * its own clock.
  *
  * Secrets of earlier releases are not bound to the draft. The first draft that this release sees for such an
- * election counts. A dealing or complaint reveals these secrets, and the earlier release kept no record of
- * its own. So the trustee gives one only if its daemon has executed the chain, or if its operator allows it.
+ * election counts. A dealing or complaint reveals these secrets, and the earlier release did not record its answers. So the trustee sends either only if its daemon has executed the chain, or if its operator allows it.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -44,7 +43,7 @@ export class Answers {
   readonly #ended = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
   /** The finished ceremonies in which this trustee's parts follow from its seed. */
   readonly #own = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
-  /** One lane for each file, so that no other change comes between reading a record and writing it. */
+  /** One lane for each file, so that reading and rewriting a record is atomic. */
   readonly #files = new Lanes()
 
   constructor(actor: Actor, dependencies: Dependencies) {
@@ -103,7 +102,7 @@ export class Answers {
     return isOwnChain || (await gate.allowsEarlierSecrets(record, view)) ? ok(next) : WAITS
   }
 
-  /** Changes the record of an election, if it has this draft or none. */
+  /** Changes the record of an election. Refuses if another draft is on record. */
   async #change(
     record: ElectionRecord,
     change: (

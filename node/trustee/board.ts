@@ -30,46 +30,34 @@ export interface OpenBatch {
   readonly election: ElectionRecord
   readonly batch: TicketBatch
   readonly exchange: ElectionWithCeremony
-  /**
-   * Whether the exchange counts for the election. Before protocol version 4, the ledger also takes tickets of
-   * others.
-   */
+  /** Whether the exchange counts for the election. Before protocol version 4, the ledger also takes tickets of other exchanges. */
   readonly isCounting: boolean
 }
 
 export interface TrusteeBoard {
-  /** The finalised elections in which this trustee may have a duty. */
+  /** Returns the finalised elections in which this trustee may have a duty. */
   elections(): Promise<readonly ElectionWithCeremony[]>
-  /**
-   * The trustee's other elections whose ceremony is over, as `elections` has read them last. Not needed if
-   * `isExecuted`.
-   */
+  /** Returns the trustee's other elections whose ceremony is over, as of the last call of `elections`. Not needed if `isExecuted`. */
   resting?(): readonly ElectionRecord[]
-  /**
-   * The elections that are being decrypted, if `elections` can leave them out for a while. The trustee keeps
-   * its work for them, but does not act on them.
-   */
+  /** Returns the elections that are being decrypted, for a board whose `elections` can omit them for a while. The trustee keeps its work for them, but does not act on them. */
   decrypting?(): readonly ElectionWithCeremony[]
   /** Whether this machine has executed the chain, so that a quorum cannot show it a made-up state. */
   readonly isExecuted?: boolean
-  /** The batches of tickets in which this trustee may have a part. */
+  /** Returns the batches of tickets in which this trustee may have a duty. */
   batches(): Promise<readonly OpenBatch[]>
   /**
    * Checks on this machine whether the certified tally of a closed election is that of its valid ballots, and
    * each shuffle follows from the one before.
    */
   checkTally(election: ElectionWithCeremony, options: CheckOptions): Promise<TallyCheck>
-  /** A finalised transaction, checked against its id. Undefined if it is not available now. */
+  /** Returns a finalised transaction, checked against its id, or undefined if it is not available now. */
   transaction(id: Uint8Array): Promise<Transaction | undefined>
   submit(bytes: Uint8Array): Promise<SubmitOutcome>
   /** Whether a submitted transaction is known to be still waiting for a block. */
   isWaiting(id: string): boolean
 }
 
-/**
- * In a daemon, which executes the chain, a tally is known to be right as soon as all proofs of ballots are
- * verified.
- */
+/** Creates the board of a daemon. A daemon executes the chain, so a tally is known to be right as soon as all ballots' proofs are verified. */
 export function createChainBoard({
   chain,
   pool,

@@ -1,14 +1,11 @@
-/**
- * A duty can need a thousand transactions, and any peer can fail to send one. So the trustee keeps what an
- * interrupted attempt has read, and the next attempt at that duty reads only the rest.
- */
+/** Keeps the transactions that an interrupted attempt at a duty has read, so that the next attempt reads only the rest. A duty can need a thousand transactions, and any peer can fail to send one. */
 import { toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
 import type { Actor } from './acts.ts'
 
 export class Downloads {
   readonly #actor: Actor
-  /** By duty and id. */
+  /** The transactions of interrupted attempts, by duty and id. */
   readonly #interrupted = new Map<string, Map<string, Transaction>>()
 
   constructor(actor: Actor) {
@@ -28,7 +25,7 @@ export class Downloads {
     return work({ ...this.#actor, transaction })
   }
 
-  /** Forgets the transactions of all other duties. */
+  /** Forgets the transactions of all duties but these. */
   keep(keys: ReadonlySet<string>): void {
     for (const key of this.#interrupted.keys()) if (!keys.has(key)) this.#interrupted.delete(key)
   }

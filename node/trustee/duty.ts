@@ -16,9 +16,7 @@ export interface Duty {
   readonly kind: 'key' | 'certificate' | 'commitment' | 'dealing' | 'share' | 'shuffle' | 'decryption'
   /** The trustee's index in the draft. */
   readonly place: number
-  /**
-   * If the ballots are mixed: the number of shuffles so far, and the parts of this trustee that are final.
-   */
+  /** Present if the ballots are mixed: the number of shuffles so far, and this trustee's final parts. */
   readonly mixing?: { readonly shuffles: number; readonly before: Publication | undefined }
 }
 
@@ -30,7 +28,7 @@ const DUTY_OF: Readonly<Record<Exclude<CeremonyStep, 'done'>, Duty['kind']>> = {
   keys: 'share',
 }
 
-/** The duty of the trustee with this key. Undefined if it has none. */
+/** Returns the current duty of the trustee with this key, or undefined if it has none. */
 export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): Duty | undefined {
   const duty = owedDutyOf(election, publicKey)
   if (duty?.kind !== 'shuffle') return duty
@@ -38,9 +36,7 @@ export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): D
   return record.mixing?.turn === ownerOf(record.draft, ceremony, duty.place) ? duty : undefined
 }
 
-/**
- * The duty that the election needs from this trustee now, or the shuffle that it may need in a later turn.
- */
+/** Like {@link dutyOf}, but also returns a shuffle that the election may need in a later turn. */
 export function owedDutyOf(
   { record, ceremony }: ElectionWithCeremony,
   publicKey: Uint8Array,

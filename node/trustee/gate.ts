@@ -4,8 +4,7 @@
  * 1. The election is closed according to this machine's own clock.
  * 2. This home has never decrypted another tally of the election. The decryption is recorded on disk before a
  *    partial decryption is created.
- * 3. The tally is that of the valid ballots on the board: the sum, and the numbers of exactly the ballots
- *    that count. If trustees shuffle the ballots, each shuffle follows from the one before. The
+ * 3. The tally matches the valid ballots on the board: its sum, and the ciphertexts to mix, come from exactly the ballots that count. If trustees shuffle the ballots, each shuffle follows from the one before. The
  *    {@link TrusteeBoard} checks this itself.
  * 4. At least as many voters voted as the operator's settings require, or the operator has allowed this
  *    tally. The operator must also allow it if the election closed before this home was restored from a
@@ -53,12 +52,10 @@ export class DecryptionGate {
   readonly #dependencies: Dependencies
   readonly #checks: TallyChecks
   readonly #told = new Map<string, string>()
-  /**
-   * What waits for the operator, by administrator: as found in its present pass, and in its last whole one.
-   */
+  /** The decryptions that wait for the operator, by administrator: from its current pass, and its last complete one. */
   readonly #found = new Map<string, WaitingDecryption[]>()
   readonly #waiting = new Map<string, readonly WaitingDecryption[]>()
-  /** One lane for each file, so that no other change comes between reading a record and writing it. */
+  /** One lane for each file, so that reading and rewriting a record is atomic. */
   readonly #files = new Lanes()
   #shown: string | undefined
   #isStopped = false
@@ -88,12 +85,12 @@ export class DecryptionGate {
     await this.#files.run('waiting', () => this.#show())
   }
 
-  /** Stops and forgets the checks of all other tallies. */
+  /** Stops and forgets the checks of all tallies but those of these elections. */
   keepChecks(elections: readonly ElectionWithCeremony[]): void {
     this.#checks.keep(elections)
   }
 
-  /** Forgets what it has told the operator about all other elections and administrators. */
+  /** Forgets the messages and waiting decryptions of all elections and administrators but these. */
   async keep(uuids: ReadonlySet<string>, administrators: ReadonlySet<string>): Promise<void> {
     for (const uuid of this.#told.keys()) if (uuid !== '' && !uuids.has(uuid)) this.#told.delete(uuid)
     for (const one of this.#waiting.keys()) if (!administrators.has(one)) this.#waiting.delete(one)
@@ -119,15 +116,12 @@ export class DecryptionGate {
     this.#found.get(toHex(administrator))?.push(waiting)
   }
 
-  /** Rejects if a ticket was opened in another batch, or if the disk fails. */
+  /** Records a batch. Rejects if one of its tickets was opened in another batch, or if the disk fails. */
   recordTickets(batch: TicketDecryption): Promise<void> {
     return this.#files.run('decrypted', () => this.#dependencies.decryptions.recordTickets(batch))
   }
 
-  /**
-   * The shuffled ballots to decrypt with the tally of this election; empty if none are mixed. The decryption
-   * is already recorded. Undefined if it must wait.
-   */
+  /** Records the decryption, and returns the shuffled ballots to decrypt with the tally; empty if none are mixed. Returns undefined if the trustee must wait. */
   async rowsToDecrypt(election: ElectionWithCeremony): Promise<MixedRows | undefined> {
     if (this.#isStopped) return undefined
     const { clock, decryptions, onChange } = this.#dependencies
@@ -250,7 +244,7 @@ export class DecryptionGate {
     const isRestored = restoredAt !== undefined && draft.closesAt <= restoredAt
     if (voters >= minVoters && !isRestored) return true
     if (await decryptions.isAllowed(decryption, hash)) return true
-    // A restore comes first, because the operator also sees the number of voters.
+    // If both reasons apply, name the restore, because the operator sees the number of voters anyway.
     const reason = isRestored ? 'restored' : 'few-voters'
     const closedAt = new Date(draft.closesAt).toISOString()
     this.#wait(record, { ...rest, name: draft.name, closedAt, reason })
@@ -262,10 +256,7 @@ export class DecryptionGate {
     return false
   }
 
-  /**
-   * The present ciphertexts of the mixnet, once tally and shuffles were found to be correct. Starts the check
-   * if necessary.
-   */
+  /** Returns the mixnet's current ciphertexts if tally and shuffles are verified. Otherwise starts that check. */
   checkedRows(election: ElectionWithCeremony): MixedRows | undefined {
     return this.#checks.rows(election)
   }

@@ -1,14 +1,10 @@
-/**
- * Shares a trustee between administrators. The work of one administrator is done piece by piece, in its own
- * lane. The lanes run side by side, so no piece waits for the end of another administrator's, however long
- * that takes. Only if too many lanes have work do they take turns, one piece each.
- */
+/** Shares a trustee between administrators. Each administrator has a lane, whose jobs run one after the other. The lanes run in parallel, so one administrator's slow job does not delay another's. If too many lanes have work, they take turns, one job each. */
 import { MAX_TRUSTEE_LANES } from './limits.ts'
 
 export class Lanes {
-  /** The end of the last piece in each lane that has work. */
+  /** For each busy lane, a promise that resolves when its last job ends. */
   readonly #ends = new Map<string, Promise<void>>()
-  /** Each starts the next piece of a lane that waits for its turn. */
+  /** The functions that start the lanes that wait for their turn. */
   readonly #waiting: (() => void)[] = []
   #running = 0
 

@@ -1,4 +1,4 @@
-/** A thread that does one piece of work in a mixnet and ends. */
+/** A thread that does one job of a mixnet and ends. */
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
 import { type MixJob, mix } from '../../core/ledger/index.ts'

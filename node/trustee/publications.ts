@@ -1,5 +1,5 @@
 /**
- * The shuffles and decryptions that a trustee publishes in parts. They are made in the background, in the
+ * Makes the shuffles and decryptions that a trustee publishes in parts. They are made in the background, in the
  * lane of their administrator, and kept only in memory. After a restart the trustee makes a new one and
  * begins with its first part, which the ledger allows.
  */
@@ -88,7 +88,7 @@ export class Publications {
     })
   }
 
-  /** The part after those that are final. Undefined while it is being made. */
+  /** Returns the first part that is not final yet, or undefined while the parts are being made. */
   next(key: string, before: Publication | undefined): Part | undefined {
     const parts = this.#works.get(key)?.parts
     const isContinued =
@@ -96,7 +96,7 @@ export class Publications {
     return parts?.[isContinued ? before.parts : 0]
   }
 
-  /** Forgets all works except these, and stops those that are under way. */
+  /** Stops and forgets all work but that with these keys. */
   keep(keys: ReadonlySet<string>): void {
     for (const [key, { abort }] of this.#works) {
       if (keys.has(key)) continue
@@ -111,7 +111,7 @@ export class Publications {
   }
 }
 
-/** What a mixer has to do with these ciphertexts, so that the trustee can shuffle or decrypt them. */
+/** Creates the mixer's job that shuffles or decrypts these ciphertexts. */
 export async function mixingJob(
   actor: Actor,
   duty: Duty,

@@ -30,7 +30,7 @@ export interface AttemptSecrets {
    * polynomial.
    */
   readonly secret: readonly bigint[]
-  /** Which of the two an earlier release made. They are not bound to the draft (`answers.ts`). */
+  /** Whether an earlier release made `keys` and `secret`. If so, they are not bound to the draft (`answers.ts`). */
   readonly isEarlier: { readonly keys: boolean; readonly secret: boolean }
 }
 
@@ -56,7 +56,7 @@ export function dealingPlace(networkId: Uint8Array, election: ElectionWithCeremo
 /**
  * Returns the secrets of the trustee at a place of the draft. Undefined if its finalised parts do not follow
  * from its seed under this draft. A secret of an earlier release is chosen only if its public part is already
- * finalised. Nothing here publishes such a part, so a new election never has one.
+ * finalised. This release never publishes such a part, so a new election never has such a secret.
  */
 export function attemptSecrets(
   holder: Holder,
@@ -98,7 +98,7 @@ export function attemptSecrets(
   }
 }
 
-/** The hash by which a trustee commits to the public points of a secret. */
+/** Returns the hash by which a trustee commits to the public points of a secret. */
 export function commitmentOf(
   { networkId, seed }: Holder,
   { record, ceremony: { attempt } }: ElectionWithCeremony,
@@ -108,7 +108,7 @@ export function commitmentOf(
   return commitmentTo(step, coefficientBytes(coefficientPoints(secret)))
 }
 
-/** Derives a secret as this release does, and if that one does not fit, as earlier releases did. */
+/** Derives a secret in this release's way, or else in that of earlier releases. Undefined if neither fits. */
 function fitting<T>(
   derive: (isEarlier: boolean) => T,
   fits: (value: T) => boolean,

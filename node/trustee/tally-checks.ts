@@ -1,4 +1,4 @@
-/** Has the board check tallies in the background, and remembers the newest verdict on each election. */
+/** Runs the board's checks of tallies in the background, and remembers the newest verdict on each election. */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { reasonOf, refuse, toHex } from '../../core/base/index.ts'
@@ -20,7 +20,7 @@ interface Dependencies {
 }
 
 interface Check {
-  /** The verdict holds only for this view. */
+  /** The hash of the checked data (`views.ts`). The verdict holds only for this hash. */
   readonly view: string
   readonly abort: AbortController
   rows?: MixedRows
@@ -30,7 +30,7 @@ interface Check {
 export class TallyChecks {
   readonly #networkId: Uint8Array
   readonly #dependencies: Dependencies
-  /** By election. */
+  /** The checks by election. */
   readonly #checks = new Map<string, Check>()
   /**
    * An administrator's tallies are checked one after the other, because each may have a hundred thousand
@@ -50,9 +50,7 @@ export class TallyChecks {
     await this.#lanes.ended()
   }
 
-  /**
-   * Forgets the verdicts on all tallies but those of these elections as they stand, and stops their checks.
-   */
+  /** Stops and forgets all checks but those of these elections' current tallies. */
   keep(elections: readonly ElectionWithCeremony[]): void {
     const views = new Set(elections.map((election) => tallyView(this.#networkId, election)))
     for (const [uuid, { view, abort }] of this.#checks) {
@@ -62,10 +60,7 @@ export class TallyChecks {
     }
   }
 
-  /**
-   * The present ciphertexts of the mixnet, once tally and shuffles were found to be correct. Starts the check
-   * if necessary.
-   */
+  /** Returns the mixnet's current ciphertexts if tally and shuffles are verified. Otherwise starts that check. */
   rows(election: ElectionWithCeremony): MixedRows | undefined {
     if (this.#isStopped) return undefined
     const { uuid } = election.record.draft

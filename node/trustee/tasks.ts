@@ -16,10 +16,10 @@ import { hashOf, workView } from './views.ts'
 
 /** A duty for which the trustee submits one transaction. */
 export interface Task {
-  /** Names the transaction, with all that it depends on. */
+  /** Identifies the transaction: a hash of everything that it depends on. */
   readonly key: string
   readonly administrator: string
-  /** For the log. */
+  /** Fields for the log. */
   readonly fields: { readonly election: string; readonly [name: string]: unknown }
   readonly create: (actor: Actor, logger: Logger) => Promise<Act | undefined>
 }
@@ -111,13 +111,13 @@ export class Tasks {
     }
   }
 
-  /** The answer to a step of a ceremony. Undefined if it has to wait. */
+  /** Creates the answer to a step of a ceremony. Returns undefined if the trustee has to wait. */
   async #answer(actor: Actor, duty: Duty, election: ElectionWithCeremony): Promise<Act | undefined> {
     const made = await act(actor, duty, election)
     return made.ok ? await this.#answers.release(duty, election, made.value) : made
   }
 
-  /** The decryption of a tally, or the next part of a shuffle or decryption. Undefined if it has to wait. */
+  /** Creates the decryption of a tally, or the next part of a shuffle or decryption. Returns undefined if the trustee has to wait. */
   async #count(
     actor: Actor,
     work: string,

@@ -1,18 +1,11 @@
 /**
- * A trustee's part in opening tickets of voters who voted on paper (`core/ledger/tickets/ticket-batches.ts`).
- * It acts only under the drafts that it knows (`answers.ts`). It shuffles any batch of them, and decrypts one
- * only if all of these conditions hold (T22):
+ * Opens the tickets of voters who voted on paper (`core/ledger/tickets/ticket-batches.ts`). The trustee acts only under the drafts that it knows (`answers.ts`). It shuffles any batch of tickets, and decrypts one only if all of these conditions hold (T22):
  *
- * 1. As many registrars of the election have signed for each ticket as must sign its roll, the ciphertexts
- *    are those of the tickets' own ballots, and each shuffle follows from the one before. The trustee checks
- *    this itself on what they have signed (`core/ledger/tickets/ticket-evidence.ts`).
- * 2. This home has opened none of the tickets in another batch, because two batches that differ in one ticket
- *    reveal that voter. The batch is recorded on disk before its decryption is created.
- * 3. If the exchange closed before this home was restored from a backup, the operator has allowed it, because
- *    batches after the backup are not on record.
+ * 1. Each ticket is signed by as many registrars as must sign the election's roll, the ciphertexts are those of the tickets' own ballots, and each shuffle follows from the one before. The trustee checks this itself, from the signed transactions (`core/ledger/tickets/ticket-evidence.ts`).
+ * 2. This home has opened none of the tickets in another batch, because two batches that differ in one ticket reveal that voter. The batch is recorded on disk before its decryption is created.
+ * 3. If the exchange closed before this home was restored from a backup, the operator has allowed it, because batches after the backup are not on record.
  *
- * The number of voters does not matter here, unlike for a tally: what comes out is no vote, and the voters
- * are struck off in public.
+ * Unlike a tally, a batch needs no minimum number of voters: it reveals no vote, and its voters are struck off in public.
  */
 import {
   assert,
@@ -55,10 +48,10 @@ interface Dependencies {
   readonly mixer: Mixer
 }
 
-/** What a trustee has to do for a batch now. */
+/** A trustee's current duty for a batch. */
 export interface TicketDuty {
   readonly kind: 'ticket-shuffle' | 'ticket-decryption'
-  /** Names this step of this batch, with all that the trustee's transaction or refusal depends on. */
+  /** Identifies this step of this batch: a hash of everything that the transaction or refusal depends on. */
   readonly key: string
   readonly place: number
   readonly owner: number
@@ -80,7 +73,7 @@ export class TicketOpener {
     this.#stopped.abort()
   }
 
-  /** Undefined if the batch does not need this trustee now. */
+  /** Returns this trustee's current duty for a batch, or undefined if it has none. */
   dutyOf({ election, batch, exchange, isCounting }: OpenBatch): TicketDuty | undefined {
     const { record, ceremony } = exchange
     const place = trusteePlace(record.draft, this.#publicKey)
@@ -126,7 +119,7 @@ export class TicketOpener {
     return this.#sign({ kind: 'ticketShuffle', ...this.#work(open), step, tickets, shuffle })
   }
 
-  /** Checks the batch on what registrars, voters and trustees have signed, and records it. */
+  /** Checks a batch against the signed transactions of registrars, voters and trustees, and records it. */
   async #prove(actor: Actor, open: OpenBatch): Promise<Result<void, ActRefusal>> {
     const { election, batch, exchange } = open
     if (!open.isCounting)
@@ -161,7 +154,7 @@ export class TicketOpener {
     return ok(undefined)
   }
 
-  /** Rejects if a ticket was opened in another batch, or if the disk fails. */
+  /** Records a batch. Rejects if one of its tickets was opened in another batch, or if the disk fails. */
   async #record({ election, batch }: OpenBatch): Promise<void> {
     const { gate, clock } = this.#dependencies
     await gate.recordTickets({

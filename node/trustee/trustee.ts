@@ -29,9 +29,7 @@ import { TicketOpener } from './tickets.ts'
 interface Options {
   readonly networkId: Uint8Array
   readonly seed: Uint8Array
-  /**
-   * The trustee decrypts the tally of fewer voters only after asking its operator. Default: 0, any number.
-   */
+  /** If a tally has fewer voters than this, the trustee asks the operator before it decrypts. Default: 0. */
   readonly minVoters?: number
 }
 
@@ -43,7 +41,7 @@ export interface TrusteeDependencies {
   readonly logger: Logger
   /** Shuffles and decrypts ballots. Default: on a thread. */
   readonly mixer?: Mixer
-  /** Called once for an error that will not pass, for example a damaged disk or a fork. */
+  /** Called once for a fatal error, such as a damaged disk or a fork. */
   readonly onFailure: (error: unknown) => void
 }
 
@@ -65,9 +63,9 @@ export class Trustee {
   readonly #offered = new Map<string, Offered>()
   readonly #refused = new Map<string, number>()
   readonly #lanes = new Lanes()
-  /** The keys of all tasks, as read last. */
+  /** The keys of all tasks at the last reading. */
   #present: ReadonlySet<string> = new Set()
-  /** By administrator: the tasks for its next pass, and its passes that are under way. */
+  /** By administrator: the tasks for its next pass, and its running pass. */
   #due = new Map<string, Task[]>()
   readonly #passes = new Map<string, Promise<void>>()
   #timer: Timer | undefined
@@ -112,18 +110,13 @@ export class Trustee {
     await this.#publications.stop()
   }
 
-  /**
-   * Allows or forbids the trustee to act, because its node may see outdated states. By default it is allowed.
-   */
+  /** Allows or forbids the trustee to act; allowed by default. A node forbids it while its state may be outdated. */
   allow(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
     this.look()
   }
 
-  /**
-   * Reads the duties again, because something may have been finalised. Calls meanwhile lead to one further
-   * reading.
-   */
+  /** Reads the duties again, because something may have been finalised. Calls during a reading cause one more. */
   look(): void {
     if (this.#isLooking || !this.#isActive()) return
     this.#isLooking = true
@@ -146,7 +139,7 @@ export class Trustee {
     return this.#isAllowed && !this.#isStopped
   }
 
-  /** Reads the duties, forgets those that are gone, and starts the passes. It does not wait for any act. */
+  /** Reads the duties, forgets the finished ones, and starts the passes without waiting for them. */
   async #assign(): Promise<void> {
     if (!this.#isActive()) return
     const tasks = await this.#tasks.read()
@@ -189,10 +182,7 @@ export class Trustee {
     await this.#gate.end(administrator)
   }
 
-  /**
-   * Submits the transaction for a duty, again and again until the duty is gone. Returns whether it did so
-   * now.
-   */
+  /** Submits the transaction for a duty, unless an earlier submission may still succeed. Returns whether it did. */
   async #offer({ key, fields, create }: Task): Promise<boolean> {
     const { clock, board } = this.#dependencies
     if (!this.#isActive() || !this.#present.has(key)) return false
@@ -213,7 +203,7 @@ export class Trustee {
     if (clock.monotonic() < (this.#refused.get(key) ?? 0)) return undefined
     const attempt = this.#downloads.attempt(key, (actor) => create(actor, logger))
     const made = await attempt.catch((error: unknown) => {
-      // A quorum can certify a state that no chain has. It must not stop the trustee in other elections.
+      // A faulty quorum can certify an impossible state. That must not stop the trustee in other elections.
       const isImpossible = error instanceof AssertionFailure || error instanceof TypeError
       if (!isImpossible || this.#dependencies.board.isExecuted) throw error
       return refuse('refused', `the certified election contradicts itself: ${error.message}`)

@@ -1,7 +1,4 @@
-/**
- * Names what a trustee was shown. A quorum can certify other contents for the same election, so every answer,
- * cache and verdict of a trustee is filed under a hash of all that it is about.
- */
+/** Hashes the data that a trustee is shown; such a hash is called a view. A faulty quorum can certify different contents for the same election, so a trustee files every answer, cache and verdict under the view that it depends on. */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { concat, remembered, toHex } from '../../core/base/index.ts'
@@ -15,13 +12,10 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Duty } from './duty.ts'
 
-/** The hashes of a draft, by network and administrator. Drafts can be large, and each block asks again. */
+/** Caches the hashes of a draft by network and administrator, because drafts are large and hashed at each block. */
 const hashesOf = remembered((_: ElectionDraft) => new Map<string, Uint8Array>())
 
-/**
- * The SHA-256 of the network's id and of the transaction of a draft, with zeros for the signature, which no
- * record has.
- */
+/** Returns the SHA-256 of the network's id and a draft's transaction. The signature is zeros, because records lack it. */
 export function draftHash(
   networkId: Uint8Array,
   { draft, administrator }: Pick<ElectionRecord, 'draft' | 'administrator'>,
@@ -48,10 +42,7 @@ function plain(value: Value): unknown {
   return typeof value === 'bigint' ? String(value) : value
 }
 
-/**
- * The hash of a ceremony before each duty. A step's own parts are left out, because they arrive during the
- * step.
- */
+/** Returns the hash of a ceremony before each duty. It omits a step's own parts, which arrive during the step. */
 const stepsOf = remembered(({ attempt, members, mandatory }: Ceremony): Record<Duty['kind'], string> => {
   const certificate = hashOf(
     attempt,
@@ -74,7 +65,7 @@ const stepsOf = remembered(({ attempt, members, mandatory }: Ceremony): Record<D
   return { certificate, commitment, dealing, key: dealing, share, shuffle: share, decryption: share }
 })
 
-/** Names the draft and all earlier steps of the ceremony, as a duty depends on them. */
+/** Hashes the draft and all steps of the ceremony before a duty. */
 export function stepView(
   networkId: Uint8Array,
   kind: Duty['kind'],
@@ -83,10 +74,7 @@ export function stepView(
   return hashOf(draftHash(networkId, record), stepsOf(ceremony)[kind])
 }
 
-/**
- * Names all that the check of a tally is about. The head of the board is left out, because decryptions move
- * it.
- */
+/** Hashes everything that the check of a tally depends on. It omits the board's head, which decryptions change. */
 export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony): string {
   const { safeguards } = election.record
   const { electionKey, electionHash, roll, ballots, ballotsRoot, voted, votedWeight, tally, mixing } =
@@ -104,10 +92,7 @@ export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony)
   )
 }
 
-/**
- * Names the work for a duty by all that it is made from. Turns and steps are left out, so the work outlasts
- * them.
- */
+/** Hashes the inputs of a duty's work. It omits turns and steps, so that finished work stays usable when they change. */
 export function workView(
   networkId: Uint8Array,
   { kind, place }: Duty,

@@ -6,10 +6,7 @@
 import { type AnyElection, isHomomorphic } from '../../core/election/index.ts'
 import { MAX_WORKER_ELECTIONS_BYTES } from './limits.ts'
 
-/**
- * Memory of an election: for any, and for each answer of a question with homomorphic ballots, whose plans are
- * large. As measured with 1 and 50 answers.
- */
+/** Memory of an election: a fixed part, and a part for each answer of a homomorphic question, whose plans are large. Measured with 1 and 50 answers. */
 const ELECTION_BYTES = 16 * 1024
 const ANSWER_BYTES = 8 * 1024
 
@@ -31,10 +28,7 @@ export class KnownElections<V> {
     return entry.value
   }
 
-  /**
-   * Adds an election that is not in the list. If there is not enough memory, the list forgets others, first
-   * those that were not used for the longest time.
-   */
+  /** Adds a new election. If memory is short, forgets the least recently used ones. */
   add(hash: string, election: AnyElection, value: V): void {
     const bytes = bytesOf(election)
     this.#entries.set(hash, { value, bytes })

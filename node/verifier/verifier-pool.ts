@@ -2,8 +2,7 @@
  * Verifies ballots on worker threads. Ballots wait in queues by urgency and go to the threads in batches of
  * bytes, also if they are for different elections. The event loop only passes on batches and results. The
  * size of a batch follows from the time that the last ones took, so that a thread is busy for only a moment
- * and urgent ballots never wait long. Ballots with accelerators are cheap only in large batches, so these
- * have a least size.
+ * and urgent ballots never wait long. Ballots with accelerators are cheap only in large batches, so their batches may be larger.
  *
  * If a waiting ballot is requested again, it is verified once, with the highest urgency requested. A thread
  * that dies is replaced, and its ballots are verified again, each alone at first, because one of them may be
@@ -42,12 +41,12 @@ interface Call {
   readonly resolve: (outcomes: readonly BallotOutcome[] | 'busy') => void
 }
 
-/** The place of a ballot in a call, and in the calls that asked for it earlier. */
+/** A ballot's position in a call. `earlier` links to the previous call that asked for the same ballot. */
 interface Asker {
   readonly call: Call
   readonly index: number
   readonly earlier: Asker | undefined
-  /** Whether it brought the accelerator that is checked. Nothing is known about another one. */
+  /** Whether this call's accelerator is the one that the thread checks. */
   readonly isChecked: boolean
 }
 
@@ -66,7 +65,7 @@ interface Thread {
   readonly worker: Worker
   /** The elections that the thread remembers. */
   readonly known: KnownElections<true>
-  /** By number, in the order in which the thread processes them. */
+  /** The thread's batches by number, in the order in which it processes them. */
   readonly batches: Map<number, readonly Item[]>
   since: number
 }
@@ -94,7 +93,7 @@ class VerifierPool implements BallotVerifier {
   #ballotMs = 1
   /** Threads that died since the last result. */
   #lifeless = 0
-  /** Batches that went before the waiting ballots of the background. */
+  /** Number of batches that have overtaken the waiting background ballots. */
   #overtaken = 0
   #isStopped = false
 
@@ -187,10 +186,7 @@ class VerifierPool implements BallotVerifier {
     }
   }
 
-  /**
-   * The next batch of the most urgent ballots. A thread that is busy gets only a full or urgent one, because
-   * more ballots may come until it is free.
-   */
+  /** Takes the next batch of the most urgent ballots. A busy thread gets only a full or urgent batch, because more ballots may arrive before it is free. */
   #nextItems(isBusy: boolean): readonly Item[] {
     const first = URGENCIES.find((one) => this.#queues[one].length > 0)
     if (first === undefined) return []
@@ -304,11 +300,7 @@ function answer(item: Item, verdict: Verdict): void {
   }
 }
 
-/**
- * How many ballots of a queue go together: those that a thread verifies `inTime`, or more with accelerators.
- * Their bytes have a limit, because the last ballots may have been much smaller. A ballot whose thread died
- * goes alone.
- */
+/** Returns the size of a queue's next batch: `inTime` ballots, or more if they have accelerators. The bytes are limited too, because `inTime` may have been measured with much smaller ballots. A ballot whose thread died goes alone. */
 function batchOf(
   queue: readonly Item[],
   inTime: number,

@@ -22,22 +22,22 @@ import { KnownElections } from './known-elections.ts'
 
 /** An election of a batch, and how many of the batch's ballots are for it. */
 export interface BatchElection {
-  /** Its hash in hexadecimal. */
+  /** The election's hash in hexadecimal. */
   readonly hash: string
-  /** Its JSON, if the thread does not have it. */
+  /** The election's JSON, unless the thread has it already. */
   readonly json?: string
   readonly ballots: number
 }
 
 export interface Batch {
   readonly number: number
-  /** In the order of their ballots. */
+  /** The elections in the order of their ballots. */
   readonly elections: readonly BatchElection[]
   /** The ballots in compact form, each followed by its accelerator. */
   readonly bytes: Uint8Array
   /** Lengths of each ballot and its accelerator, in turn. 0 if there is no accelerator. */
   readonly lengths: readonly number[]
-  /** For which ballots the thread should make an accelerator. */
+  /** For each ballot, whether the thread should make an accelerator. */
   readonly wanted: readonly boolean[]
 }
 
@@ -92,7 +92,7 @@ function verdictsOf({ number, elections, bytes, lengths, wanted }: Batch): Verdi
 
 type AnySentBallot = Omit<SentBallot, 'election'> & { readonly election: AnyElection }
 
-/** Only ballots with homomorphic answers have accelerators, and are verified together. */
+/** Verifies ballots. Only those with homomorphic answers have accelerators and are verified together. */
 function outcomesOf(sent: readonly AnySentBallot[]): readonly BallotOutcome[] {
   const together = verifySentBallots(sent.filter(isPlain), TOOLS)
   let next = 0
@@ -103,7 +103,7 @@ function outcomesOf(sent: readonly AnySentBallot[]): readonly BallotOutcome[] {
   })
 }
 
-/** The sender chooses a ballot's form, so the election alone does not decide. */
+/** Whether a ballot can be verified in a batch. That also depends on its form, which the sender chooses. */
 function isPlain(sent: AnySentBallot): sent is SentBallot {
   return isHomomorphic(sent.election) && !isJsonBallot(sent.encoded)
 }

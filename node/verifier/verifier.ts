@@ -12,7 +12,7 @@ export interface BallotJob {
   readonly ballot: AnyBallot
   /** The ballot in compact form. */
   readonly encoded: Uint8Array
-  /** Hexadecimal. */
+  /** The ballot's id in hexadecimal. */
   readonly id: string
   readonly accelerator?: Uint8Array | undefined
   /** Whether the verifier should make an accelerator if none came with the ballot. */

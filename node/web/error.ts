@@ -1,6 +1,6 @@
-/** The error of a server of pages that cannot start. */
+/** The error that the web server throws if it cannot start. */
 
-/** A node uses the same codes. */
+/** A subset of the node's error codes. */
 export type WebErrorCode = 'address-in-use' | 'address-invalid' | 'settings-invalid' | 'failed'
 
 /** An operating error. `message` says what is wrong and what to do. */

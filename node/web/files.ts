@@ -1,5 +1,5 @@
 /**
- * All files of a site: the built pages (`scripts/build/pages.ts`), which are the same everywhere, the
+ * Collects all files of a site: the built pages (`scripts/build/pages.ts`), which are the same everywhere, the
  * settings of the site, and the genesis file of its network. A node serves them; `psephos pages export`
  * writes them, and `psephos pages check` compares them with what a server sends.
  */
@@ -15,27 +15,26 @@ import { cachingOf, type Headers, siteHeaders } from './headers.ts'
 /** The name of the genesis file, beside the pages. */
 export const GENESIS_FILE = 'genesis.json'
 
-/** What differs between two sites. */
+/** The inputs of a site's files. */
 export interface SiteOptions {
   readonly site: Site
   /** The bytes of the genesis file. */
   readonly genesis: Uint8Array
-  /** The address that people use, such as `https://vote.town.example/`. */
+  /** The public address, such as `https://vote.town.example/`. */
   readonly address?: string | undefined
   /** The directory of the built pages. Default: those of this release. */
   readonly directory?: string | undefined
 }
 
-/** A file of a site. */
 export interface SiteFile {
-  /** Its name below the address of the site. `index.html` is also served at the address itself. */
+  /** The path below the site's address. `index.html` is also served at the address itself. */
   readonly name: string
   readonly content: Uint8Array
-  /** All headers with which it must arrive, except those that describe the transfer. */
+  /** The headers that a server must send with the file, except those that describe the transfer. */
   readonly headers: Headers
-  /** A weak one (RFC 9110, 8.8.3), because it is the same for the compressed content. */
+  /** A weak entity tag (RFC 9110, 8.8.3), because the compressed content has the same one. */
   readonly etag: string
-  /** The content as the build compressed it for browsers (RFC 7932). Missing if it was not worth it. */
+  /** The content compressed by the build (RFC 7932). Missing if compression gained too little. */
   readonly brotli?: Uint8Array | undefined
 }
 
@@ -46,7 +45,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
   '.json': 'application/json; charset=utf-8',
 }
-/** Ends the names of the compressed files that the build writes beside the others. */
+/** The extension of the compressed files that the build writes beside the others. */
 const BROTLI = '.br'
 
 /** Returns the files of a site by name, each with its headers. */
@@ -68,7 +67,7 @@ export async function siteFiles(options: SiteOptions): Promise<ReadonlyMap<strin
   return new Map([...contents].map(([name, content]) => [name, fileOf(name, content)]))
 }
 
-/** The directory of the built pages: beside the compiled command, or in the `dist/` of a checkout. */
+/** Finds the built pages: beside the built command, or in the `dist/` of a checkout. */
 function pagesDirectory(): string {
   const places = ['../pages', '../../dist/pages'].map((place) =>
     fileURLToPath(new URL(place, import.meta.url)),

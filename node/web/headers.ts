@@ -1,25 +1,21 @@
-/**
- * The headers of the web pages, as strict as the pages allow. They hold for every server of the pages: a
- * node, or a static site that `psephos pages export` fills.
- */
+/** The security headers of the web pages, as strict as the pages allow. Every server of the pages must send them: a node, or a static site from `psephos pages export`. */
 import type { Site } from '../../client/site.ts'
 
 /** Headers by their names in lower case. */
 export type Headers = Readonly<Record<string, string>>
 
-/** What the headers of a site depend on. */
 export interface HeaderOptions {
   readonly site: Site
-  /** The address that people use. */
+  /** The public address of the pages. */
   readonly address?: string | undefined
   /** Names of the policies for trusted types that the scripts create. */
   readonly trustedTypes?: readonly string[] | undefined
 }
 
-/** A year. */
+/** One year in seconds. */
 const LONG_S = 31_536_000
 
-/** Abilities of a device that no page needs. */
+/** Device features that no page needs. */
 const DENIED: readonly string[] = [
   'accelerometer',
   'browsing-topics',
@@ -51,15 +47,12 @@ export function siteHeaders({ site, address, trustedTypes = [] }: HeaderOptions)
   }
 }
 
-/** Returns how long browsers may keep a file. A name with a hash never gets another content. */
+/** Returns the `cache-control` header of a file. The content under a name with a hash never changes. */
 export function cachingOf(name: string): string {
   return /-[A-Z0-9]{8}\.\w+$/.test(name) ? `public, max-age=${LONG_S}, immutable` : 'no-cache'
 }
 
-/**
- * Scripts, styles and workers of this site alone, no text as code, no frames, no forms; connections to the
- * site, its hosts and enrolment desks alone.
- */
+/** Returns the content security policy. It allows only this site's scripts, styles and workers, and connections only to the site, its hosts and enrolment desks. It forbids `eval`, frames and forms. */
 function contentPolicy(hosts: readonly string[], trustedTypes: readonly string[]): string {
   const others = hosts.filter((host) => URL.canParse(host)).map((host) => new URL(host).origin)
   return [
@@ -77,15 +70,12 @@ function contentPolicy(hosts: readonly string[], trustedTypes: readonly string[]
   ].join('; ')
 }
 
-/**
- * Whether the pages have a host of their own with TLS. The header would also bind the city's other pages, if
- * they are below a path of its site.
- */
+/** Whether the pages have a host of their own with TLS. Otherwise `strict-transport-security` would also affect the host's other pages. */
 function hasOwnHost(address: string | undefined): boolean {
   return address !== undefined && /^https:\/\/[^/]+\/?$/i.test(address)
 }
 
-/** The headers of answers for software, which may come from any site. */
+/** The headers of answers to software. Pages of any site may read these answers. */
 export const ANSWER_HEADERS: Headers = {
   'access-control-allow-origin': '*',
   'content-security-policy': "default-src 'none'; frame-ancestors 'none'",

@@ -1,8 +1,7 @@
-/** Addresses on which HTTP is served, as people write them in settings. */
+/** Parses the HTTP addresses in settings. */
 import { isIP } from 'node:net'
 import type { Socket } from '../../network/multiaddrs.ts'
 
-/** Where to listen. */
 export interface HttpAddress extends Socket {
   /** 0 picks any free port. */
   readonly port: number
@@ -19,10 +18,7 @@ export function parseHttpListen(text: string): HttpAddress | undefined {
   return { host, port, isLoopback }
 }
 
-/**
- * The sockets that a place to listen on takes; none if there is no such place. `localhost` stands for two
- * addresses.
- */
+/** Returns the sockets that listening on `place` occupies; none if it is absent or malformed. `localhost` has two. */
 export function httpSockets(place: string | undefined): readonly Socket[] {
   const address = place === undefined ? undefined : parseHttpListen(place)
   if (address === undefined) return []

@@ -1,7 +1,4 @@
-/**
- * The HTTP or HTTPS server with its limits on connections: how many there are, and how long each part of a
- * request may take.
- */
+/** Creates the HTTP or HTTPS server, with limits on the number of connections and on each phase of a request. */
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
@@ -20,10 +17,9 @@ import {
 } from './limits.ts'
 import { parseHttpListen } from './listen.ts'
 
-/** A server that listens. */
 export interface Listener {
   readonly port: number
-  /** Number of open connections. */
+  /** Counts the open connections. */
   readonly connections: () => number
   /** Uses another certificate for new connections. */
   readonly renew: (certificate: Certificate) => void
@@ -37,9 +33,9 @@ export interface ConnectionLimits {
   readonly headersTimeout: number
   readonly requestTimeout: number
   readonly keepAliveTimeout: number
-  /** How often these are checked. */
+  /** How often Node.js checks the time limits. */
   readonly connectionsCheckingInterval: number
-  /** How long nothing may move. */
+  /** How long a connection may be silent. */
   readonly silenceMs: number
 }
 
@@ -87,7 +83,7 @@ function pemOf({ cert, key }: Certificate): { readonly cert: Buffer; readonly ke
   return { cert, key }
 }
 
-/** Counts connections, closes those of a host with too many, and makes room when it gets crowded. */
+/** Counts connections, refuses those of a host with too many, and closes idle ones when there are many. */
 function countConnections(server: Server): () => number {
   const hosts = new Map<string, number>()
   let all = 0

@@ -1,12 +1,12 @@
-/** What the node and the thread that serves the pages tell each other, beside questions and answers. */
+/** The messages between the node and the web server's thread, apart from questions and answers. */
 
 import type { WebErrorCode } from './error.ts'
 import type { PagesSettings } from './settings.ts'
 import type { Question } from './thread-bridge.ts'
 
-/** What the thread gets at its start. */
+/** The options that the thread gets at its start. */
 export interface ThreadOptions {
-  /** The node's home, at which relative paths in the settings start. */
+  /** The node's home. Relative paths in the settings start there. */
   readonly directory: string
   readonly settings: PagesSettings
   readonly networkId: Uint8Array
@@ -18,9 +18,9 @@ export interface ThreadOptions {
 
 /** Figures for metrics. */
 export interface Figures {
-  /** Requests since the last figures, by kind and outcome with a blank between. */
+  /** The requests since the last figures, counted by "KIND OUTCOME". */
   readonly requests: readonly (readonly [string, number])[]
-  /** Questions that wait for the node. */
+  /** Number of questions that wait for the node. */
   readonly waiting: number
   readonly connections: number
   /** When the certificate expires, in milliseconds since 1970. */

@@ -1,8 +1,4 @@
-/**
- * Answers the questions that clients ask over HTTP (`network/http/`). Of the questions that many ask at the
- * same moment, the node sees one. The others wait in lines: short questions, ballots that are verified, and
- * long answers, so that none of these holds up the others.
- */
+/** Answers the questions that clients ask over HTTP (`network/http/`). If many clients ask the same question at once, the node is asked only once. Short questions, ballots and long answers wait in separate queues, so that no kind delays another. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
@@ -35,21 +31,17 @@ export type Outcome = 'done' | 'busy' | 'invalid' | 'failed'
 
 type LineName = keyof typeof QUESTION_LINES
 
-/**
- * Questions about the chain alone: everybody gets the same answer. `acts` is not shared, because its answer
- * has no height. An older one would look as if this node left out an act of the client's record.
- */
+/** The protocols whose answers are the same for all clients. `acts` is not shared, because its answer has no height: an outdated one would look as if this node had left out an act. */
 const SHARED: ReadonlySet<Protocol> = new Set<Protocol>([
   ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
 ])
 const LONG: ReadonlySet<Protocol> = new Set<Protocol>(['archive', 'blocks', 'left-out', 'transactions'])
 const HEADERS = { ...ANSWER_HEADERS, 'content-type': 'application/octet-stream', 'cache-control': 'no-store' }
-/** Who asks for an answer that is shared. */
+/** The host name under which shared answers are requested. */
 const EVERYBODY = 'everybody'
 
-/** Answers questions to the node. */
 export class Questions {
-  /** The server's other answers count here, too. */
+  /** The limit on unread answers, which the server's other answers share. */
   readonly unread: UnreadAnswers = new UnreadAnswers()
   readonly #ask: Answerer
   readonly #lines: Readonly<Record<LineName, RequestQueue>> = {
@@ -70,7 +62,7 @@ export class Questions {
     return Object.values(this.#lines).reduce((sum, line) => sum + line.length, 0)
   }
 
-  /** Answers a request of `host`, which is a name that reveals nothing. */
+  /** Answers a request. `host` is a pseudonym of the client's address. */
   async serve(
     protocol: Protocol,
     host: string,
@@ -108,7 +100,7 @@ export class Questions {
     }
   }
 
-  /** Asks the node short questions for the server itself, in a line of their own. */
+  /** Asks the node a short question for the server itself, in a queue of its own. */
   readonly ask: Answerer = (...question) => this.#askAlone(...question)
 
   async *#askAlone(...question: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
@@ -121,7 +113,7 @@ export class Questions {
     }
   }
 
-  /** Returns the whole answer in frames, as its clients get it. Undefined if the line is too long. */
+  /** Returns the whole answer in frames, ready to send, or undefined if the queue is too long. */
   async #whole(question: Question, end: () => void): Promise<Uint8Array | undefined> {
     const { protocol, host, body, signal } = question
     const key = SHARED.has(protocol) ? `${protocol} ${toHex(body)}` : undefined
@@ -134,7 +126,7 @@ export class Questions {
     if (leave === undefined) return undefined
     try {
       if (key === undefined) return await collected(this.#body(question))
-      // The answer is for others, too, so it goes on if this browser leaves.
+      // Other clients share the answer, so it is not cancelled if this browser leaves.
       const common = { ...question, host: EVERYBODY, signal: new AbortController().signal }
       // A refusal is not shared. Otherwise a stranger could ask for a block just before it is final.
       const shared = await this.#shared.get(key, () => this.#unlessRefused(common))
@@ -150,13 +142,13 @@ export class Questions {
     return endsAnswer(frames.at(-1)!) ? concatAll(frames) : undefined
   }
 
-  /** Sends the answer; false if the line is too long, or too much is unread. */
+  /** Sends the answer. Returns false if the queue is too long or too many bytes are unread. */
   async #answer(question: Question, response: ServerResponse): Promise<boolean> {
     const { protocol, host, signal } = question
     if (LONG.has(protocol)) {
       const leave = await this.#lines.long.enter(host, signal, () => response.destroy())
       if (leave === undefined) return false
-      // The node has a rule of its own for those who read archives slowly.
+      // The node has its own rule for slow readers of archives.
       const timer = protocol === 'archive' ? undefined : setTimeout(() => response.destroy(), READING_MS)
       try {
         response.writeHead(200, HEADERS)
@@ -193,12 +185,12 @@ async function collected(answer: AsyncIterable<Uint8Array>): Promise<Uint8Array>
   return concatAll(parts)
 }
 
-/** Tells a client to come again. Ours asks another node instead. */
+/** Tells a client to try again later. Our client asks another node instead. */
 export function refuseBusy(response: ServerResponse): void {
   response.writeHead(503, { ...HEADERS, 'retry-after': String(RETRY_AFTER_S) }).end()
 }
 
-/** Reads a request of at most so many bytes, as long as there is room for them. */
+/** Reads a request's body of at most `maxBytes`, as long as `take` grants memory for it. */
 async function readBody(
   request: IncomingMessage,
   maxBytes: number,

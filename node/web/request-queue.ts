@@ -1,38 +1,33 @@
-/**
- * The line in which questions wait for the node. Hosts take turns, so that one that asks much delays mostly
- * itself. A question that cannot be answered soon is refused at once, because the browser can ask another
- * node.
- */
+/** The queue in which questions wait for the node. Hosts take turns, so that a host with many questions mostly delays itself. A question that cannot be answered soon is refused at once, because the browser can ask another node. */
 import { assert } from '../../core/base/index.ts'
 import { displace, type Holder } from '../../network/index.ts'
 import { PATIENCE_MS } from './limits.ts'
 
-/** How many questions a line lets through, and how many wait. */
 export interface QueueLimits {
-  /** Questions that are answered at the same time. */
+  /** Maximum questions that are answered at the same time. */
   readonly atOnce: number
-  /** How many of them may be of one host. */
+  /** Maximum questions of one host that are answered at the same time. */
   readonly atOncePerHost: number
   readonly waiting: number
   readonly waitingPerHost: number
 }
 
-/** Gives the place back for the next question. */
+/** Frees a question's place for the next one. */
 export type Leave = () => void
 
 type Turn = (hasPlace: boolean) => void
 
-/** A line with places for some questions at once. */
+/** A queue that admits a limited number of questions at once. */
 export class RequestQueue {
   readonly #limits: QueueLimits
   readonly #patienceMs: number
   /** The waiting questions of each host. The host that was served last comes last. */
   readonly #hosts = new Map<string, Set<Turn>>()
-  /** The questions of each host that are answered now. */
+  /** The number of each host's questions that are being answered. */
   readonly #served = new Map<string, number>()
   /** All waiting questions, the newest last. */
   readonly #waiting = new Set<Holder>()
-  /** The questions that are answered now, and can lose their place. */
+  /** The questions that are being answered and can be displaced. */
   readonly #endable = new Set<Holder>()
   #answered = 0
 
@@ -47,11 +42,7 @@ export class RequestQueue {
     return this.#waiting.size
   }
 
-  /**
-   * Resolves when it is this question's turn. Resolves to undefined if the wait is too long, the signal
-   * aborted, or the line full and this host has about as many waiting as any other. A question whose asker
-   * decides how long it takes gives `end`, which is called if another host gets its place.
-   */
+  /** Resolves when it is this question's turn. Resolves to undefined if the wait is too long, the signal is aborted, or the queue is full and no other host has clearly more waiting. Pass `end` if the client controls how long the question takes; it is called if another host takes the place. */
   enter(host: string, signal?: AbortSignal, end?: () => void): Promise<Leave | undefined> {
     const { atOncePerHost, waiting, waitingPerHost } = this.#limits
     const ofHost = this.#hosts.get(host) ?? new Set<Turn>()
@@ -110,7 +101,7 @@ export class RequestQueue {
     }
   }
 
-  /** Gives the free place to the first host that may have it. */
+  /** Gives the free place to the first host that is below its limit. */
   #next(): void {
     for (const [host, turns] of this.#hosts) {
       if (!this.#hasPlace(host)) continue
@@ -133,11 +124,11 @@ interface Share {
 /** A request in memory. */
 export interface Held {
   readonly host: string
-  /** Ends the request, because another host gets its room. */
+  /** Ends the request, because another host needs its memory. */
   readonly end: () => void
 }
 
-/** Counts the bytes of requests in memory, in all and for each host. */
+/** Counts the bytes of requests in memory, in total and for each host. */
 export class Room {
   readonly #most: number
   readonly #mostPerHost: number
@@ -149,10 +140,7 @@ export class Room {
     this.#mostPerHost = mostPerHost
   }
 
-  /**
-   * Takes room for more bytes of a request. In a full room, the host with the most bytes loses its newest
-   * request. False if this host would then have the most, or more than one host may.
-   */
+  /** Reserves more bytes for a request. If there are too few, the host with the most bytes loses its newest request. Returns false if this host would then have the most, or exceed its limit. */
   take(request: Held, bytes: number): boolean {
     const share = this.#hosts.get(request.host) ?? { requests: new Map<Held, number>(), bytes: 0 }
     if (share.bytes + bytes > this.#mostPerHost) return false
@@ -171,7 +159,7 @@ export class Room {
     return true
   }
 
-  /** Gives back all room that a request still has. */
+  /** Frees all bytes that a request has reserved. */
   give(request: Held): void {
     const share = this.#hosts.get(request.host)
     const bytes = share?.requests.get(request)

@@ -1,4 +1,4 @@
-/** Finds out what a request wants, and has it answered: a file of the pages, or a question to the node. */
+/** Routes each request to a file of the pages, a question to the node, or `api/`. */
 import { createHmac } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { isIP } from 'node:net'
@@ -12,25 +12,25 @@ import { translationsAt } from './translations.ts'
 /** The kinds of requests, for metrics. */
 export type RequestKind = 'file' | 'question' | 'api'
 
-/** The path of the addresses for software. */
+/** The path of the API for other software. */
 const API = 'api/'
 
-/** What the server answers with. */
+/** Everything that the server needs to answer requests. */
 export interface Site {
   readonly networkId: Uint8Array
   readonly files: ReadonlyMap<string, ReadyFile>
-  /** The headers of answers that are no file. */
+  /** The headers of answers other than files. */
   readonly headers: Headers
-  /** The address that people use. */
+  /** The public address of the pages. */
   readonly address?: string | undefined
-  /** Whether a proxy stands before the server, and says who asks. */
+  /** Whether a proxy is in front of the server and reports the client's address. */
   readonly isProxied: boolean
   readonly questions: Questions
   /** The node's home, which has the translations of elections. */
   readonly home: string
   /** Answers the addresses below `api/`. */
   readonly api: Api
-  /** A key that makes names of hosts, so that a name does not reveal the address. */
+  /** The key for the pseudonyms of hosts, so that these do not reveal addresses. */
   readonly secret: Uint8Array
   readonly count: (kind: RequestKind, outcome: Outcome) => void
 }
@@ -59,7 +59,7 @@ export function createHandler(site: Site): (request: IncomingMessage, response: 
   }
 }
 
-/** A proxy may pass on the path with or without the one of the address. */
+/** Removes the base path from a URL, unless a proxy has already done so. */
 function pathBelow(base: string, url: string): string {
   const path = url.replace(/[?#].*$/s, '')
   return path.startsWith(base) ? path.slice(base.length) : path.replace(/^\//, '')
@@ -93,17 +93,17 @@ async function serveFile(
   return 'invalid'
 }
 
-/** Returns a name for the host that asks, which does not reveal its address. */
+/** Returns a pseudonym for the client's host, which does not reveal its address. */
 function nameOf({ secret, isProxied }: Site, request: IncomingMessage): string {
   const name = createHmac('sha256', secret).update(hostOf(request, isProxied)).digest('hex').slice(0, 16)
   return `web-${name}`
 }
 
-/** The host that asks. A proxy adds it at the end of a header. */
+/** Returns the client's host. A proxy appends it to `x-forwarded-for`. */
 function hostOf({ headers, socket }: IncomingMessage, isProxied: boolean): string {
   const forwarded = isProxied
     ? [headers['x-forwarded-for'] ?? []].flat().join(',').split(',').at(-1)?.trim()
     : ''
-  // Anybody could write the header if the proxy does not.
+  // Accept only an IP address, because a client can write the header if the proxy does not.
   return hostOfIp(forwarded !== undefined && isIP(forwarded) !== 0 ? forwarded : (socket.remoteAddress ?? ''))
 }

@@ -11,24 +11,21 @@ import { RESTART_MAX_MS, RESTART_MS } from './limits.ts'
 import type { Figures, Level, ThreadOptions, ToNode } from './messages.ts'
 import { answerThread } from './thread-bridge.ts'
 
-/** What the server serves, and what it needs of the node. */
 export interface WebOptions extends ThreadOptions {
   /** Answers questions about the chain. */
   readonly answer: Answerer
   readonly logger: Readonly<
     Record<Level, (message: string, fields?: Readonly<Record<string, unknown>>) => void>
   >
-  /** Starts the program of this name that lies beside a module. */
+  /** Starts a thread (`node/thread.ts`). */
   readonly startThread: (program: string, from: string, data: unknown) => Worker
-  /** For metrics, if there are any. */
+  /** The registry of metrics, if they are on. */
   readonly registry?: Registry | undefined
 }
 
-/** A running server. */
 export interface RunningWeb {
-  /** The address that people use. */
+  /** The public address of the pages. */
   readonly url: string
-  /** Where it listens. */
   readonly port: number
   stop(): Promise<void>
 }
@@ -39,7 +36,7 @@ export async function startWeb(options: WebOptions): Promise<RunningWeb> {
   // Loaded on demand, because commands that read the settings of the pages have no metrics.
   const figures = registry && (await import('./metrics.ts')).createFigures(registry)
   const first = await serve(options, settings.listen, figures)
-  // A thread that takes the place of another one gets the same port, also if any was wanted at first.
+  // A replacement thread gets the same port, even if the settings allow any (port 0).
   const listen = settings.listen.replace(/\d+$/, String(first.port))
   const url = settings.address ?? `http://${listen}/`
   logger.info('serving pages', { url })

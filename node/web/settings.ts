@@ -5,11 +5,10 @@ import { webAddress } from '../../network/index.ts'
 import { MAX_DESKS, MAX_HOSTS, MAX_TEXT_LENGTH } from './limits.ts'
 import { parseHttpListen } from './listen.ts'
 
-/** How a node serves the web pages. */
 export interface PagesSettings {
   /** Where to listen, as HOST:PORT. */
   readonly listen: string
-  /** The address that people use, such as `https://vote.town.example/`. */
+  /** The public address, such as `https://vote.town.example/`. */
   readonly address?: string | undefined
   /** Files with the certificate and its private key, in PEM. Without them, a proxy has to provide TLS. */
   readonly certificate?: string | undefined
@@ -18,7 +17,7 @@ export interface PagesSettings {
   readonly hosts?: readonly string[] | undefined
   /** Web addresses of enrolment desks, at which voters log in to get on a roll. */
   readonly enrolment?: readonly string[] | undefined
-  /** Who helps voters. */
+  /** The contact details of the office that helps voters. */
   readonly office?: Office | undefined
 }
 
@@ -28,7 +27,6 @@ const WEB_ADDRESS = TEXT.refine(
   'expected a web address like https://vote.town.example/',
 )
 
-/** The form of the settings. */
 export const PAGES_SETTINGS: z.ZodType<PagesSettings> = z.strictObject({
   listen: TEXT.refine(
     (text) => parseHttpListen(text) !== undefined,
@@ -48,7 +46,7 @@ export const PAGES_SETTINGS: z.ZodType<PagesSettings> = z.strictObject({
     .optional(),
 })
 
-/** Finds settings that contradict each other: the path of one of them, and what to do. */
+/** Finds settings that contradict each other. Yields the path of one of them, with advice. */
 export function* pagesFaults({
   listen,
   address,

@@ -1,11 +1,8 @@
-/**
- * Gives one answer to everybody who asks the same within a moment, so that a thousand browsers cost as much
- * as one.
- */
+/** Gives the same answer to all clients that ask the same question within a moment, so that a thousand browsers cost as much as one. */
 
 interface Shared<T> {
   readonly answer: Promise<T | undefined>
-  /** Set when the answer is there. */
+  /** Set when the answer has arrived. */
   found?: T | undefined
   bytes: number
 }
@@ -18,22 +15,19 @@ export class SharedAnswers<T> {
   readonly #bytesOf: (answer: T) => number
   #bytes = 0
 
-  /** An answer for which `bytesOf` is infinite goes to those who wait for it, and is not kept. */
+  /** If `bytesOf` is infinite for an answer, the clients that already wait get it, but it is not kept. */
   constructor(ms: number, maxBytes: number, bytesOf: (answer: T) => number) {
     this.#ms = ms
     this.#maxBytes = maxBytes
     this.#bytesOf = bytesOf
   }
 
-  /** Returns the recent answer if it is there already. */
+  /** Returns the recent answer if it has already arrived. */
   known(question: string): T | undefined {
     return this.#answers.get(question)?.found
   }
 
-  /**
-   * Returns the recent answer, or the one that `load` gets. Undefined if it gets none; then the next one who
-   * asks tries again.
-   */
+  /** Returns the recent answer, or else calls `load`. If that gives undefined, the next call tries again. */
   get(question: string, load: () => Promise<T | undefined>): Promise<T | undefined> {
     const known = this.#answers.get(question)
     if (known !== undefined) return known.answer

@@ -1,15 +1,15 @@
-/** Sends the files of the pages: compressed ahead, and not at all if the browser has the same content. */
+/** Sends the files of the pages: precompressed, and only if the browser does not have them cached. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import type { SiteFile } from './files.ts'
 
-/** A file with its content as `gzip` compresses it, for clients that take nothing better. */
+/** A file with its `gzip` content, for clients that do not accept Brotli. */
 export interface ReadyFile extends SiteFile {
   readonly gzip?: Uint8Array | undefined
 }
 
-/** Compresses files ahead. */
+/** Compresses files in advance. */
 export async function readyFiles(
   files: ReadonlyMap<string, SiteFile>,
 ): Promise<ReadonlyMap<string, ReadyFile>> {
@@ -53,7 +53,7 @@ function isKnown(header: string | undefined, etag: string): boolean {
   return given.some((one) => one === '*' || one.replace(/^W\//, '') === etag.replace(/^W\//, ''))
 }
 
-/** The encodings that a client takes. One with the quality 0 is refused (RFC 9110, 12.5.3). */
+/** Returns the encodings that a client accepts. Quality 0 means refused (RFC 9110, 12.5.3). */
 function encodingsOf(header: string | undefined): ReadonlySet<string> {
   const given = (header ?? '').toLowerCase().split(',')
   return new Set(

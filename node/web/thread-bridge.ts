@@ -1,44 +1,34 @@
-/**
- * How questions about the chain cross from the server's thread to the node, and answers come back. The thread
- * asks for each piece of an answer when it can pass it on, so that a slow reader costs the node nothing.
- * Bytes cross in buffers of their own, because a part of a larger buffer would take the rest along.
- */
+/** Passes questions about the chain from the server's thread to the node, and answers back. The thread requests each piece of an answer only when it can send it on, so that a slow reader costs the node nothing. Bytes are copied into their own buffers, because passing a view would pass its whole buffer. */
 import { assert, concatAll } from '../../core/base/index.ts'
 import { type Answerer, NetworkError, type Protocol } from '../../network/index.ts'
 import { CROSSING_BYTES } from './limits.ts'
 
-/**
- * From the thread: a question, the wish for the next piece of its answer, or the news that the browser has
- * left.
- */
+/** A message from the thread: a question, a request for the answer's next piece, or a cancellation. */
 export type Question =
   | {
       readonly kind: 'ask'
       readonly id: number
       readonly protocol: Protocol
-      /** A name for the asking host that reveals nothing about it. */
+      /** A pseudonym of the client's host. */
       readonly from: string
       readonly body: Uint8Array
     }
   | { readonly kind: 'more' | 'cancel'; readonly id: number }
 
-/** From the node: chunks of an answer, one after the other in `bytes`. */
+/** A message from the node: chunks of an answer, concatenated in `bytes`. */
 export interface Piece {
   readonly kind: 'piece'
   readonly id: number
   readonly bytes: Uint8Array
   readonly lengths: readonly number[]
-  /**
-   * Missing if there is more. `refused` has a sentence for the client; `failed` is the node's own fault, of
-   * which the client learns nothing.
-   */
+  /** Missing if more pieces follow. `refused` has a sentence for the client. `failed` is the node's own fault, whose details the client does not get. */
   readonly end?: 'done' | 'failed' | { readonly refused: string }
 }
 
-/** Sends a message to the other thread, and gives it the buffer. */
+/** Sends a message to the other thread, and transfers the buffers. */
 type Send<T> = (message: T, buffers: readonly ArrayBuffer[]) => void
 
-/** An answer on its way. */
+/** An answer that is being sent. */
 interface Running {
   readonly protocol: Protocol
   readonly chunks: AsyncIterator<Uint8Array>
@@ -105,7 +95,7 @@ export function answerThread(
   }
 }
 
-/** An answerer may throw at once. */
+/** Wraps an answerer in a generator, so that an immediate throw becomes a rejection. */
 async function* answered(answer: Answerer, ...question: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
   yield* answer(...question)
 }
@@ -118,7 +108,7 @@ export interface Asker {
   readonly take: (piece: Piece) => void
 }
 
-/** A piece that was asked for. */
+/** The promise of a requested piece. */
 interface Coming {
   readonly resolve: (piece: Piece) => void
   readonly reject: (reason: unknown) => void

@@ -1,7 +1,4 @@
-/**
- * Translations of elections' texts, which lie in `translations/` of the node's home. Their names are their
- * hashes, so nothing else can be read there.
- */
+/** Serves translations of elections' texts from `translations/` in the node's home. Their names are their hashes, so no other file can be read there. */
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { readTranslations, TRANSLATIONS_BYTES_MAX } from '../../client/index.ts'
@@ -11,13 +8,10 @@ import type { ReadyFile } from './static.ts'
 /** The directory with the files, in a node's home and beside the pages. */
 export const TRANSLATIONS = 'translations'
 
-/** The files that fit their names, so that a visitor cannot have them hashed again and again. */
+/** The files whose hashes were checked, so that a visitor cannot have them hashed again and again. */
 const verified = new Map<string, Uint8Array>()
 
-/**
- * Returns the file at a path below the address of the pages; undefined if it is no translation, or another
- * one than its name says.
- */
+/** Returns the translation at a path of the site, or undefined if there is none or its hash differs from its name. */
 export async function translationsAt(
   home: string,
   path: string,

@@ -3,16 +3,12 @@ import type { ServerResponse } from 'node:http'
 import { MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES, READING_MS, SMALL_ANSWER_BYTES } from './limits.ts'
 import { Room } from './request-queue.ts'
 
-/** The answers that are sent, and not yet read. */
 export class UnreadAnswers {
   readonly #room = new Room(MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES)
 
-  /**
-   * Counts an answer until its response closes, and ends the response if it is read too slowly. False if the
-   * answer must not be sent, because there is no room for it or its client has left.
-   */
+  /** Counts an answer until its response closes, and ends the response if it is read too slowly. Returns false if the answer must not be sent, because there is no room for it or its client has left. */
   admit(host: string, bytes: number, response: ServerResponse): boolean {
-    // No `close` would give the room back.
+    // A destroyed response emits no further `close`, so its bytes would never be freed.
     if (response.destroyed) return false
     const held = { host, end: () => void response.destroy() }
     const counted = Math.min(bytes, MAX_UNREAD_HOST_BYTES)

@@ -1,2 +1,2 @@
-/** The transport for browsers. Pages need this beside `index.ts`, whose own transport is for Node.js. */
+/** Exports the transport for browsers. The transport in `index.ts` is for Node.js. */
 export { createPageTransport } from './http/pages.ts'

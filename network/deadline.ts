@@ -43,10 +43,7 @@ export function deadlinesBy(setTimer: SetTimer): CreateDeadline {
   return (ms, what, ...parents) => startDeadline(setTimer, ms, what, parents)
 }
 
-/**
- * Does not use `AbortSignal.any`, because each call leaks memory in a parent signal that lives as long as the
- * host.
- */
+/** Starts a deadline without `AbortSignal.any`, which leaks memory in a parent signal that lives as long as the host. */
 function startDeadline(
   setTimer: SetTimer,
   ms: number,
@@ -81,7 +78,7 @@ function startDeadline(
   return { signal: controller.signal, restart, pause, end, stop }
 }
 
-/** The error for an aborted signal: its reason if that is a NetworkError, otherwise `aborted`. */
+/** Returns the error for an aborted signal: its reason if that is a NetworkError, otherwise `aborted`. */
 export function abortedBy(signal: AbortSignal | undefined, what: string): NetworkError {
   const reason: unknown = signal?.reason
   return reason instanceof NetworkError ? reason : new NetworkError('aborted', `${what}: given up`, reason)

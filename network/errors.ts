@@ -1,7 +1,7 @@
 /** Converts errors of libp2p from starting and dialling to NetworkErrors that say what to do. */
 import { NetworkError, type NetworkErrorCode } from './types.ts'
 
-/** What an error's text shows, and what to tell an operator. The first match counts. */
+/** Patterns for an error's text, each with a code and advice for the operator. The first match counts. */
 type Faults = readonly (readonly [shown: RegExp, code: NetworkErrorCode, advice: string])[]
 
 const START_FAULTS: Faults = [
@@ -28,7 +28,7 @@ function errorOf(faults: Faults, error: unknown, what: string): NetworkError {
   return new NetworkError(code, `${what}: ${advice}`, error)
 }
 
-/** All messages of an error, of its causes and, for an AggregateError, of its parts. */
+/** Joins the messages of an error, of its causes and, for an AggregateError, of its parts. */
 function messagesOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
   const parts = error instanceof AggregateError ? error.errors.map(messagesOf) : []
@@ -36,7 +36,7 @@ function messagesOf(error: unknown): string {
   return [error.name, error.message, ...parts, cause].join('\n')
 }
 
-/** The error for a failed start. Nearly always, the host cannot listen on one of its addresses. */
+/** Converts the error of a failed start. Nearly always, the host cannot listen on one of its addresses. */
 export function startError(error: unknown, listen: readonly string[]): NetworkError {
   const addresses = listen.join(', ')
   // libp2p puts each failed address on a separate line, before its error.

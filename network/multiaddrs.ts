@@ -1,7 +1,4 @@
-/**
- * Questions about multiaddrs. Apart from `index.ts`, because pages that ask only web addresses should not
- * load libp2p's parser.
- */
+/** Exports the functions on multiaddrs. They are not in `index.ts`, because pages that use only web addresses should not load libp2p's parser. */
 export {
   isWebSocket,
   listenSocket,

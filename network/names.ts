@@ -6,7 +6,7 @@ import { assert, toHex } from '../core/base/index.ts'
 import { questionPath } from './http/question.ts'
 import type { Protocol, Topic } from './types.ts'
 
-/** The part of every name that identifies the network: 16 hexadecimal digits. */
+/** Returns the part of every name that identifies the network: 16 hexadecimal digits. */
 export function networkTag(networkId: Uint8Array): string {
   assert(networkId.length === 32, 'a network id has 32 bytes')
   return toHex(networkId.subarray(0, 8))
@@ -23,7 +23,7 @@ export function topicName(networkId: Uint8Array, topic: Topic): string {
   return `psephos/${networkTag(networkId)}/${topic}/${TOPIC_VERSION}`
 }
 
-/** The path of a protocol below the base address of a node. */
+/** Returns a protocol's path below a node's base address. */
 export function webPath(networkId: Uint8Array, protocol: Protocol): string {
   return questionPath(networkTag(networkId), protocol)
 }

@@ -14,16 +14,11 @@ export interface ProtocolLimits {
   readonly chunkBytes: number
   readonly chunks: number
   readonly answerBytes: number
-  /**
-   * A list ends early if it would exceed its limits, and the peer asks again for the rest. Other answers are
-   * refused.
-   */
+  /** Whether an oversized answer ends early, so that the peer can ask for the rest. Otherwise it is refused. */
   readonly isList: boolean
-  /**
-   * The longest silence allowed: until the request has arrived, between chunks, and until a chunk is taken.
-   */
+  /** Maximum silence: until the request has arrived, between chunks, and until a chunk is taken. */
   readonly idleMs: number
-  /** Requests that are answered at once: of all peers that are not kept, and of each peer. */
+  /** Maximum concurrent requests: of all peers that are not kept, and of each peer. */
   readonly streams: number
   readonly streamsPerPeer: number
 }
@@ -39,15 +34,13 @@ export interface TopicLimits {
 
 const MIB = 1024 * 1024
 
-/** Limits for an answer of one chunk. The defaults are for a short answer that is read from memory. */
+/** Returns the limits for an answer of one chunk. The defaults suit a short answer that is read from memory. */
 function one(requestBytes: number, chunkBytes: number, more: Partial<ProtocolLimits> = {}): ProtocolLimits {
   const defaults = { chunks: 1, isList: false, idleMs: 10_000, streams: 64, streamsPerPeer: 8 }
   return { requestBytes, chunkBytes, answerBytes: chunkBytes, ...defaults, ...more }
 }
 
-/**
- * Limits for a list of large items from disk: few requests run at once, and a peer asks again for the rest.
- */
+/** Returns the limits for a list of large items from disk: few requests at once, and a peer asks again for the rest. */
 function list(
   requestBytes: number,
   chunkBytes: number,
@@ -62,7 +55,7 @@ function list(
 export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   status: one(0, blocks.STATUS.maxBytes),
   statement: one(blocks.STATEMENT_REQUEST.maxBytes, limits.MAX_STATEMENT_BYTES),
-  // Each answer costs a signature. A few at once are more than restored validators ask for.
+  // Each answer costs a signature, and restored validators need only a few at once.
   reached: one(blocks.REACHED_REQUEST.maxBytes, blocks.REACHED.maxBytes, { streams: 8, streamsPerPeer: 2 }),
   blocks: list(
     blocks.BLOCKS_REQUEST.maxBytes,

@@ -1,2 +1,2 @@
-/** What the first script of a page needs to ask a node before the client is there. */
+/** Exports what a page's first script needs to ask a node before the client is loaded. */
 export { type Fetch, post, questionPath, webAddress } from './http/question.ts'

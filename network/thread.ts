@@ -1,8 +1,6 @@
 /**
  * Shares the node's only thread among its peers and web visitors by the time that they use (start-time fair
- * queueing: Goyal, Vin and Cheng, 1996). No work is refused, and none waits while the thread is free.
- * So each caller limits its waiting turns. A caller that frees a place when a request ends passes the
- * request's signal.
+ * queueing: Goyal, Vin and Cheng, 1996). Work never waits while the thread is free. It is never refused either, so each caller must limit its waiting turns. If a caller frees a place when a request ends, it must pass the request's signal.
  *
  * Each peer has a line for each kind of work. The line that has used the least time goes next, so costly work
  * delays only its own line. Peer ids cost nothing, so all peers that are not kept share one half of the time.
@@ -17,7 +15,7 @@ import { monotonic } from './tuning.ts'
 import type { IsKept, TakeTurn } from './types.ts'
 
 interface Line {
-  /** Milliseconds, on the scale of its group. */
+  /** The time that the line has used, in milliseconds. Comparable only within its group. */
   used: number
   readonly waiting: Set<() => void>
 }
@@ -27,7 +25,7 @@ class Group {
   /** The lines that wait or run, in the order of their last turns. */
   readonly busy = new Map<string, Line>()
   readonly #usedByIdle = new RecentMap<number>(MAX_THREAD_LINES)
-  /** The time that a line would have used if it had always been busy. An idle line saves up nothing. */
+  /** The time that a line would have used if it had always been busy. An idle line rejoins at this level or above. */
   #level = 0
   #running: Line | undefined
 
@@ -74,11 +72,11 @@ class Group {
   }
 }
 
-/** Creates the account of one host. `now` must never go back. If it stands still, lines simply alternate. */
+/** Creates the scheduler of one host. `now` must never go back. If it stands still, lines simply alternate. */
 export function shareThread(isKept: IsKept, now: () => number = monotonic): TakeTurn {
   const kept = new Group()
   const others = new Group()
-  /** How much more time the kept peers have used than the others, since both groups have work. */
+  /** How much more time the kept peers have used than the others, while both groups have had work. */
   let leadMs = 0
   /** The time that is left until the event loop must run. */
   let sliceMs = MIN_SLICE_MS
@@ -125,7 +123,7 @@ export function shareThread(isKept: IsKept, now: () => number = monotonic): Take
     })
 }
 
-/** Resolves when no other promise is ready to go on. Node.js runs a tick only after all microtasks. */
+/** Resolves when no other promise is ready to continue. Node.js runs a tick only after all microtasks. */
 function promisesSettled(): Promise<void> {
   return new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)))
 }

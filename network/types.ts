@@ -37,10 +37,7 @@ export type IsKept = (peer: PeerName) => boolean
 
 /** The kinds of work that a peer causes. `answers` are its answers to our requests. */
 export type Work = Topic | 'frames' | 'requests' | 'answers'
-/**
- * Resolves when it is this peer's turn on the thread. The time until the caller next waits counts as the
- * peer's. If the signal is aborted first, the turn leaves its line and fails with a `NetworkError`.
- */
+/** Resolves when it is this peer's turn on the thread. The peer is charged for the time until the caller next waits. Rejects with a `NetworkError` if the signal is aborted first. */
 export type TakeTurn = (peer: PeerName, work: Work, signal?: AbortSignal) => Promise<void>
 
 export interface Peer {
@@ -50,15 +47,12 @@ export interface Peer {
 
 /** Judges a gossip message. `from` is the peer that delivered it, not its author. */
 export type GossipHandler = (from: PeerName, payload: Uint8Array) => Promise<Verdict>
-/**
- * Answers a request with chunks. The peer learns the message of a NetworkError, and nothing about others. The
- * signal ends with the request or host.
- */
+/** Answers a request with chunks. The peer gets the message of a NetworkError, but not that of other errors. The signal is aborted when the request ends or the host stops. */
 export type RequestHandler = (
   from: PeerName,
   request: Uint8Array,
   signal: AbortSignal,
-  /** The host of the asking peer, if a host can have many names. */
+  /** The asking peer's host, if one host can have many peer names. */
   host?: string,
 ) => AsyncIterable<Uint8Array>
 
@@ -68,7 +62,7 @@ export type RequestHandler = (
  */
 export interface Transport {
   readonly self: PeerName
-  /** The addresses at which other peers can dial this host, with its peer id. */
+  /** Returns the addresses at which other peers can dial this host, with its peer id. */
   addresses(): readonly string[]
   start(): Promise<void>
   stop(): Promise<void>

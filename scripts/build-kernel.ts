@@ -29,10 +29,7 @@ const OPTIONS = [
   'mutable-globals',
 ]
 
-/**
- * An option for tests of what the source computes: the compiler needs a third of the time, and the binary is
- * slower.
- */
+/** The optimisation level for tests of the source: it compiles in a third of the time, to a slower binary. */
 export const HARDLY_OPTIMISED = '-O1'
 
 /** The entry of the kernel for secrets. */
@@ -44,10 +41,7 @@ const FEATURES: Readonly<Record<KernelKind, readonly string[]>> = {
   scalar: ['--disable', 'simd'],
 }
 
-/**
- * Returns the binary of a kind. `more` are further options of the compiler; the binary exports what the file
- * `entry` exports.
- */
+/** Compiles one variant of the kernel from the file `entry`. `more` are further options of the compiler. */
 export async function compileKernel(
   kind: KernelKind,
   more: readonly string[] = [],
@@ -63,10 +57,9 @@ export async function compileKernel(
       `core/crypto/kernel/assembly/${entry}`,
       ...OPTIONS,
       ...(isQuick ? [] : ['-O3']),
-      // The compiler repeats all passes until the code is small. Passes that add instructions would never
-      // end.
+      // `--converge` repeats all passes until the code stops shrinking. With passes that add instructions, it never ends.
       ...(isQuick || more.includes('--runPasses') ? [] : ['--converge']),
-      // Every voter's page loads this one. It is as fast, and a quarter smaller.
+      // Every voter's page loads the kernel for secrets. Shrinking keeps its speed and saves a quarter.
       ...(entry === SECRETS_ENTRY ? ['--shrinkLevel', '1'] : []),
       ...more,
       ...FEATURES[kind],
@@ -79,7 +72,7 @@ export async function compileKernel(
   }
 }
 
-/** What `kernel-compiler.js` answers. */
+/** The answer of `kernel-compiler.js`. */
 interface Compiled {
   readonly number: number
   /** Undefined if the compilation succeeded. */
@@ -89,7 +82,7 @@ interface Compiled {
 let compiler: ChildProcess | undefined
 let compilations = 0
 
-/** Runs the compiler with the words of its command line. */
+/** Runs the compiler with these arguments. */
 function compile(words: readonly string[]): Promise<void> {
   compiler ??= startCompiler()
   const process = compiler

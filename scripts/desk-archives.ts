@@ -1,7 +1,6 @@
 /**
  * Makes the archives of the clerk's desk from `dist/` in `archives/`, for people without Node.js:
- * `npm run package:desk`, or with the names of some systems. Prints the SHA-256 of each, which belongs beside
- * the download.
+ * `npm run package:desk`, or with the names of some systems. Prints the SHA-256 of each archive, to be published beside it.
  */
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -29,7 +28,7 @@ for (const name of names) {
     source.report(message)
     process.exitCode = 1
   })
-  // A person without a network sees all missing files at once.
+  // Go on, so that a person without a network sees all missing files at once.
   if (!runtime) continue
   const archive = deskArchive(system, runtime)
   const file = `psephos-desk-${version}-${name}.zip`

@@ -20,7 +20,7 @@ import { anOpenElection, type Prepared } from '../test/e2e/town.ts'
 import { ROOT } from './build/settings.ts'
 
 const TARGET = join(ROOT, 'docs/pictures/voting.webp')
-/** What a README may cost a reader. */
+/** Maximum bytes of the picture, so that the README loads quickly. */
 const BYTES_MAX = 150_000
 
 const TELEPHONE = { width: 390, height: 800 }
@@ -42,11 +42,11 @@ const ELECTION = {
   ],
 }
 const VOTERS = 420
-/** How many others choose each answer, a blank vote first. */
+/** How many other voters choose each answer, the blank vote first. */
 const VOTES = [9, 131, 86, 47]
-/** Long enough to cast these ballots on a busy machine. */
+/** How long the election is open: enough to cast the ballots on a busy machine. */
 const OPEN_S = 240
-/** How long a step of the page may take there. */
+/** How long a step of the page may take on a busy machine. */
 const PATIENCE_MS = 120_000
 
 async function castOthers(town: PagesTown, { uuid, credentials }: Prepared): Promise<void> {
@@ -70,7 +70,7 @@ async function vote(page: Page, link: string): Promise<readonly Buffer[]> {
   await press(TEXTS.start)
   await press(TEXTS.next)
   await page.getByRole('radio', { name: ANSWERS[0]! }).check()
-  // The page says so if a vote ends soon. This one does, but most do not.
+  // Remove the notice that the election ends soon, because voters rarely see it.
   const [notice = ''] = TEXTS.endsSoon('').split(':')
   await page.getByText(notice).evaluate((element) => element.remove())
   // The page highlights the answer under the mouse, which looks like a choice.
@@ -82,7 +82,7 @@ async function vote(page: Page, link: string): Promise<readonly Buffer[]> {
   return [question, await page.screenshot()]
 }
 
-/** Puts the screens side by side, each with the edge of a telephone. */
+/** Puts the screenshots side by side, each in the frame of a telephone. */
 async function compose(browser: Browser, screens: readonly Buffer[]): Promise<Buffer> {
   const page = await browser.newPage()
   const sources = screens.map((screen) => `data:image/png;base64,${screen.toString('base64')}`)

@@ -1,11 +1,7 @@
 /**
- * The batches of transactions that wait for one peer. Votes share a TCP connection with them, and nothing
- * overtakes bytes that the system has taken. So the connection gets only as many bytes as it delivers within
- * a short time. The others wait here, and all other messages go ahead of them.
+ * Holds back the batches of transactions for one peer, so that votes can overtake them. Both share a TCP connection, and nothing overtakes bytes that the operating system has accepted. So the connection gets only as many bytes of batches as it delivers within a short time, and the rest waits here.
  *
- * An answer to a ping confirms the bytes that were sent before it. The window of unconfirmed bytes grows
- * while answers come quickly and shrinks when they come late, like that of LEDBAT (RFC 6817), but in steps of
- * whole round trips.
+ * The answer to a ping acknowledges all bytes that were sent before it. The window of unacknowledged bytes grows while answers come quickly and shrinks when they come late, like that of LEDBAT (RFC 6817), but in steps of whole round trips.
  */
 import type { SetTimer } from '../deadline.ts'
 import * as limits from '../limits.ts'
@@ -17,10 +13,7 @@ export interface Parcel {
 }
 
 export interface OutboxDependencies {
-  /**
-   * Resolves when the peer has received all that was sent before. If the connection has ended, it may reject
-   * or never end.
-   */
+  /** Resolves when the peer has received everything sent so far. If the connection has ended, it may reject or hang. */
   readonly ping: () => Promise<unknown>
   /** Milliseconds by a clock that never goes back. */
   readonly now: () => number
@@ -32,10 +25,10 @@ interface Waiting {
   readonly since: number
 }
 
-/** The most by which one answer multiplies and divides the window. */
+/** Maximum factors by which one answer grows or shrinks the window. */
 const GROWTH = 4
 const SHRINKING = 2
-/** The most by which one answer raises the shortest round trip. */
+/** Maximum by which one answer raises the estimate of the shortest round trip. */
 const LENGTHENING_MS = 50
 
 export class Outbox {
@@ -46,7 +39,7 @@ export class Outbox {
   #unconfirmedBytes = 0
   #windowBytes = limits.FIRST_WINDOW_BYTES
   #isPinging = false
-  /** The shortest round trip so far, and the average one, in which the last counts for half. */
+  /** The shortest round trip so far. `#usualMs` is the average, in which the last one counts for half. */
   #shortestMs = Number.POSITIVE_INFINITY
   #usualMs = 0
   #timer: ReturnType<SetTimer> | undefined
@@ -62,10 +55,7 @@ export class Outbox {
     this.#add(this.#own, parcel)
   }
 
-  /**
-   * Adds a batch of another node. The peer probably gets it from its author, so the batch waits while the
-   * peer's note about that may be under way.
-   */
+  /** Adds a batch of another node. The peer probably gets it from its author, so the batch waits for a moment, in case the peer says that it has it. */
   forward(parcel: Parcel): void {
     this.#add(this.#forwarded, parcel)
   }
@@ -100,12 +90,11 @@ export class Outbox {
     return parcel
   }
 
-  /** Takes the oldest forwarded batch if it has waited long enough. Otherwise looks again when it has. */
+  /** Takes the oldest forwarded batch if it has waited long enough. Otherwise sets a timer for that moment. */
   #takeForwarded(now: number): Parcel | undefined {
     const [first] = this.#forwarded
     if (first === undefined) return undefined
-    // After a stall, the usual round trip is too long until the next ping. Only batches that are sent cause
-    // one.
+    // Cap the delay. After a stall the average stays too long until the next ping, and only sent batches cause one.
     const delayMs = Math.min(
       limits.FORWARD_ROUND_TRIPS * this.#usualMs,
       limits.FORWARDED_BATCH_LIFETIME_MS / 2,

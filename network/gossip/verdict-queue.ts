@@ -1,11 +1,7 @@
 /**
- * The bounded queue before a topic's subscriber. Messages that do not fit are ignored: a flood must cost its
- * sender more than us.
+ * The bounded queue in front of a topic's subscriber. Messages that do not fit are ignored, so that a flood costs its sender more than us.
  *
- * Each peer has a line, and the lines take turns for the running places. Peer ids cost nothing, so equal
- * shares are not enough. Kept peers, such as validators, get every second place, a reserve of places, and the
- * space of other peers if needed. A message with a place then waits for its peer's turn on the thread
- * (`thread.ts`).
+ * Each peer has a line, and the lines take turns for the places of running messages. Peer ids cost nothing, so equal shares are not enough. Kept peers, such as validators, get every second place, a reserve of places, and the space of other peers if needed. A message with a place then waits for its peer's turn on the thread (`thread.ts`).
  */
 import { type CreateDeadline, createDeadline, orAborted } from '../deadline.ts'
 import { VERDICT_TIMEOUT_MS } from '../limits.ts'
@@ -27,7 +23,7 @@ interface Waiting {
   readonly resolve: (verdict: Verdict) => void
 }
 
-/** What a peer, or the whole queue, has waiting or running. */
+/** The waiting and running messages of a peer, or of the whole queue. */
 interface Load {
   messages: number
   bytes: number
@@ -38,7 +34,7 @@ interface Line extends Load {
   readonly from: PeerName
   readonly isKept: boolean
   readonly waiting: Waiting[]
-  /** Whether a message waits for the thread. Only one does, so that a slow line cannot collect the places. */
+  /** Whether a message waits for the thread. Only one may, so that a slow line cannot take all places. */
   isAtThread: boolean
 }
 
@@ -160,10 +156,7 @@ class Lines {
     return { from, isKept, waiting: [], isAtThread: false, messages: 0, bytes: 0, running: 0 }
   }
 
-  /**
-   * Drops the newest messages of other lines until `needed` fits. Lines of kept peers come last, long lines
-   * first.
-   */
+  /** Drops the newest messages of other lines until `needed` fits. Takes from the longest line first, and from kept peers last. */
   #makeSpace(own: Line, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
     const rank = (line: Line): number => line[unit] + (line.isKept ? 0 : limit)
     while (this.#all[unit] + needed > limit) {

@@ -12,13 +12,13 @@ export const WEB_PROTOCOLS: readonly Protocol[] = [
   ...(['ballot', 'transactions', 'archive', 'left-out', 'acts', 'blocks', 'light'] as const),
 ]
 
-/** Answers one request as a node does that gets it from a peer. */
+/** Answers one request with the handler that also answers peers. */
 export type Answerer = (
   protocol: Protocol,
   ...request: Parameters<RequestHandler>
 ) => ReturnType<RequestHandler>
 
-/** A transport whose handlers also answer requests that come another way, in turns on its thread. */
+/** Makes a transport's handlers callable for requests that arrive another way. These also take turns on the thread. */
 export function withAnswerer<T extends Transport>(
   transport: T,
 ): { readonly transport: T; readonly answer: Answerer } {
@@ -31,7 +31,7 @@ export function withAnswerer<T extends Transport>(
   const answer: Answerer = (protocol, from, request, signal) => {
     const handler = handlers.get(protocol)
     if (handler === undefined) throw new Error(`nothing answers ${protocol} yet`)
-    // One host may have hundreds of submissions under way. Its questions must not hold places behind them.
+    // Submissions use another line, so that a host's questions do not wait behind hundreds of its submissions.
     const work = protocol === 'submit' ? 'transactions' : 'requests'
     return inTurns(
       () => handler(from, request, signal),
@@ -41,10 +41,7 @@ export function withAnswerer<T extends Transport>(
   return { transport, answer }
 }
 
-/**
- * The body of the response. The limits of the protocol apply; `onFailure` gets our own faults, of which the
- * client learns nothing.
- */
+/** Yields the body of a response, within the protocol's limits. `onFailure` gets our own faults, whose details the client does not get. */
 export async function* answerBody(
   protocol: Protocol,
   chunks: (signal: AbortSignal) => AsyncIterable<Uint8Array>,

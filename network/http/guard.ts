@@ -12,20 +12,18 @@ import {
   MIN_BODY_PIECE_BYTES,
 } from '../wire-limits.ts'
 
-/** What the unanswered requests of a connection hold. */
+/** The state of a connection's unanswered requests. */
 interface Held {
   /** Number of requests that wait behind another one. */
   waiting: number
-  /** Bytes by which the latest pieces of their bodies were too small. */
+  /** By how many bytes the latest pieces of bodies fell short of `MIN_BODY_PIECE_BYTES`, in total. */
   missing: number
 }
 
 /**
- * Limits the sockets and requests of a server that has its handler already. `accepting` is the server that
- * accepts the sockets, if that is another one.
+ * Limits the sockets and requests of a server that already has its handler. `accepting` is the server that accepts the sockets, if that is a different one.
  *
- * A pipelined request begins only when those before it are answered. On Node.js 20, a response that still
- * waits gets no `close` when its connection ends, so its handler would keep its place in a line for good.
+ * A pipelined request begins only when the earlier ones are answered. On Node.js 20, a waiting response gets no `close` when its connection ends, so its handler would keep its place in a queue forever.
  */
 export function guardHttp(
   server: Server,
@@ -59,7 +57,7 @@ export function guardHttp(
   })
 }
 
-/** Ends the connection if a body goes on in tiny pieces, whether they are chunks or packets. */
+/** Ends the connection if a body keeps arriving in tiny pieces, whether they are chunks or packets. */
 function limitPieces(request: IncomingMessage, held: Held): void {
   const { socket } = request
   const push = request.push.bind(request)
@@ -70,7 +68,7 @@ function limitPieces(request: IncomingMessage, held: Held): void {
   }
 }
 
-/** Closes a socket and stops its parser, which would go on with thousands of requests that it has read. */
+/** Closes a socket and stops its parser, which might otherwise go on with thousands of buffered requests. */
 function cut(socket: Socket & { readonly parser?: { onIncoming: () => number } | null }): void {
   // For llhttp, -1 is an error.
   if (socket.parser) socket.parser.onIncoming = () => -1

@@ -3,7 +3,7 @@
  * address of the node, then the protocol's id. The body has no content type, so a browser asks other origins
  * without a preflight request.
  *
- * Imports nothing, because the first script of a page uses it before the client is there.
+ * This file imports no code, because a page's first script uses it before the client is loaded.
  */
 import type { Protocol } from '../types.ts'
 
@@ -30,10 +30,7 @@ export function isWebAddress(address: string): boolean {
   return webAddress(address) !== undefined
 }
 
-/**
- * The same address in one spelling: ending in /, without query and fragment. Undefined for other kinds of
- * addresses.
- */
+/** Normalises a web address: ending in /, without query and fragment. Undefined for other kinds of addresses. */
 export function webAddress(address: string): string | undefined {
   if (!/^https?:\/\//i.test(address)) return undefined
   try {
@@ -58,10 +55,7 @@ const PROTOCOL_VERSIONS: Readonly<Partial<Record<Protocol, number>>> = {
   archive: 2,
 }
 
-/**
- * The path of a protocol below the base address of a node. `tag` is the beginning of the network id: 16
- * hexadecimal digits.
- */
+/** Returns a protocol's path below a node's base address. `tag` is the first 16 hexadecimal digits of the network id. */
 export function questionPath(tag: string, protocol: Protocol): string {
   return `psephos/${tag}/${protocol}/${PROTOCOL_VERSIONS[protocol] ?? 1}`
 }

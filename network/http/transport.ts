@@ -1,8 +1,4 @@
-/**
- * The transport of a client that asks nodes over HTTP: for web pages, where it needs neither libp2p nor a
- * connection of its own. A peer's name is its base address. TLS protects the questions; the answers have
- * their own proofs. The client serves nothing and takes no part in gossip.
- */
+/** The transport of a client that asks nodes over HTTP. With it, a web page needs no libp2p. A peer's name is its base address. TLS protects the questions; the answers have their own proofs. The client serves nothing and takes no part in gossip. */
 
 import { abortedBy, createDeadline, type Deadline } from '../deadline.ts'
 import { webPath } from '../names.ts'
@@ -12,18 +8,15 @@ import { NetworkError, type Protocol, type Transport } from '../types.ts'
 import { framesIn } from './frames.ts'
 import { type Fetch, post, webAddress } from './question.ts'
 
-/** The HTTP status of a server that answers others first. The client asks another one. */
+/** The HTTP status of an overloaded server. The client then asks another one. */
 const TOO_BUSY = 503
-/** The status of a server of something else, of another network, or of an older release. */
+/** The HTTP status of a server that is no psephos node, belongs to another network, or runs an older release. */
 const NOT_FOUND = 404
 
 /** Creates a transport that reaches the peers at web addresses. */
 export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch): Transport {
   const known = new Set<string>()
-  /**
-   * Ends the questions that are under way. A set, because an AbortSignal with many listeners looks like a
-   * leak to Node.js.
-   */
+  /** The functions that end the running questions. Node.js would take an AbortSignal with many listeners for a leak. */
   const underWay = new Set<(error: NetworkError) => void>()
   let isStopped = false
   const unused = async (): Promise<never> => {
@@ -99,7 +92,7 @@ async function* ask(
   }
 }
 
-/** The pieces of a body. Safari's streams are not async iterable. */
+/** Yields the pieces of a body. Safari's streams are not async iterable. */
 async function* piecesOf(reader: ReadableStreamDefaultReader<Uint8Array>): AsyncGenerator<Uint8Array> {
   for (;;) {
     const { done, value } = await reader.read()

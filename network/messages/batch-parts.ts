@@ -1,6 +1,5 @@
 /**
- * Reads a batch of transactions without the SSZ library, which would encode it again to see that it is
- * canonical. Every ballot reaches a node in a batch, so this time counts. The bytes are a list of offsets,
+ * Reads a batch of transactions without the SSZ library, which would encode it again to check that it is canonical. Speed matters here, because every ballot arrives in a batch. The bytes are a list of offsets,
  * followed by the records; a record has two offsets, the transaction and its accelerator.
  */
 import * as limits from '../limits.ts'
@@ -18,10 +17,7 @@ export interface OfferedTransaction {
 const OFFSET_BYTES = 4
 const RECORD_HEAD_BYTES: number = 2 * OFFSET_BYTES
 
-/**
- * The transactions as views of the message. Undefined if it is empty or malformed; the library then says
- * which.
- */
+/** Returns the transactions as views into the message, or undefined if it is empty or malformed. */
 export function batchParts(message: Uint8Array): readonly OfferedTransaction[] | undefined {
   const { buffer, byteOffset, length } = message
   if (length < OFFSET_BYTES || length > limits.MAX_BATCH_BYTES) return undefined

@@ -11,7 +11,7 @@ export interface CertifiedHead {
 
 export interface CertifiedAnswer {
   readonly head: CertifiedHead
-  /** In the form that the ledger defines for the question. */
+  /** The proof, in the form that the ledger defines for the question. */
   readonly proof: Uint8Array
 }
 
@@ -25,7 +25,7 @@ export const ANSWER: Message<CertifiedAnswer> = message(
     proof: ssz.bytesUpTo(limits.MAX_PROOF_BYTES),
   }),
 )
-/** Size of the largest answer without a whole record. */
+/** Maximum bytes of an answer without a whole record. */
 export const MAX_SMALL_ANSWER_BYTES: number =
   ANSWER.maxBytes - limits.MAX_PROOF_BYTES + limits.MAX_SMALL_PROOF_BYTES
 export const encodeCertifiedAnswer: ssz.Encode<CertifiedAnswer> = ANSWER.encode
@@ -42,7 +42,7 @@ const UUID_TEXT: ssz.Schema<string> = ssz.converted(
     return text
   },
 )
-/** The request of several protocols: an election. */
+/** The request of several protocols: an election's uuid. */
 export const UUID: Message<string> = message('uuid', UUID_TEXT)
 export const encodeUuid: ssz.Encode<string> = UUID.encode
 export const decodeUuid: ssz.Decode<string> = UUID.decode
@@ -111,7 +111,7 @@ export const PAGE_REQUEST: Message<ActsRequest> = message(
 export const encodeActsRequest: ssz.Encode<ActsRequest> = PAGE_REQUEST.encode
 export const decodeActsRequest: ssz.Decode<ActsRequest> = PAGE_REQUEST.decode
 
-/** Stands for the uuid in a request of `acts`, to ask for the transactions whose ids begin like this one. */
+/** Returns the text that replaces the uuid in a request of `acts`, to ask for transactions whose ids begin like `id`. */
 export function idSubject(id: Uint8Array): string {
   return `id:${toHex(id.subarray(0, 4))}`
 }
@@ -123,7 +123,7 @@ export function idInSubject(subject: string): Uint8Array | undefined {
 export const encodeLeftOutRequest: ssz.Encode<LeftOutRequest> = PAGE_REQUEST.encode
 export const decodeLeftOutRequest: ssz.Decode<LeftOutRequest> = PAGE_REQUEST.decode
 
-/** Chunk of `left-out`: such a ballot, encoded as a transaction, and its position. */
+/** Chunk of `left-out`: a left-out ballot, encoded as a transaction, and its position. */
 export interface PlacedBallot {
   readonly position: number
   readonly transaction: Uint8Array

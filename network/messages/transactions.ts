@@ -41,7 +41,7 @@ export const decodeTransactionBatch: ssz.Decode<readonly OfferedTransaction[]> =
 
 /**
  * Request of `transactions` and `offered`: ids of 32 bytes each. The response of `transactions` has one
- * chunk, an encoded transaction, for each id that the peer knows. That of `offered` has batches of them, with
+ * chunk, an encoded transaction, for each id that the peer knows. The response of `offered` has batches of transactions, with
  * their accelerators.
  */
 export const IDS: Message<readonly Uint8Array[]> = message(
@@ -69,7 +69,7 @@ const OUTCOME: ssz.Schema<SubmitOutcome> = ssz.container({
 /** Response of `submit`: one chunk with an outcome for each transaction, in order. */
 export const OUTCOMES: Message<readonly SubmitOutcome[]> = message(
   'list of outcomes',
-  // Nearly all outcomes are the same object, whose texts are then converted once.
+  // Nearly all outcomes are the same object, so remember its conversion.
   ssz.listOf({ ...OUTCOME, toSsz: remembered(OUTCOME.toSsz) }, limits.MAX_BATCH_TRANSACTIONS),
 )
 export const encodeOutcomes: ssz.Encode<readonly SubmitOutcome[]> = OUTCOMES.encode

@@ -18,9 +18,7 @@ export function peerOf(address: Multiaddr): PeerName | undefined {
   return address.getComponents().findLast(({ name }) => name === 'p2p')?.value
 }
 
-/**
- * The peer id at the end of an address. Throws a NetworkError if the address is invalid or has no peer id.
- */
+/** Returns the peer id at the end of an address. Throws a NetworkError if the address is invalid or has none. */
 export function peerAt(address: string): PeerName {
   const peer = peerOf(parseAddress(address))
   if (peer === undefined || toPeerId(peer) === undefined)
@@ -28,13 +26,10 @@ export function peerAt(address: string): PeerName {
   return peer
 }
 
-/**
- * The names of the parts of an address that hosts dial: TCP or WebSockets on a host, or a name that lists
- * those.
- */
+/** Matches the protocols of a dialable address: TCP or WebSockets on a host, or a `dnsaddr` name. */
 const DIALLED = /^(?:(?:ip6zone\/)?(?:ip[46]|dns[46]?)\/tcp(?:\/(?:tls|sni|wss?|http-path))*|dnsaddr)\/p2p$/
 
-/** The peer id of an address that hosts can dial, if it is written in the usual way. Otherwise undefined. */
+/** Returns the peer id of a dialable address in its usual spelling, or undefined for any other address. */
 export function usablePeerAt(address: string): PeerName | undefined {
   try {
     const parts = multiaddr(address).getComponents()
@@ -46,16 +41,14 @@ export function usablePeerAt(address: string): PeerName | undefined {
   }
 }
 
-/**
- * The addresses of one validator that hosts can dial. Only the first peer id counts, so that it is one peer.
- */
+/** Returns a validator's dialable addresses. Keeps only those with the first peer id, so that it is one peer. */
 export function usableAddresses(addresses: readonly string[]): readonly string[] {
   const peers = addresses.map(usablePeerAt)
   const first = peers.find((peer) => peer !== undefined)
   return addresses.filter((_, i) => first !== undefined && peers[i] === first)
 }
 
-/** The address, with this peer id at its end if it has none. */
+/** Appends a peer id to an address that has none. */
 export function withPeer(address: Multiaddr, peer: PeerName): string {
   return peerOf(address) === undefined ? `${address}/p2p/${peer}` : `${address}`
 }
@@ -65,10 +58,7 @@ export interface Socket {
   readonly port: number
 }
 
-/**
- * The host and port of a listen address: TCP or WebSockets on an IP address. Undefined if a host could not
- * listen there.
- */
+/** Returns the host and port of a listen address, or undefined unless it is TCP or WebSockets on an IP address. */
 export function listenSocket(address: string): Socket | undefined {
   try {
     const components = multiaddr(address).getComponents()
@@ -92,9 +82,7 @@ export function isWebSocket(address: string): boolean {
   }
 }
 
-/**
- * Removes WebSocket addresses, which suit Node.js less or not at all. If there are no others, returns all.
- */
+/** Removes WebSocket addresses, because Node.js works better with TCP. If there are no others, returns all. */
 export function withoutWebSockets(addresses: readonly string[]): readonly string[] {
   const others = addresses.filter((address) => !isWebSocket(address))
   return others.length > 0 ? others : addresses

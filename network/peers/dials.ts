@@ -1,9 +1,4 @@
-/**
- * Dials one address, whatever other dials do. libp2p's own queue joins all dials with the same peer id and
- * tries their addresses in turn, so a silent address that a cheat lists under an honest peer's id would use
- * up that peer's time. The key exchange checks the peer id, so no connection arises if another peer answers
- * there.
- */
+/** Dials addresses independently of each other. libp2p's own queue joins all dials with the same peer id and tries their addresses in turn. So a cheat could list a silent address under an honest peer's id, and use up that peer's time. The key exchange checks the peer id, so a dial fails if another peer answers. */
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { createDeadline, orAborted } from '../deadline.ts'
@@ -19,9 +14,7 @@ interface Attempt {
   callers: number
 }
 
-/**
- * Callers that dial the same address at once share one attempt, which ends when the last of them gives up.
- */
+/** Creates the function that dials. Concurrent dials of one address share an attempt, until the last caller gives up. */
 export function createDial({ libp2p, direct }: Node): Dial {
   const attempts = new Map<string, Attempt>()
   const begin = (target: Multiaddr): Attempt => {

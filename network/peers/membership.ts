@@ -26,7 +26,7 @@ export interface MembershipOptions {
   readonly node: Node
   readonly scores: Scores
   readonly book: AddressBook
-  /** Whether the connection to a peer is kept even if there are too many connections. */
+  /** Whether a peer stays connected even if there are too many connections. */
   readonly isImportant: (peer: PeerName) => boolean
   readonly stopping: AbortSignal
   readonly gossipCheckMs: number
@@ -48,7 +48,7 @@ export class Membership {
     this.#dial = createDial(options.node)
     const { libp2p } = options.node
     libp2p.addEventListener('connection:open', ({ detail }) => {
-      // libp2p reports no end of a connection that has ended with its handshake.
+      // libp2p does not report the end of a connection that closed right after its handshake.
       if (detail.status === 'open') this.#usedAt.set(detail.remotePeer.toString(), monotonic())
       // libp2p lists the connection only after it has sent this event to all listeners.
       queueMicrotask(() => this.#makeRoom())
@@ -84,7 +84,7 @@ export class Membership {
     for (const connection of this.#connectionsTo(peer)) hangUp(connection, 'the peer is let go')
   }
 
-  /** Updates in libp2p whether a peer is important, which may have changed. */
+  /** Tells libp2p whether a peer is important now. */
   weigh(peer: PeerName): void {
     const { node, isImportant } = this.#options
     const id = toPeerId(peer)
@@ -93,7 +93,7 @@ export class Membership {
     node.libp2p.peerStore.merge(id, { tags }).catch(() => undefined)
   }
 
-  /** The open connection to a peer, or a new one to a known address, like {@link open}. */
+  /** Returns the open connection to a peer, or dials its known addresses like {@link open}. */
   async connect(peer: PeerName, signal: AbortSignal, waits: boolean = true): Promise<Connection> {
     if (toPeerId(peer) === undefined) throw new NetworkError('malformed', `${peer}: not a peer id`)
     this.#assertNotDenied(peer, peer)
@@ -109,10 +109,7 @@ export class Membership {
     return this.open(addresses.map(parseAddress), peer, signal, waits)
   }
 
-  /**
-   * Connects to the first of these addresses that answers. `waits`: until the peer has identified, too.
-   * Rejects with a NetworkError whose message begins with `what`.
-   */
+  /** Connects to the first of these addresses that answers. If `waits` is true, also waits until the peer has identified. Rejects with a NetworkError whose message begins with `what`. */
   async open(
     targets: Multiaddr[],
     what: string,
@@ -190,9 +187,7 @@ export class Membership {
     return id === undefined ? [] : this.#options.node.libp2p.getConnections(id)
   }
 
-  /**
-   * Waits until a peer has identified as a member of this network. Rejects with a NetworkError if it is none.
-   */
+  /** Waits until a peer has identified as a member of this network. Rejects with a NetworkError otherwise. */
   async identified(connection: Connection, what: string, signal: AbortSignal): Promise<void> {
     try {
       await orAborted(this.#identify(connection), signal)
@@ -247,10 +242,7 @@ export class Membership {
   }
 }
 
-/**
- * A peer chooses the addresses that it reports, and operators read them. So only usable ones with its own id
- * count.
- */
+/** Describes a peer. Keeps only usable addresses with its own id, because the peer chooses them and operators read them. */
 function peerFrom({ listenAddrs, connection }: IdentifyResult): Peer {
   const id = connection.remotePeer.toString()
   const reported = listenAddrs

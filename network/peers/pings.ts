@@ -1,10 +1,7 @@
 /**
- * Finds connections whose peer is silent. libp2p's own monitor closes good ones, too: all of them when the
- * wall clock is set back by an hour, and that of a peer that pauses for ten seconds, because it sends a
- * second ping but allows only one.
+ * Finds connections whose peer is silent. libp2p's own monitor also closes good connections: all of them if the wall clock is set back by an hour, and any whose peer pauses for ten seconds, because it sends a second ping but allows only one.
  *
- * Silence is measured in checks, not in time, so that a node that was suspended itself does not blame its
- * peers.
+ * Silence is counted in checks, not in time, so that a node that was suspended does not blame its peers.
  */
 import type { Connection, Libp2p } from '@libp2p/interface'
 import { randomBytes } from '@noble/hashes/utils.js'
@@ -14,7 +11,7 @@ import { isOpen } from './room.ts'
 
 export interface Pinging<C extends object> {
   readonly connections: () => readonly C[]
-  /** Whether the peer responded in any way. Never rejects, and ends after PING_TIMEOUT_MS at the latest. */
+  /** Resolves to whether the peer responded in any way, after PING_TIMEOUT_MS at the latest. Never rejects. */
   readonly ping: (connection: C) => Promise<boolean>
   /** Called once for a connection whose peer has been silent for PING_INTERVAL_MS plus PING_TIMEOUT_MS. */
   readonly onSilent: (connection: C) => void

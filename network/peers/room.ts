@@ -3,8 +3,7 @@
  * ones.
  *
  * Connections to peers with kept addresses, such as validators, stay. Among the rest, a host with more than
- * its share loses a connection first. Otherwise the peer goes that was useful the longest time ago: a peer is
- * useful when it asks, answers or sends new gossip.
+ * its share loses a connection first. Otherwise the least recently useful peer is closed. A peer is useful when it asks, answers or sends new gossip.
  */
 import type { Connection, MultiaddrConnection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -16,10 +15,7 @@ export interface Guest {
   readonly usedAt: number
 }
 
-/**
- * The connection to close first; undefined if all are kept. `share` is the number above which a host loses
- * its connections first.
- */
+/** Picks the connection to close, or undefined if all are kept. A host with more than `share` loses one first. */
 export function firstToLeave<T extends Guest>(guests: readonly T[], share: number): T | undefined {
   const others = guests.filter(({ isKept }) => !isKept)
   const ofHosts = new Map<string, T[]>()
@@ -29,15 +25,12 @@ export function firstToLeave<T extends Guest>(guests: readonly T[], share: numbe
   return candidates.toSorted((a, b) => a.usedAt - b.usedAt)[0]
 }
 
-/**
- * The host of an address. An IPv6 network of 64 bits counts as one host, because its owner can use any
- * address in it.
- */
+/** Returns the host of an address. An IPv6 /64 network counts as one host, because its owner can use any address in it. */
 export function hostOf(address: Multiaddr): string {
   return hostOfIp(address.getComponents()[0]?.value ?? '')
 }
 
-/** The same for an IP address. Other texts, such as names, stay as they are. */
+/** Returns the host of an IP address, like {@link hostOf}. Other texts, such as names, stay as they are. */
 export function hostOfIp(value: string): string {
   if (!value.includes(':') || /^::ffff:/i.test(value)) return value
   const [head = '', tail] = value.split('::').map((part) => part.split(':').filter((group) => group !== ''))
@@ -46,12 +39,9 @@ export function hostOfIp(value: string): string {
   return groups.slice(0, 4).join(':')
 }
 
-/**
- * Counts the connections of each host that have not proved their peer id yet, because all hosts share the
- * places for them.
- */
+/** Limits each host's connections that have not proved their peer id yet, because all hosts share these places. */
 export interface Door {
-  /** Admits a new connection; false if its host has too many. */
+  /** Admits a new connection. Returns false if its host has too many. */
   enter(connection: MultiaddrConnection): boolean
   /**
    * Records that the connection has proved its peer id. Connections that close before that are removed

@@ -15,7 +15,7 @@ export interface ScoreOptions {
 export interface Scores {
   /** Adds points. Returns true if the peer is refused from now on. */
   penalise(peer: PeerName, points: number): boolean
-  /** The present points of a peer; for a refused peer, the threshold. */
+  /** Returns a peer's current points; for a refused peer, the threshold. */
   points(peer: PeerName): number
   isDenied(peer: PeerName): boolean
 }
@@ -48,8 +48,7 @@ export function createScores(now: () => number, options: ScoreOptions = {}): Sco
   }
   const deny = (peer: PeerName): void => {
     entries.delete(peer)
-    // Deleted first, because a map keeps the order of insertion. So the first entry is always the refusal
-    // that ends first.
+    // Delete first, so that the map's first entry is always the refusal that ends first.
     deniedUntil.delete(peer)
     deniedUntil.set(peer, now() + denyMs)
     if (deniedUntil.size > maxPeers) deniedUntil.delete(deniedUntil.keys().next().value!)

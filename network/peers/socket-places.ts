@@ -7,10 +7,7 @@ interface Socket {
   once(event: 'close', listener: () => void): unknown
 }
 
-/**
- * One host may have all places while no other needs them, as a proxy does. On a full server, a new socket
- * replaces the oldest one of the host that has the most. If its own host has about as many, it is closed.
- */
+/** Limits a server to `max` sockets. One host, such as a proxy, may have all of them while no other needs any. On a full server, a new socket replaces the oldest one of the host that has the most. If the new socket's own host has about as many, it is closed instead. */
 export function shareSockets(
   server: { on(event: 'connection', listener: (socket: Socket) => void): unknown },
   max: number,

@@ -10,11 +10,11 @@ import { displace, type Holder } from './places.ts'
 
 export interface Admission {
   enter(peer: PeerName, holder?: Holder): boolean
-  /** Takes the arguments of `enter`. Does nothing if the request has lost its place. */
+  /** Frees the place that `enter` gave for these arguments. Does nothing if the request has lost its place. */
   leave(peer: PeerName, holder?: Holder): void
 }
 
-/** Requests whose host is not known count as those of one host. */
+/** Requests from unknown hosts all count as one host's. */
 const UNKNOWN: Holder = { host: '', end: () => undefined }
 
 export function createAdmission(limits: ProtocolLimits, isKept: IsKept = () => false): Admission {

@@ -23,10 +23,7 @@ function refusal(text: string): Uint8Array {
   return concat(REFUSED, utf8(cutText(text)))
 }
 
-/**
- * The frames of an answer. A NetworkError becomes a refusal with its message. Any other error is our own
- * fault, and the peer learns nothing of it.
- */
+/** Yields the frames of an answer. A NetworkError becomes a refusal with its message. Any other error is our own fault, and the peer gets no details. */
 export async function* answerFrames(
   chunks: AsyncIterable<Uint8Array>,
   limits: ProtocolLimits,
@@ -94,15 +91,13 @@ export function isTheirFault(error: unknown, request: Uint8Array, limits: Protoc
   return error.code === 'malformed' || (error.code === 'too-large' && request.length <= limits.requestBytes)
 }
 
-/** A text from a peer, made safe to display: one line without control characters. */
+/** Makes a peer's text safe to display: one line without control characters. */
 function printable(bytes: Uint8Array): string {
   const text = fromUtf8(bytes.subarray(0, MAX_DETAIL_BYTES)) ?? ''
   return text.replaceAll(/\p{C}/gu, ' ').trim() || 'the peer refused without a reason'
 }
 
-/**
- * Makes each chunk in a turn and passes it on in another, because the disk or the reader may come between.
- */
+/** Takes a turn on the thread before each chunk is made and again before it is sent, because making it may wait for the disk, and sending it for the reader. */
 export async function* inTurns(
   answer: () => AsyncIterable<Uint8Array>,
   turn: () => Promise<void>,

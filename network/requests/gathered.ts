@@ -1,16 +1,10 @@
-/**
- * Combines small pieces of an answer that are available at the same time. Sending a piece alone costs both
- * sides as much as some kilobytes do.
- */
+/** Combines small pieces of an answer that are available at the same time. Each send has a fixed cost, about that of some kilobytes. */
 import { Uint8ArrayList } from 'uint8arraylist'
 import { GATHERED_BYTES } from '../limits.ts'
 
 const LATER = Symbol('later')
 
-/**
- * Yields the same bytes in pieces of up to GATHERED_BYTES, plus at most one piece. It waits for more only one
- * turn of the event loop.
- */
+/** Yields the same bytes, gathered until they reach GATHERED_BYTES. Waits at most one turn of the event loop for more. */
 export async function* gathered(
   source: AsyncIterable<Uint8Array | Uint8ArrayList>,
 ): AsyncGenerator<Uint8ArrayList> {
@@ -33,7 +27,7 @@ export async function* gathered(
       if (pieces.byteLength > 0) yield pieces
     }
   } finally {
-    // Nobody needs the last result any more, and a source that hangs would never end.
+    // Await neither, because the result is no longer needed and the source may hang.
     next.catch(() => undefined)
     if (!isDone) iterator.return?.()?.catch(() => undefined)
   }

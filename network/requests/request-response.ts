@@ -19,7 +19,7 @@ import { bytesOf, send, sendAll } from './stream-bytes.ts'
 /** The maximum length of a prefix. 4 bytes are enough for lengths up to 256 MiB. */
 const MAX_PREFIX_BYTES = 4
 
-/** The frames of a stream, copied out of the connection's buffers. */
+/** Yields the frames of a stream, copied out of the connection's buffers. */
 function framesOf(stream: Stream, maxDataLength: number, signal: AbortSignal): AsyncGenerator<Uint8Array> {
   return pipe(
     bytesOf(stream, signal),
@@ -116,7 +116,7 @@ async function firstFrame(frames: AsyncIterable<Uint8Array>): Promise<Uint8Array
   throw new NetworkError('malformed', 'a stream without a request')
 }
 
-/** The NetworkError for bytes that break the rules of framing; undefined for other errors. */
+/** Converts a framing error to a NetworkError. Returns undefined for other errors. */
 function framingError(error: unknown, what: string): NetworkError | undefined {
   switch (error instanceof Error ? error.name : '') {
     case 'InvalidDataLengthError':

@@ -12,10 +12,7 @@ import { READ_AHEAD_BYTES } from '../limits.ts'
 
 type Bytes = Uint8Array | Uint8ArrayList
 
-/**
- * Yields bytes, from the call on, until the other side ends the stream. Throws if the connection closes
- * before, even in an orderly way.
- */
+/** Yields the bytes that arrive from now on, until the other side ends the stream. Throws if the connection closes first, even in an orderly way. */
 export function bytesOf(stream: Stream, signal: AbortSignal): AsyncGenerator<Bytes> {
   // A list merges small pieces (pieces.ts).
   const queue = new Uint8ArrayList()
@@ -58,7 +55,7 @@ interface Arrivals {
   /** Whether the other side has closed its end of the stream. */
   isMeant: boolean
   failure?: Error | undefined
-  /** Set while `resume` hands over what a paused stream has held back. */
+  /** Whether `resume` is delivering the bytes that a paused stream has held back. */
   isResuming: boolean
   wake: () => void
 }
@@ -67,11 +64,7 @@ function pauseIfFull(stream: Stream, queue: Uint8ArrayList): void {
   if (queue.byteLength >= READ_AHEAD_BYTES && stream.readStatus === 'readable') stream.pause()
 }
 
-/**
- * Resumes a paused stream. The pause that its bytes may call for comes afterwards: `resume` ends by telling
- * the sender to go on, so a pause within it would not stop the sender, and the stream would be cut for its
- * full buffer.
- */
+/** Resumes a paused stream, and only afterwards pauses it again if needed. `stream.resume` ends by telling the sender to go on, so a pause during it would not stop the sender, and the stream's buffer would overflow. */
 function resume(stream: Stream, queue: Uint8ArrayList, state: Arrivals): void {
   state.isResuming = true
   stream.resume()

@@ -38,10 +38,7 @@ const BUILTINS: Plugin = {
   },
 }
 
-/**
- * In pages, the kernel is loaded on demand (`core/crypto/kernel/start-in-pages.ts`). This plugin gives it
- * from the start to pages that import the entries for verification, whose functions cannot wait for it.
- */
+/** Adds the kernel to the browser entries for verification, whose functions are synchronous and cannot wait for it. Other pages load it on demand (`core/crypto/kernel/start-in-pages.ts`). */
 const WITH_KERNEL: Plugin = {
   name: 'with-kernel',
   setup: ({ onResolve, onLoad }) => {

@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { ROOT } from './settings.ts'
 
-/** Licences of packages that may be distributed with psephos, and under its licence. */
+/** The licences that allow a package to be distributed as part of psephos. */
 const ALLOWED = ['MIT', 'MIT-0', 'ISC', 'BSD-2-Clause', 'BSD-3-Clause', 'Apache-2.0']
 
 const HEAD = `psephos is under the Apache License 2.0 (file LICENSE). The programs in this directory also contain code of others.
@@ -46,7 +46,7 @@ const TEXTS = {
   ISC: `The ISC License\n\nCopyright (c) HOLDER\n\n${ISC}`,
 }
 
-/** The licences and copyright holders of packages that leave out the licence of their repository. */
+/** The licences and copyright holders of packages whose published files lack their repository's licence. */
 const LEFT_OUT: Readonly<Record<string, readonly (readonly [keyof typeof TEXTS, string])[]>> = {
   // https://github.com/lddubeau/saxes/blob/master/LICENSE
   saxes: [
@@ -63,10 +63,7 @@ interface Manifest {
   readonly author?: string | { readonly name: string }
 }
 
-/**
- * Writes the licences of all packages to which these files belong. Fails if a package has no licence, or one
- * that does not allow this.
- */
+/** Writes the licences of all packages to which these files belong. Fails if one is missing or not allowed. */
 export async function writeLicences(files: readonly string[]): Promise<void> {
   await writeFile(join(ROOT, 'dist/licences.txt'), licencesOf(files))
 }
@@ -80,7 +77,7 @@ export function licencesOf(files: readonly string[]): string {
       (file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(file.replaceAll('\\', '/')) ?? [],
     ),
   )
-  /** Names of packages by the text of their licence, because many have the same one. */
+  /** The names of packages, grouped by the text of their licence. */
   const byText = new Map<string, Set<string>>()
   for (const directory of [...packages].sort()) {
     const manifest = JSON.parse(readFileSync(join(ROOT, directory, 'package.json'), 'utf8')) as Manifest

@@ -19,7 +19,7 @@ const ENTRIES = [
   'client/pages',
 ]
 const TARGET = join(ROOT, 'dist/library/types')
-/** Not `node_modules`, because npm leaves such directories out of packages. */
+/** The folder for the packages' types. It is not `node_modules`, because npm leaves that out of packages. */
 const PACKAGES = join(TARGET, 'packages')
 
 /** Compiles the types; returns the paths of all files with types that are copied. */
@@ -27,7 +27,7 @@ export async function buildTypes(): Promise<readonly string[]> {
   const compiled = await mkdtemp(join(tmpdir(), 'psephos-types-'))
   try {
     await compile(compiled)
-    /** Source files by their target. */
+    /** The source file of each target file. */
     const files = new Map(
       ENTRIES.map((entry) => [join(TARGET, `${entry}.d.ts`), join(compiled, `${entry}.d.ts`)]),
     )

@@ -12,7 +12,7 @@ import { ROOT } from './settings.ts'
 
 const execute = promisify(execFile)
 const SOURCES = join(ROOT, 'core/crypto/kernel/wide')
-/** The file that asks the processor for its instructions, and so must not use them. */
+/** The file that checks for the processor's instructions, and so must not use them itself. */
 const BINDING = 'binding.c'
 const INSTRUCTIONS = ['-mavx512f', '-mavx512dq', '-mavx512ifma']
 const OPTIONS = [
@@ -28,10 +28,7 @@ const OPTIONS = [
   `-I${join(ROOT, 'node_modules/node-api-headers/include')}`,
 ]
 
-/**
- * Writes the addon to `file`. A portable one is for tests: it is slow, and runs on every processor. `more`
- * are further options of the compiler.
- */
+/** Compiles the addon to `file`. The portable variant is for tests: it is slow, but runs on every processor. `more` are further options of the compiler. */
 export async function compileWideKernel(
   file: string,
   isPortable = false,
@@ -50,10 +47,7 @@ export async function compileWideKernel(
   }
 }
 
-/**
- * Adds the wide kernel to the program in `directory` on Linux for x64. If that fails, says what the program
- * lacks.
- */
+/** Builds the wide kernel into `directory` on Linux for x64. If that fails, prints a warning and goes on. */
 export async function buildWideKernel(directory: string): Promise<void> {
   if (process.platform !== 'linux' || process.arch !== 'x64') return
   await compileWideKernel(join(directory, WIDE_KERNEL_FILE)).catch(({ message }: Error) => {

@@ -18,7 +18,7 @@ export interface Runtime {
   readonly licence: Uint8Array
 }
 
-/** How much to compress: from 0, for tests, to 9. */
+/** The compression level: 0 for tests, otherwise 6. */
 type Level = 0 | 6
 
 /** The folder in the archive. Its name differs from that of the folder with the clerk's work. */
@@ -28,9 +28,9 @@ const READ_ME = 'Read me first.txt'
 /** What the desk needs of `dist/`. Compiled code only suits the Node.js that built it. */
 const NEEDED = /^(?:program|desk|pages)\/(?!.*\.compiled$)|^licences\.txt$/
 const EXECUTABLE = /(?:\/node|\.sh|\.desktop|\/MacOS\/[^/]+)$/
-/** The kind of a regular file in Unix' file modes, in the upper half of zip's attributes. */
+/** The Unix file type of a regular file. Zip stores the mode in the upper half of its attributes. */
 const REGULAR_FILE = 0o100000
-/** Marks attributes as Unix' own. */
+/** Zip's code for attributes that are Unix file modes. */
 const UNIX = 3
 /** Zip stores local times without a zone, so this gives the same bytes everywhere. */
 const TIME = new Date(2026, 0, 1)
@@ -74,9 +74,7 @@ function filesIn(directory: string): readonly (readonly [string, Uint8Array])[] 
   })
 }
 
-/**
- * Adds the other languages to the English text. Editors recognise the encoding by the mark at the beginning.
- */
+/** Appends the other languages to the English text. A byte order mark tells editors the encoding. */
 function inAllLanguages(english: Uint8Array): Uint8Array {
   return Buffer.concat([
     Buffer.from('\ufeff'),

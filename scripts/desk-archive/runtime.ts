@@ -1,7 +1,4 @@
-/**
- * Takes Node.js for a system from its makers' file. The file stays in a folder, so the next run needs no
- * network. A file that a person has put there works as well, because its hash is compared in each run.
- */
+/** Downloads Node.js for a system, and keeps the file, so that the next run needs no network. A person can also put the file there, because its hash is checked in each run. */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -11,17 +8,17 @@ import { unzipSync } from 'fflate'
 import type { Runtime } from './archive.ts'
 import type { System } from './systems.ts'
 
-/** Where files come from, and where they stay. */
+/** Where to download from, and where to keep the files. */
 export interface Source {
   /** The address of the release's folder, without a slash at its end. */
   readonly release: string
   /** The folder for the downloaded files. */
   readonly downloads: string
-  /** Gets a line for the person who waits, at the start and after each 10 MB. */
+  /** Gets a line of progress at the start and after each 10 MB. */
   readonly report: (line: string) => void
   /** How long the server may send nothing. */
   readonly silenceMs?: number
-  /** The largest file that is downloaded. Those of Node.js 24 have up to 60 MB. */
+  /** Maximum bytes of a download. The files of Node.js 24 have up to 60 MB. */
   readonly bytesMax?: number
 }
 
@@ -50,7 +47,7 @@ export async function fetchRuntime(
   }
 }
 
-/** Puts a file into the folder once all of it has arrived. */
+/** Downloads a file. It gets its final name only when it is complete. */
 async function download(file: string, source: Source): Promise<void> {
   const address = `${source.release}/${file}`
   mkdirSync(source.downloads, { recursive: true })
@@ -100,10 +97,7 @@ async function contentAt(
   }
 }
 
-/**
- * `fetch` has the reason of a failed connection in the cause of its error. The cause has only a code if
- * several addresses failed.
- */
+/** Describes why `fetch` failed. The reason is in the error's cause, which has only a code if several addresses failed. */
 function reasonOf(error: unknown): string {
   const { message, cause } = error as Error & { cause?: NodeJS.ErrnoException }
   return cause?.message || cause?.code || message
@@ -116,10 +110,7 @@ function unpackZip(directory: string, file: string, path: string): Uint8Array {
   return content
 }
 
-/**
- * Runs `tar` in the directory, because some versions take the colon of a Windows path for the end of a
- * computer's name.
- */
+/** Extracts a file with `tar`. Runs in the directory, because some versions read `C:` as the name of a remote host. */
 function unpackTar(directory: string, file: string, path: string): Uint8Array {
   return execFileSync('tar', ['-xzOf', file, path], { cwd: directory, maxBuffer: Number.POSITIVE_INFINITY })
 }

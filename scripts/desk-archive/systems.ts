@@ -1,20 +1,16 @@
-/**
- * The systems for which there is an archive of the clerk's desk, and the release of Node.js for all of them.
- * Its makers list the hashes of its files in `SHASUMS256.txt` beside them, and sign the list:
- * https://github.com/nodejs/node#verifying-binaries
- */
+/** The systems for which there is an archive of the clerk's desk, and their release of Node.js. The Node.js project publishes the files' hashes in the signed list `SHASUMS256.txt`: https://github.com/nodejs/node#verifying-binaries */
 
 export interface System {
   /** The folder with the starter and the text to read first. */
   readonly template: 'linux' | 'windows' | 'mac'
   /** The folder of the program in the archive. */
   readonly program: string
-  /** The path of Node.js in its makers' file, below that file's only folder, and its name in our archive. */
+  /** The path of the executable in the official download, below its only folder, and its name in our archive. */
   readonly node: { readonly path: string; readonly name: string }
-  /** The makers' file in the folder of the release, and its SHA-256. */
+  /** The name of the official download, and its SHA-256. */
   readonly file: string
   readonly sha256: string
-  /** As macOS calls it. */
+  /** The architecture, by its name in macOS. */
   readonly architecture?: string
 }
 
@@ -26,7 +22,7 @@ export const RELEASE: string = `https://nodejs.org/dist/${VERSION}`
 const UNIX = { path: 'bin/node', name: 'node' }
 const IN_APP = 'Open the desk.app/Contents/Resources/program'
 
-/** By the name that the archive gets. */
+/** The systems, by the name of their archive. */
 export const SYSTEMS: Readonly<Record<string, System>> = {
   linux: {
     template: 'linux',

@@ -133,4 +133,4 @@ async function binariesOf(kinds: readonly KernelKind[], entry?: string): Promise
 
 if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href)
   for (const [name, text] of Object.entries(await kernelBinaries()))
-    await writeFile(join(ROOT, 'crypto/kernel', name), text)
+    await writeFile(join(ROOT, 'core/crypto/kernel', name), text)

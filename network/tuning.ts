@@ -10,8 +10,9 @@ export interface Tuning {
   readonly protocols?: Readonly<Partial<Record<Protocol, Partial<ProtocolLimits>>>>
   readonly scores?: ScoreOptions
   readonly gossipCheckMs?: number
-  /** How many connections may be open, and how many of them one host may have before it loses some first. */
+  /** Replaces `MAX_CONNECTIONS`. */
   readonly maxConnections?: number
+  /** Replaces `CONNECTIONS_SHARE_OF_HOST`. */
   readonly shareOfHost?: number
   /**
    * A clock in milliseconds that never goes back, for scores and seen messages. The system's clock by

@@ -1,6 +1,6 @@
 /**
  * Counts the fields of a gossip frame before it is decoded, without allocating. The decoder's own limits
- * multiply, so within them one frame can take seconds and hundreds of megabytes.
+ * apply to each level separately, so within them one frame can take seconds and hundreds of megabytes.
  *
  * The decoder ignores the wire type of a field that it knows, lets a field run past its parent, and reads the
  * padding of a number as further fields. All three are refused here, so that the decoder sees the same fields
@@ -36,7 +36,7 @@ interface Scan {
   controls: number
 }
 
-/** The number of fields at all depths, or undefined if the frame is malformed or over a limit. */
+/** Counts the fields at all depths. Returns undefined if the frame is malformed or over a limit. */
 export function fieldsOf(bytes: Uint8Array): number | undefined {
   const scan = { bytes, at: 0, fields: 0, controls: 0 }
   return fits(scan, FRAME, bytes.length) ? scan.fields : undefined
@@ -60,7 +60,7 @@ function fits(scan: Scan, shape: Shape, end: number): boolean {
   return true
 }
 
-/** Returns -1 if the number is cut off, padded, or has more than 32 bits. */
+/** Reads a varint. Returns -1 if it is cut off, padded, or has more than 32 bits. */
 function varint(scan: Scan, end: number): number {
   let value = 0
   for (let i = 0, weight = 1; i < MAX_VARINT_BYTES && scan.at < end; i++, weight *= 128) {

@@ -17,11 +17,13 @@ import { fromHex, sha256HexOf, toHex, utf8 } from '../../core/base/index.ts'
 import { createDeadline } from '../deadline.ts'
 import * as limits from '../limits.ts'
 import { topicName } from '../names.ts'
-import { meterFrames, type Reading } from '../patches/gossip-frames.ts'
-import { type Opening, separateOpenings } from '../patches/gossip-openings.ts'
-import { capMessageTables, forgetLeavers, type Tables } from '../patches/gossip-tables.ts'
-import { hearKeptCopies, type Receiving } from '../patches/kept-copies.ts'
-import { type Sending, sendVotesFirst } from '../patches/votes-first.ts'
+import { forgetOnClockStep } from '../patches/gossip-clock.ts'
+import { meterFrames } from '../patches/gossip-frames.ts'
+import { detachMessages, reporterOf } from '../patches/gossip-messages.ts'
+import { separateOpenings } from '../patches/gossip-openings.ts'
+import { limitTables } from '../patches/gossip-tables.ts'
+import { hearKeptCopies } from '../patches/kept-copies.ts'
+import { sendVotesFirst } from '../patches/votes-first.ts'
 import { TOPIC_LIMITS } from '../protocols.ts'
 import { shareThread } from '../thread.ts'
 import {
@@ -35,7 +37,7 @@ import {
 } from '../types.ts'
 import { createVerdictQueue } from './verdict-queue.ts'
 
-/** The id of a message: a hash of topic and content, so that no two messages share an id. */
+/** Returns the id of a message: a hash of topic and content, so that no two messages share an id. */
 export function messageId(topic: string, payload: Uint8Array): Uint8Array {
   // The zero byte marks the end of the topic's name, which contains none.
   return fromHex(sha256HexOf([utf8(`${topic}\0`), payload]))!
@@ -51,7 +53,7 @@ function idText(id: Uint8Array): string {
   return id.length === ID_BYTES ? toHex(id) : ''
 }
 
-/** The ids of large messages, which are needed again for each peer that they may be forwarded to. */
+/** Caches the ids of large messages, because forwarding needs the id again for each peer. */
 const knownIds = new WeakMap<Uint8Array, { readonly topic: string; readonly id: Uint8Array }>()
 
 function rememberedId(topic: string, payload: Uint8Array): Uint8Array {
@@ -62,28 +64,6 @@ function rememberedId(topic: string, payload: Uint8Array): Uint8Array {
   return id
 }
 
-/**
- * A received message is a view into a buffer of the connection. It is copied unless it nearly fills that
- * buffer, because it would keep all of it in memory.
- */
-function ownBytes(message: Uint8Array): Uint8Array {
-  const { buffer, byteOffset, length } = message
-  return buffer.byteLength > 1.25 * length
-    ? new Uint8Array(message)
-    : new Uint8Array(buffer, byteOffset, length)
-}
-
-/**
- * Gives each received message its own bytes. Gossipsub keeps it for seconds, and would keep its whole frame.
- */
-function detachMessages(pubsub: Receiving): void {
-  const validate = pubsub.validateReceivedMessage.bind(pubsub)
-  pubsub.validateReceivedMessage = (peer, message) => {
-    if (message.data !== undefined) message.data = ownBytes(message.data)
-    return validate(peer, message)
-  }
-}
-
 const TOPICS: readonly Topic[] = ['transactions', 'consensus', 'blocks']
 const RESULTS: Readonly<Record<Verdict, TopicValidatorResult>> = {
   accept: TopicValidatorResult.Accept,
@@ -92,7 +72,7 @@ const RESULTS: Readonly<Record<Verdict, TopicValidatorResult>> = {
 }
 
 /**
- * The scores inside gossipsub. Three things lower the score of a peer:
+ * Returns the parameters of gossipsub's own scores. Three things lower the score of a peer:
  * - invalid messages (P4): the penalty is squared, so three of them within a few seconds silence a peer;
  * - the points in our own score book (P5);
  * - asking too early for a place in a mesh, or not sending promised messages (P7). A validator that restarts
@@ -180,50 +160,8 @@ function gossipOptions(
   }
 }
 
-/** Members of gossipsub's class that are missing from its published interface. */
-export interface Validating extends Sending, Receiving, Opening, Reading, Tables {
-  reportMessageValidationResult(id: string, from: PeerName, result: TopicValidatorResult): void
-  readonly backoff: Memory
-  readonly components: Sending['components'] & Tables['components']
-  readonly seenCache: Receiving['seenCache'] & Tables['seenCache']
-  readonly score: Tables['score'] & { readonly deliveryRecords: Memory }
-}
-
-interface Memory {
-  clear(): void
-}
-
-/**
- * Clears what gossipsub keeps by the wall clock. If that was set back by an hour, no vote could be sent a
- * second time during this hour.
- */
-function forget({ seenCache, publishedMessageIds, backoff, score }: Validating): void {
-  for (const memory of [seenCache, publishedMessageIds, backoff, score.deliveryRecords]) memory.clear()
-}
-
-/**
- * The interval between checks of the wall clock, and the smallest step that counts. Time servers correct
- * smaller differences gradually.
- */
-const LOOK_MS = 1000
-
-/**
- * Calls `callback` each time the wall clock was set back, because gossipsub measures time with it. Returns a
- * function that ends this.
- */
-function onStepBack(callback: () => void): () => void {
-  const ahead = (): number => Date.now() - performance.now()
-  let before = ahead()
-  const timer = setInterval(() => {
-    const now = ahead()
-    if (now < before - LOOK_MS) callback()
-    before = now
-  }, LOOK_MS)
-  return () => clearInterval(timer)
-}
-
 export interface Gossip {
-  /** The account of the thread's time, which the host also uses for requests and answers. */
+  /** The scheduler of the thread, which the host also uses for requests and answers. */
   readonly takeTurn: TakeTurn
   /** Joins all topics that have a subscriber. After `start`, `subscribe` joins its topic at once. */
   start(): void
@@ -232,7 +170,7 @@ export interface Gossip {
   stop(): void
 }
 
-/** The gossipsub service of a node, on which `createGossip` builds. `pointsOf` reads the score book. */
+/** Creates the gossipsub service on which `createGossip` builds. `pointsOf` reads the score book. */
 export function gossipService(
   networkId: Uint8Array,
   bootstrapPeers: number,
@@ -242,11 +180,11 @@ export function gossipService(
 }
 
 /**
- * Gossip for the three topics over a gossipsub service. `onVerdict` and `onOverflow` get the peer that
+ * Patches a gossipsub service, and runs the three topics over it. `onVerdict` and `onOverflow` get the peer that
  * delivered the message.
  */
 export function createGossip(
-  pubsub: GossipSub & Validating,
+  pubsub: GossipSub,
   networkId: Uint8Array,
   onVerdict: (from: PeerName, topic: Topic, verdict: Verdict) => void,
   onOverflow: (from: PeerName, topic: Topic) => void,
@@ -256,24 +194,24 @@ export function createGossip(
   const topicOf = new Map(TOPICS.map((topic) => [topicName(networkId, topic), topic]))
   const queues = new Map<Topic, ReturnType<typeof createVerdictQueue>>()
   let isStarted = false
-  let endLooks = (): void => undefined
   const forwarding = new Set<ReturnType<typeof setTimeout>>()
 
   separateOpenings(pubsub)
-  forgetLeavers(pubsub)
-  capMessageTables(pubsub)
+  limitTables(pubsub)
   const takeTurn = shareThread(isKept)
   meterFrames(pubsub, takeTurn, onBroken)
   detachMessages(pubsub)
   sendVotesFirst(pubsub, topicName(networkId, 'transactions'))
+  const clockWatch = forgetOnClockStep(pubsub)
+  const reportResult = reporterOf(pubsub)
   const votes = topicName(networkId, 'consensus')
 
   const report = (id: string, from: PeerName, verdict: Verdict): void => {
-    if (isStarted) pubsub.reportMessageValidationResult(id, from, RESULTS[verdict])
+    if (isStarted) reportResult(id, from, RESULTS[verdict])
   }
   /**
-   * Forwards a batch after its author's other neighbours had time to say that they have it. A small message
-   * costs less than the delay.
+   * Forwards a batch after its author's other neighbours had time to say that they have it. Small messages
+   * are not worth the delay.
    */
   const forwardLater = (id: string, from: PeerName): void => {
     const timer = setTimeout(() => {
@@ -283,10 +221,7 @@ export function createGossip(
     forwarding.add(timer)
   }
 
-  /**
-   * Only an accepted copy is reported, because any other report would keep the first one from being
-   * forwarded.
-   */
+  // Report only an accepted copy, because any other report would keep the first copy from being forwarded.
   const copies = hearKeptCopies(pubsub, votes, isKept, async (id, from, payload) => {
     const verdict = await queues.get('consensus')?.judge(from, payload)
     if (verdict === 'accept' && copies.noteAccepted(id)) report(id, from, verdict)
@@ -311,7 +246,7 @@ export function createGossip(
     takeTurn,
     start: () => {
       isStarted = true
-      endLooks = onStepBack(() => forget(pubsub))
+      clockWatch.start()
       pubsub.addEventListener('gossipsub:message', onMessage)
       for (const topic of queues.keys()) pubsub.subscribe(topicName(networkId, topic))
     },
@@ -339,7 +274,7 @@ export function createGossip(
     },
     stop: () => {
       isStarted = false
-      endLooks()
+      clockWatch.stop()
       for (const timer of forwarding) clearTimeout(timer)
       pubsub.removeEventListener('gossipsub:message', onMessage)
     },

@@ -3,12 +3,12 @@ import type { ComponentLogger, Metrics } from '@libp2p/interface'
 import type { Tuning } from '../tuning.ts'
 import type { Topic, Transport } from '../types.ts'
 
-/** The reader of a log line: an operator (`info`), or somebody who searches for a fault (`debug`). */
+/** `info` lines are for operators, and `debug` lines for tracing a fault. */
 export type HostLogLevel = 'info' | 'debug'
 
 export interface Libp2pTransport extends Transport {
   /**
-   * Replaces the list in `bootstrap` at any time. Throws a NetworkError and changes nothing if an address is
+   * Replaces the list of kept peers, which began as `bootstrap`. Throws a NetworkError and changes nothing if an address is
    * malformed.
    */
   keep(addresses: readonly string[]): void
@@ -30,7 +30,7 @@ export interface Libp2pOptions {
   readonly log?: (message: string, fields: Readonly<Record<string, unknown>>, level: HostLogLevel) => void
   /** Called for each gossip message that was ignored because too many are waiting. */
   readonly onOverflow?: (topic: Topic) => void
-  /** Creates libp2p's metrics. They are off by default. */
+  /** Creates libp2p's metrics, which are off by default. */
   readonly metrics?: (components: { readonly logger: ComponentLogger }) => Metrics
   readonly tuning?: Tuning
 }

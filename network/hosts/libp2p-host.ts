@@ -10,7 +10,7 @@ import { startError } from '../errors.ts'
 import type { createGossip, Gossip, gossipService } from '../gossip/gossip.ts'
 import { BROKEN_FRAME_POINTS, GOSSIP_CHECK_MS, REJECTED_MESSAGE_POINTS } from '../limits.ts'
 import { protocolId } from '../names.ts'
-import { EARLY } from '../patches/early-streams.ts'
+import { EARLY } from '../requests/early-streams.ts'
 import { type AddressBook, createAddressBook } from '../peers/address-book.ts'
 import { parseAddress } from '../peers/addresses.ts'
 import { keepConnected } from '../peers/bootstrap.ts'
@@ -72,7 +72,7 @@ class Libp2pHost implements Libp2pTransport {
   readonly #node: Node
   readonly #scores: Scores
   readonly #book: AddressBook
-  /** The peers to which connections are kept, each with the controller that ends this. */
+  /** The peers to which connections are kept, each with the controller that ends its redialling. */
   readonly #kept = new Map<PeerName, AbortController>()
   readonly isKept: IsKept = (peer) => this.#kept.has(peer)
   /** A host without gossip is a client, which need not share its thread. */
@@ -202,8 +202,8 @@ class Libp2pHost implements Libp2pTransport {
 
   async dial(address: string, signal?: AbortSignal): Promise<PeerName> {
     this.#assertStarted()
-    // A host without gossip only asks, and `request` waits until the peer has identified. Until then the peer
-    // has the question already.
+    // A host without gossip only asks, and `request` waits until the peer has identified. So the question
+    // travels during the identification.
     const waits = this.#gossip !== undefined
     const connection = await this.#members.open([parseAddress(address)], address, signal, waits)
     return connection.remotePeer.toString()
@@ -290,7 +290,7 @@ class Libp2pHost implements Libp2pTransport {
       await this.takeTurn(peer, 'answers')
       this.#members.wasOfUse(peer)
     } catch (failure) {
-      // That the peer is not a member explains why it does not answer.
+      // If the peer is not a member of this network, report that as the cause.
       const error = await Promise.resolve(isMember).then(
         () => failure,
         (stranger: unknown) => stranger,

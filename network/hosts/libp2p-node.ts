@@ -6,15 +6,14 @@
 import type { GossipSub } from '@chainsafe/libp2p-gossipsub'
 import { privateKeyFromRaw } from '@libp2p/crypto/keys'
 import { type Identify, identify } from '@libp2p/identify'
-import type { Connection, Libp2p, PeerId, PrivateKey } from '@libp2p/interface'
+import type { Libp2p, PeerId, PrivateKey } from '@libp2p/interface'
 import { ping } from '@libp2p/ping'
-import type { Multiaddr } from '@multiformats/multiaddr'
 import { encode } from 'it-length-prefixed'
 import { createLibp2p, type Libp2pOptions, type ServiceFactoryMap } from 'libp2p'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { assert, concat } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
-import type { Validating } from '../gossip/gossip.ts'
+import { type Direct, directDials } from '../patches/direct-dials.ts'
 import * as limits from '../limits.ts'
 import { networkTag } from '../names.ts'
 import { strictNoise } from '../patches/handshake.ts'
@@ -24,7 +23,7 @@ import { mergePiecesOfClass } from '../patches/pieces.ts'
 import { paced } from '../patches/wire.ts'
 import { createDoor } from '../peers/room.ts'
 import type { PeerName } from '../types.ts'
-import { muxer } from './muxer.ts'
+import { muxer } from '../patches/muxer.ts'
 
 export type Transports = NonNullable<Libp2pOptions['transports']>
 export type Resolvers = NonNullable<NonNullable<Libp2pOptions['connectionManager']>['resolvers']>
@@ -34,7 +33,7 @@ export interface NodeOptions {
   readonly privateKey: Uint8Array
   readonly listen: readonly string[]
   readonly transports: Transports
-  /** Without them, `/dnsaddr` cannot be dialled. */
+  /** Without resolvers, `/dnsaddr` cannot be dialled. */
   readonly resolvers?: Resolvers | undefined
   /** The gossipsub service. Without it, the node takes no part in gossip. */
   readonly gossip?: ServiceFactoryMap[string]
@@ -43,16 +42,11 @@ export interface NodeOptions {
   readonly maxConnections?: number
 }
 
-/** Dials without libp2p's queue, for dials.ts. */
-interface Direct {
-  dial(target: Multiaddr, options: { signal: AbortSignal }): Promise<Connection>
-}
-
 export interface Node {
   readonly direct: Direct
   readonly libp2p: Libp2p
   readonly identify: Identify
-  readonly pubsub?: GossipSub & Validating
+  readonly pubsub?: GossipSub
 }
 
 const prefixOf = (networkId: Uint8Array): string => `psephos/${networkTag(networkId)}`
@@ -70,9 +64,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     // The host runs identify itself, and closes connections to peers that do not identify as members of this
     // network.
     identify: identify({ protocolPrefix, timeout: limits.IDENTIFY_TIMEOUT_MS, runOnConnectionOpen: false }),
-    direct: (components: { transportManager: Direct }): Direct => ({
-      dial: (target, dialOptions) => components.transportManager.dial(target, dialOptions),
-    }),
+    direct: directDials,
     ping: ping({
       protocolPrefix,
       timeout: limits.PING_TIMEOUT_MS,
@@ -87,7 +79,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     nodeInfo: { name: 'psephos', version: '1', userAgent: 'psephos' },
     addresses: { listen: [...options.listen] },
     transports: [...options.transports],
-    // The only hook that gets every connection before its first byte is read.
+    // This is the only hook that gets every connection before its first byte is read.
     connectionProtector: () => ({ protect: async (connection) => paced(connection) }),
     connectionEncrypters: [strictNoise()],
     streamMuxers: [
@@ -112,7 +104,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
       reconnectRetries: 0,
       resolvers: options.resolvers ?? {},
     },
-    // pings.ts replaces it.
+    // pings.ts replaces this monitor.
     connectionMonitor: { enabled: false },
     connectionGater: {
       denyDialMultiaddr: () => false,
@@ -134,7 +126,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
   return node
 }
 
-/** The private key for a seed of 32 bytes. libp2p's raw form consists of the seed and the public key. */
+/** Returns the private key for a seed of 32 bytes. libp2p's raw form consists of the seed and the public key. */
 function hostKey(seed: Uint8Array): PrivateKey {
   assert(seed.length === 32, 'the seed of a host key has 32 bytes')
   return privateKeyFromRaw(concat(seed, publicKeyOf(seed)))

@@ -5,7 +5,7 @@
  */
 import { type MessageStream, type Stream, StreamMessageEvent, type StreamMuxer } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
-import { assert } from '../../core/base/index.ts'
+import { internalsOf } from './internals.ts'
 import { STREAM_WINDOW_BYTES } from '../limits.ts'
 import { NetworkError } from '../types.ts'
 import * as limits from '../wire-limits.ts'
@@ -17,8 +17,7 @@ interface Frame {
   data?: Uint8ArrayList
 }
 
-/** Members of the library's muxer that are missing from the published interface. */
-interface Inside {
+interface Muxer {
   readonly decoder: { readonly buffer: Uint8ArrayList; readFrame(): Frame | undefined }
   send(data: Uint8Array | Uint8ArrayList): boolean
   onRemoteStream(stream: Stream): void
@@ -33,21 +32,22 @@ export function withFrameLimits(
   connection: MessageStream,
   create: (connection: MessageStream) => StreamMuxer,
 ): StreamMuxer {
-  const wire = wireOf((connection as unknown as { stream: object }).stream)
+  const wire = wireOf(internalsOf<{ stream: object }>(connection, 'noise', { stream: 'object' }).stream)
   const readOn = (): void => void connection.dispatchEvent(new StreamMessageEvent(new Uint8Array()))
   let lastWork = 0
-  // The frames before an orderly end get one more share at once. This listener must come before the muxer's.
+  // At an orderly close, read one more turn's worth of frames at once. Add this listener before the muxer's.
   connection.addEventListener('close', ({ error }) => {
     if (error !== undefined || !wire.isWaiting()) return
     lastWork = limits.TURN_WORK
     readOn()
   })
   const muxer = create(connection)
-  const inside = muxer as unknown as Inside
+  const inside = internalsOf<Muxer>(muxer, 'yamux', {
+    decoder: { buffer: 'object', readFrame: 'function' },
+    send: 'function',
+    onRemoteStream: 'function',
+  })
   const { decoder } = inside
-  assert(typeof decoder?.readFrame === 'function', 'yamux has a decoder of frames')
-  assert(typeof inside.send === 'function', 'yamux has a method that sends frames')
-  assert(typeof inside.onRemoteStream === 'function', 'yamux has a method that takes streams')
   mergePiecesOfClass(decoder.buffer)
   const isClogged = watchUnsent(inside, connection, wire)
   const read = decoder.readFrame.bind(decoder)
@@ -84,11 +84,11 @@ export function withFrameLimits(
 }
 
 /** Returns a function that tells whether too much waits to be sent. */
-function watchUnsent(muxer: Inside, connection: MessageStream, wire: Wire): () => boolean {
+function watchUnsent(muxer: Muxer, connection: MessageStream, wire: Wire): () => boolean {
   const unsent = (): number => connection.writeBufferLength + wire.unsentBytes()
   const send = muxer.send.bind(muxer)
   let total = 0
-  /** The end of a frame in the bytes of `total`. When that frame has left, the newest one is marked. */
+  /** The offset in `total` at which a marked frame ends. When that frame is sent, the newest one is marked. */
   let mark = 0
   let behindMark = 0
   muxer.send = (data) => {
@@ -108,10 +108,9 @@ function limited(stream: Stream): Stream {
   return limitBytes(stream, limits.MAX_PING_STREAM_BYTES, () => stream.protocol.endsWith('/ping/1.0.0'))
 }
 
-/** Cuts the connection if a stream receives more than `max` bytes, and the limit applies. */
+/** Cuts the connection if a stream receives more than `max` bytes while `applies` returns true. */
 function limitBytes(stream: Stream, max: number, applies: () => boolean = () => true): Stream {
-  const inside = stream as unknown as { onData(data: Uint8ArrayList): void }
-  assert(typeof inside.onData === 'function', 'a stream has a method that takes bytes')
+  const inside = internalsOf<{ onData(data: Uint8ArrayList): void }>(stream, 'stream', { onData: 'function' })
   const take = inside.onData.bind(inside)
   let received = 0
   inside.onData = (data) => {

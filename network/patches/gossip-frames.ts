@@ -2,11 +2,10 @@
  * Checks each gossip frame, and has it handled in its peer's turn on the thread (`thread.ts`).
  *
  * Gossipsub handles all frames that have arrived without returning to the event loop, and a single zero byte
- * is a valid frame. So one stranger could stall a node. This file relies on private members of gossipsub, and
- * asserts them.
+ * is a valid frame. So one stranger could stall a node.
  */
 import type { Stream } from '@libp2p/interface'
-import { assert } from '../../core/base/index.ts'
+import { internalsOf } from './internals.ts'
 import { fieldsOf } from '../gossip/gossip-fields.ts'
 import * as limits from '../limits.ts'
 import { NetworkError, type PeerName, type TakeTurn } from '../types.ts'
@@ -14,30 +13,33 @@ import { MAX_GOSSIP_UNREAD_PIECES } from '../wire-limits.ts'
 
 type Frames = AsyncIterable<{ subarray(): Uint8Array }>
 
-/** Members of gossipsub's class that are missing from its published interface. */
 export interface Reading {
   /** Gossipsub adds a peer before it reads from the peer's stream. */
   readonly peers: ReadonlyMap<PeerName, object>
-  readonly streamsInbound: ReadonlyMap<PeerName, { readonly rawStream: Stream }>
+  readonly streamsInbound: ReadonlyMap<PeerName, object>
   /** Calls `pipePeerReadStream` before it returns, unless the peer has left. */
   createInboundStream(peer: object, stream: Stream): void
   pipePeerReadStream(peer: object, frames: Frames): Promise<void>
 }
 
-/** A peer has one stream, but each stream that it has replaced can leave a waiting frame behind. */
+/** Maximum streams of a peer that wait for a turn. It has only one, but replaced ones can leave a frame behind. */
 const MAX_WAITING_STREAMS = 4
 
 /**
- * `onBroken` gets a peer whose stream was cut for a bad frame. The rate of frames is no fault, because others
+ * Applies the patch. `onBroken` gets a peer whose stream was cut for a bad frame. The rate of frames is no fault, because others
  * can make an honest node send many, such as IDONTWANT.
  */
 export function meterFrames(
-  pubsub: Reading,
+  service: object,
   takeTurn: TakeTurn,
   onBroken: (from: PeerName, reason: string) => void,
 ): void {
-  assert(typeof pubsub.createInboundStream === 'function', 'gossipsub has a method that takes streams')
-  assert(typeof pubsub.pipePeerReadStream === 'function', 'gossipsub has a method that reads frames')
+  const pubsub = internalsOf<Reading>(service, 'gossipsub', {
+    peers: 'map',
+    streamsInbound: 'map',
+    createInboundStream: 'function',
+    pipePeerReadStream: 'function',
+  })
   /** The streams of each peer that wait for a turn. */
   const waiting = new Map<PeerName, Set<Stream>>()
 
@@ -48,9 +50,7 @@ export function meterFrames(
     }
     let unread = 0
     let isWaiting = false
-    /**
-     * The pieces that arrived during waits, since the reader last caught up. Each is an object in a queue.
-     */
+    /** The number of queued pieces that arrived during waits, since the reader last caught up. */
     let pieces = 0
     const isFull = (): boolean => unread > limits.MAX_GOSSIP_UNREAD_BYTES || pieces > MAX_GOSSIP_UNREAD_PIECES
     // The library queues all that arrives, however slowly it is read.
@@ -87,7 +87,10 @@ export function meterFrames(
   const read = pubsub.pipePeerReadStream.bind(pubsub)
   pubsub.createInboundStream = (peer, stream) => {
     const from = String(peer)
-    const current = (): Stream | undefined => pubsub.streamsInbound.get(from)?.rawStream
+    const current = (): Stream | undefined => {
+      const inbound = pubsub.streamsInbound.get(from)
+      return inbound && rawStreamOf(inbound)
+    }
     const replaced = current()
     pubsub.pipePeerReadStream = (_, frames) =>
       read(
@@ -104,7 +107,12 @@ export function meterFrames(
   }
 }
 
-/** Gossipsub removes a peer at an error of any of its streams, even if the peer has a newer one. */
+/** Returns the libp2p stream inside one of gossipsub's inbound or outbound streams. */
+export function rawStreamOf(stream: object): Stream {
+  return internalsOf<{ rawStream: Stream }>(stream, 'gossip stream', { rawStream: 'object' }).rawStream
+}
+
+/** Hides the errors of a replaced stream, because gossipsub would remove the peer despite its newer one. */
 async function* withoutLateErrors(frames: Frames, isCurrent: () => boolean): Frames {
   try {
     yield* frames
@@ -113,7 +121,7 @@ async function* withoutLateErrors(frames: Frames, isCurrent: () => boolean): Fra
   }
 }
 
-/** The size of the varint in front of a frame. */
+/** Returns the size of the varint in front of a frame. */
 function prefixBytes(length: number): number {
   return Math.ceil((32 - Math.clz32(length | 1)) / 7)
 }

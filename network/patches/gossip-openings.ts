@@ -2,25 +2,23 @@
  * Opens the gossip stream to each peer independently of those to other peers.
  *
  * Gossipsub opens all of them in one queue, and adds an entry for each stream that it receives. So a stranger
- * that never answers could keep a validator waiting for ever. This file relies on private members of
- * gossipsub, and asserts them.
+ * that never answers could keep a validator waiting for ever.
  */
 import type { Connection } from '@libp2p/interface'
-import { assert } from '../../core/base/index.ts'
+import { internalsOf } from './internals.ts'
 import { GOSSIP_OPENING_TIMEOUT_MS } from '../limits.ts'
 import type { PeerName } from '../types.ts'
 
 type Opener = Pick<Connection, 'newStream'>
 
-/** Members of gossipsub's class that are missing from its published interface. */
-export interface Opening {
+interface Opening {
   /** Does nothing if the peer has a stream or has left. Never rejects. */
   createOutboundStream(peer: object, connection: Opener): Promise<void>
 }
 
-/** The connections of one peer take turns, because gossipsub keeps only one stream to a peer. */
-export function separateOpenings(pubsub: Opening): void {
-  assert(typeof pubsub.createOutboundStream === 'function', 'gossipsub has a method that opens its streams')
+/** Applies the patch. The connections of one peer take turns, because gossipsub keeps only one stream to a peer. */
+export function separateOpenings(service: object): void {
+  const pubsub = internalsOf<Opening>(service, 'gossipsub', { createOutboundStream: 'function' })
   const open = pubsub.createOutboundStream.bind(pubsub)
   const waiting = new Map<PeerName, Set<Opener>>()
   const openInTurn = async (peer: object, connections: Set<Opener>): Promise<void> => {

@@ -2,14 +2,13 @@
  * Keeps gossipsub's tables from growing with each peer and each message that it has met.
  *
  * Gossipsub clears a peer's entries only once, when it removes the peer. It limits its tables of messages
- * only by age. This file relies on private members of gossipsub, and asserts them.
+ * only by age.
  */
 import type { Connection, Stream } from '@libp2p/interface'
-import { assert } from '../../core/base/index.ts'
+import { internalsOf } from './internals.ts'
 import { NetworkError, type PeerName } from '../types.ts'
 import { MAX_DELIVERY_RECORDS, MAX_SEEN_IDS } from '../wire-limits.ts'
 
-/** Members of gossipsub's class that are missing from its published interface. */
 export interface Tables {
   readonly peers: ReadonlyMap<PeerName, object>
   readonly components: { readonly events: EventTarget }
@@ -29,10 +28,29 @@ export interface Tables {
   }
 }
 
-/** Lets only present peers make entries, and removes those that gossipsub would leave behind. */
-export function forgetLeavers(pubsub: Tables): void {
+/** Applies the patch. */
+export function limitTables(service: object): void {
+  const pubsub = internalsOf<Tables>(service, 'gossipsub', {
+    peers: 'map',
+    components: { events: 'object' },
+    removePeer: 'function',
+    onIncomingStream: 'function',
+    handleReceivedRpc: 'function',
+    seenCache: { entries: 'map', put: 'function' },
+    score: {
+      addIP: 'function',
+      removePeer: 'function',
+      scoreCache: 'map',
+      deliveryRecords: { records: 'map', queue: { shift: 'function' }, ensureRecord: 'function' },
+    },
+  })
+  forgetLeavers(pubsub)
+  capMessageTables(pubsub)
+}
+
+/** Lets only connected peers make entries, and removes the entries that gossipsub would leave behind. */
+function forgetLeavers(pubsub: Tables): void {
   const { peers, score } = pubsub
-  assert(peers instanceof Map && score.scoreCache instanceof Map, 'gossipsub keeps peers and scores in maps')
   // Libp2p tells gossipsub only about peers that list its protocol, and a peer can withdraw that.
   pubsub.components.events.addEventListener('peer:disconnect', (event) =>
     pubsub.removePeer((event as CustomEvent<object>).detail),
@@ -57,9 +75,8 @@ export function forgetLeavers(pubsub: Tables): void {
 }
 
 /** Drops the oldest entries of the tables that outlast a message. */
-export function capMessageTables({ seenCache, score: { deliveryRecords } }: Tables): void {
+function capMessageTables({ seenCache, score: { deliveryRecords } }: Tables): void {
   const { records, queue } = deliveryRecords
-  assert(records instanceof Map && typeof queue.shift === 'function', 'gossipsub queues its delivery records')
   const ensure = deliveryRecords.ensureRecord.bind(deliveryRecords)
   deliveryRecords.ensureRecord = (id) => {
     const record = ensure(id)
@@ -70,7 +87,7 @@ export function capMessageTables({ seenCache, score: { deliveryRecords } }: Tabl
   const put = seenCache.put.bind(seenCache)
   seenCache.put = (id) => {
     if (entries.size < MAX_SEEN_IDS) return put(id)
-    // A tenth goes at once, because each search for the oldest key of a map passes the deleted ones.
+    // Drop a tenth at once, because each search for a map's oldest key has to skip the deleted ones.
     for (const oldest of entries.keys()) {
       if (entries.size <= 0.9 * MAX_SEEN_IDS) break
       entries.delete(oldest)

@@ -3,7 +3,7 @@
  * a malformed RSA key of 25 bytes makes its decoder fill gigabytes. So the key's form is checked first.
  */
 import { noise } from '@chainsafe/libp2p-noise'
-import { assert } from '../../core/base/index.ts'
+import { internalsOf } from './internals.ts'
 import { NetworkError } from '../types.ts'
 
 /** The protobuf of a public key begins with the type Ed25519 and the length 32. */
@@ -17,7 +17,7 @@ const ONE_BYTE_LENGTH = 128
 /** In the pattern XX, each side decrypts the other's static key, and then its payload. */
 const PAYLOAD_DECRYPTION = 2
 
-/** The member of the library's encrypter that it reads once for each handshake. */
+/** The encrypter's `crypto`, which it reads once for each handshake. */
 interface Crypto {
   decrypt(...values: unknown[]): { subarray(): Uint8Array }
 }
@@ -31,8 +31,7 @@ export function isEd25519Key(bytes: Uint8Array): boolean {
 export function strictNoise(): ReturnType<typeof noise> {
   return (components) => {
     const encrypter = noise()(components)
-    const { crypto } = encrypter as unknown as { readonly crypto: Crypto }
-    assert(typeof crypto?.decrypt === 'function', 'the encrypter has a member that decrypts')
+    const { crypto } = internalsOf<{ crypto: Crypto }>(encrypter, 'noise', { crypto: { decrypt: 'function' } })
     return Object.defineProperty(encrypter, 'crypto', { get: () => checkingPayload(crypto) })
   }
 }
@@ -48,7 +47,7 @@ function checkingPayload(crypto: Crypto): Crypto {
   return { ...crypto, decrypt }
 }
 
-/** Each field may occur only once, because a later key would replace the first. */
+/** Whether a payload has our form. Each field may occur only once, because a later key would replace the first. */
 function isPlainPayload(payload: Uint8Array): boolean {
   const key = fieldAt(payload, 0, TAGS.key)
   if (key === undefined || !isEd25519Key(key)) return false
@@ -59,7 +58,7 @@ function isPlainPayload(payload: Uint8Array): boolean {
   return fieldAt(payload, extensionsAt, TAGS.extensions)?.length === payload.length - extensionsAt - 2
 }
 
-/** The content of a short field; undefined if another tag stands there, or the field is cut off. */
+/** Returns the content of a short field, or undefined if the tag differs or the field is cut off. */
 function fieldAt(payload: Uint8Array, at: number, tag: number): Uint8Array | undefined {
   const length = payload[at + 1] ?? ONE_BYTE_LENGTH
   const end = at + 2 + length

@@ -1,9 +1,9 @@
 /**
- * Cuts a peer's identity down before libp2p decodes it. The library writes peer ids in base58, which takes
+ * Trims a peer's identity before libp2p decodes it. The library writes peer ids in base58, which takes
  * quadratic time: one address of 8,000 bytes would block the thread for 0.4 seconds.
  */
 import type { Identify } from '@libp2p/identify'
-import { assert } from '../../core/base/index.ts'
+import { internalsOf } from './internals.ts'
 import { MAX_ADDRESSES_PER_PEER } from '../limits.ts'
 import { MAX_REPORTED_ADDRESS_BYTES } from '../wire-limits.ts'
 import { isEd25519Key } from './handshake.ts'
@@ -15,10 +15,13 @@ interface Identity {
   readonly protocols: readonly string[]
 }
 
-/** Makes the service drop unused fields, such as signed records and observed addresses, and unsafe ones. */
+interface Service {
+  _identify(...values: unknown[]): Promise<Identity>
+}
+
+/** Makes the service drop unsafe fields, and unused ones such as signed records and observed addresses. */
 export function limitIdentities(service: Identify): void {
-  const inside = service as unknown as { _identify(...values: unknown[]): Promise<Identity> }
-  assert(typeof inside._identify === 'function', 'the identify service has a method that reads the answer')
+  const inside = internalsOf<Service>(service, 'identify', { _identify: 'function' })
   const read = inside._identify.bind(inside)
   const isShort = (bytes: Uint8Array): boolean => bytes.length <= MAX_REPORTED_ADDRESS_BYTES
   inside._identify = async (...values) => {

@@ -1,24 +1,23 @@
 /**
- * Has each kept peer's copy of a consensus message judged, until one copy is accepted.
+ * Lets the node judge each kept peer's copy of a consensus message, until one copy is accepted.
  *
  * Gossipsub drops each later copy of a message, whatever the verdict on the first one. So a stranger or a
- * faulty validator could deliver an honest vote first, have it ignored, and so hide it. This file relies on
- * private members of gossipsub, and asserts them.
+ * faulty validator could deliver an honest vote first, have it ignored, and so hide it.
  */
-import { assert, RecentMap } from '../../core/base/index.ts'
+import { RecentMap } from '../../core/base/index.ts'
 import { MAX_KEPT_MESSAGE_IDS } from '../limits.ts'
 import type { IsKept, PeerName } from '../types.ts'
+import { internalsOf } from './internals.ts'
 
-/** Members of gossipsub's class that are missing from its published interface. */
-export interface Receiving {
+interface Receiving {
   validateReceivedMessage(
     from: object,
     message: { topic: string; data?: Uint8Array },
   ): Promise<{ code: string; msgIdStr?: string }>
   msgIdToStrFn(id: Uint8Array): string
-  readonly seenCache: { readonly entries: Map<string, unknown>; clear(): void }
-  /** The ids that we have published. They are kept as long as those in `seenCache`. */
-  readonly publishedMessageIds: { has(id: string): boolean; clear(): void }
+  readonly seenCache: { readonly entries: Map<string, unknown> }
+  /** The ids that we have published. They are kept as long as the ids in `seenCache`. */
+  readonly publishedMessageIds: { has(id: string): boolean }
 }
 
 export interface KeptCopies {
@@ -30,13 +29,17 @@ export interface KeptCopies {
 
 /** Calls `onCopy` with each kept peer's first copy of a message on this topic that gossipsub drops. */
 export function hearKeptCopies(
-  pubsub: Receiving,
+  service: object,
   topic: string,
   isKept: IsKept,
   onCopy: (id: string, from: PeerName, payload: Uint8Array) => void,
 ): KeptCopies {
-  assert(pubsub.seenCache.entries instanceof Map, 'gossipsub keeps the ids that it has seen in a map')
-  assert(typeof pubsub.publishedMessageIds.has === 'function', 'gossipsub keeps the ids of our messages')
+  const pubsub = internalsOf<Receiving>(service, 'gossipsub', {
+    validateReceivedMessage: 'function',
+    msgIdToStrFn: 'function',
+    seenCache: { entries: 'map' },
+    publishedMessageIds: { has: 'function' },
+  })
   const settled = new RecentMap<'accepted' | 'own'>(MAX_KEPT_MESSAGE_IDS)
   const heard = new RecentMap<true>(MAX_KEPT_MESSAGE_IDS)
   const validate = pubsub.validateReceivedMessage.bind(pubsub)

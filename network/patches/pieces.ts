@@ -3,12 +3,12 @@
  *
  * Every layer of libp2p collects bytes in a `Uint8ArrayList`, with one array a piece. A piece of one byte
  * costs a hundred bytes of memory, and removing n pieces takes n * n steps. Most of these lists are hidden in
- * closures, so this file changes their class. A list keeps its bytes, and a short list also keeps its pieces.
+ * closures, so this file changes their class. The bytes of a list never change, and a short list also keeps its pieces.
  */
-import { assert, concatAll } from '../../core/base/index.ts'
+import { concatAll } from '../../core/base/index.ts'
 import { MERGED_PIECE_BYTES, UNMERGED_PIECES } from '../wire-limits.ts'
+import { internalsOf } from './internals.ts'
 
-/** Members of the library's class. `bufs` is missing from its published interface. */
 interface List {
   readonly bufs: Uint8Array[]
   appendAll(this: List, added: readonly unknown[]): void
@@ -20,9 +20,7 @@ const changed = new WeakSet<List>()
 export function mergePiecesOfClass(sample: object): void {
   const prototype: List = Object.getPrototypeOf(sample)
   if (changed.has(prototype)) return
-  const { appendAll } = prototype
-  assert(Array.isArray((sample as List).bufs), 'a list of bytes has an array of pieces')
-  assert(typeof appendAll === 'function', 'a list of bytes has a method that appends pieces')
+  const { appendAll } = internalsOf<List>(sample, 'Uint8ArrayList', { bufs: 'array', appendAll: 'function' })
   changed.add(prototype)
   prototype.appendAll = function (added) {
     const firstNew = Math.max(this.bufs.length, UNMERGED_PIECES)
@@ -32,7 +30,7 @@ export function mergePiecesOfClass(sample: object): void {
   }
 }
 
-/** Merges only with pieces of at most twice the size, so that each byte is copied fewer than 30 times. */
+/** Appends a piece. Merges it only with pieces of at most twice the size, so that each byte is copied fewer than 30 times. */
 function pushMerged(pieces: Uint8Array[], piece: Uint8Array): void {
   let start = pieces.length
   let size = piece.length

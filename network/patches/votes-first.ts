@@ -1,62 +1,69 @@
 /**
- * Leads the batches of transactions that gossipsub publishes or forwards through an outbox for each peer
- * (`outbox.ts`), so that votes go ahead of them.
+ * Routes the batches of transactions that gossipsub publishes or forwards through an outbox for each peer
+ * (`gossip/outbox.ts`), so that votes go ahead of them.
  */
 import { remembered } from '../../core/base/index.ts'
 import { Outbox, type Parcel } from '../gossip/outbox.ts'
 import { ANNOUNCED_BYTES } from '../limits.ts'
 import { monotonic } from '../tuning.ts'
 import type { PeerName } from '../types.ts'
+import { rawStreamOf } from './gossip-frames.ts'
+import { internalsOf } from './internals.ts'
 
 interface Message {
   readonly topic: string
   readonly data: Uint8Array
 }
 
-/** What gossipsub sends at once. */
+/** One frame that gossipsub sends. */
 interface Rpc {
   readonly messages: readonly Message[]
   readonly control?: unknown
 }
 
-/** Members of gossipsub's class that are missing from its published interface. */
-export interface Sending {
-  readonly streamsOutbound: ReadonlyMap<PeerName, OutboundStream>
-  /** The ids of the messages that each peer has, by its own word. */
+interface Sending {
+  readonly streamsOutbound: ReadonlyMap<PeerName, object>
+  /** The ids of the messages that each peer says it has. */
   readonly idontwants: ReadonlyMap<PeerName, ReadonlyMap<string, unknown>>
   readonly components: { readonly connectionManager: { getConnections(): readonly Connection[] } }
   msgIdFn(message: Message): Uint8Array
   msgIdToStrFn(id: Uint8Array): string
-  /** Publishes. */
+  /** Sends a message that this node publishes. */
   sendRpcInBatch(peers: ReadonlySet<PeerName>, rpc: Rpc): void
-  /** Forwards, or answers with `control`. */
+  /** Sends a forwarded message, or an answer with `control`. */
   sendRpc(peer: PeerName, rpc: Rpc): boolean
-}
-
-interface OutboundStream {
-  readonly rawStream: object
 }
 
 interface Connection {
   readonly streams: readonly object[]
-  readonly muxer: Muxer
 }
 
 interface Muxer {
   readonly activePing: unknown
-  /** Joins the ping that is under way, if there is one. */
+  /** Sends a ping, or waits for the one that is under way. */
   ping(): Promise<unknown>
 }
 
 /** Changes how a gossipsub service sends the messages of a topic. */
-export function sendVotesFirst(pubsub: Sending, topic: string): void {
+export function sendVotesFirst(service: object, topic: string): void {
+  const pubsub = internalsOf<Sending>(service, 'gossipsub', {
+    streamsOutbound: 'map',
+    idontwants: 'map',
+    components: { connectionManager: { getConnections: 'function' } },
+    msgIdFn: 'function',
+    msgIdToStrFn: 'function',
+    sendRpcInBatch: 'function',
+    sendRpc: 'function',
+  })
   const send = pubsub.sendRpc.bind(pubsub)
   const sendToAll = pubsub.sendRpcInBatch.bind(pubsub)
   const idOf = (message: Message): string => pubsub.msgIdToStrFn(pubsub.msgIdFn(message))
-  const outboxOf = remembered(({ rawStream }: OutboundStream) => {
+  const outboxOf = remembered((stream: object) => {
+    const rawStream = rawStreamOf(stream)
     const connections = pubsub.components.connectionManager.getConnections()
     const connection = connections.find(({ streams }) => streams.includes(rawStream))
-    const ping = async (): Promise<unknown> => connection && pingAnew(connection.muxer)
+    const muxer = connection && muxerOf(connection)
+    const ping = async (): Promise<unknown> => muxer && pingAnew(muxer)
     return new Outbox({ ping, now: monotonic, setTimer: backgroundTimer })
   })
   const batchIn = ({ messages, control }: Rpc): Message | undefined =>
@@ -86,13 +93,19 @@ export function sendVotesFirst(pubsub: Sending, topic: string): void {
   }
 }
 
-/** Waits for a ping of its own. One that yamux sent earlier would confirm too much, and seem too fast. */
+function muxerOf(connection: Connection): Muxer {
+  return internalsOf<{ muxer: Muxer }>(connection, 'connection', {
+    muxer: { activePing: 'declared', ping: 'function' },
+  }).muxer
+}
+
+/** Sends a new ping. Joining an earlier one would acknowledge too many bytes, and seem too fast. */
 async function pingAnew(muxer: Muxer): Promise<void> {
   while (muxer.activePing !== undefined) await muxer.ping()
   await muxer.ping()
 }
 
-/** A timer that does not keep the process of a stopped host alive. */
+/** Sets a timer that does not keep the process of a stopped host alive. */
 function backgroundTimer(afterMs: number, callback: () => void): { cancel(): void } {
   const timer = setTimeout(callback, afterMs).unref()
   return { cancel: () => clearTimeout(timer) }

@@ -8,7 +8,7 @@ import type { ClientRequest } from 'node:http'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { multiaddrToUri } from '@multiformats/multiaddr-to-uri'
 import { WebSocket } from 'ws'
-import { assert } from '../../core/base/index.ts'
+import { internalsOf } from './internals.ts'
 import { CLOSE_TIMEOUT_MS, MAX_WEBSOCKET_FRAME_BYTES } from '../limits.ts'
 import { MAX_UPGRADE_BYTES, MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from '../wire-limits.ts'
 
@@ -21,9 +21,7 @@ const OPTIONS = {
   finishRequest: sendWithLimit,
 }
 
-/**
- * Sends the request, and ends it if the answer never does. Node.js would parse interim answers without end.
- */
+/** Sends the request, and cuts an endless answer. Node.js would parse any number of interim answers. */
 function sendWithLimit(request: ClientRequest): void {
   request.once('socket', (socket) => {
     const count = (): void => {
@@ -41,16 +39,15 @@ interface Dialling {
   opened?: WebSocket
 }
 
-/** Members of the package's transport. `dial` hands its options on to `_connect`. */
-interface Inside {
+interface Transport {
+  /** Passes its options on to `_connect`. */
   dial(address: Multiaddr, options: Dialling): Promise<unknown>
   _connect(address: Multiaddr, options: Dialling): Promise<WebSocket>
 }
 
 /** Changes how a WebSocket transport dials. */
 export function dialWithLimits(transport: object): void {
-  const inside = transport as Inside
-  assert(typeof inside._connect === 'function', 'a WebSocket transport has a method that opens a socket')
+  const inside = internalsOf<Transport>(transport, 'WebSocket transport', { dial: 'function', _connect: 'function' })
   inside._connect = async (address, options) => {
     options.signal.throwIfAborted()
     const socket = new WebSocket(multiaddrToUri(address), OPTIONS)

@@ -1,14 +1,13 @@
 /**
- * WebSockets in Node.js, with limits for received data. The package sets none. It accepts frames of up to 100
- * MiB from anyone, the default of the library that it uses. An invalid frame ends the whole process, because
- * the package does not listen for the error. And it keeps sockets that never become a WebSocket, in any
- * number.
+ * Limits libp2p's WebSocket transport in Node.js, which sets no limits itself. It accepts frames of up to 100
+ * MiB from anyone. An invalid frame ends the whole process, because nothing listens for the error. And it
+ * keeps any number of sockets that never become a WebSocket.
  */
 import type { Server as HttpServer, ServerResponse } from 'node:http'
 import type { Server, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { webSockets } from '@libp2p/websockets'
-import { assert } from '../../core/base/index.ts'
+import { internalsOf } from './internals.ts'
 import type { Transports } from '../hosts/libp2p-node.ts'
 import { guardHttp } from '../http/guard.ts'
 import {
@@ -23,12 +22,11 @@ import { dialWithLimits } from './web-socket-dials.ts'
 type Transport = ReturnType<Transports[number]>
 type Listener = ReturnType<Transport['createListener']>
 
-/** Members of the package's listener that are missing from its published interface. */
 interface Inside {
   readonly server: Server
-  /** `listen` makes one of these two, which parses the requests of `server`. */
-  readonly http?: HttpServer
-  readonly https?: HttpServer
+  /** `listen` creates one of these two, which parses the requests of `server`. */
+  readonly http: HttpServer | undefined
+  readonly https: HttpServer | undefined
   httpRequestHandler(request: unknown, response: ServerResponse): void
   readonly wsServer: {
     readonly options: Record<'maxPayload' | 'maxFragments' | 'maxBufferedChunks' | 'closeTimeout', number>
@@ -37,7 +35,7 @@ interface Inside {
 }
 type Take = (socket: { on(event: 'error', listener: () => void): void }, request: unknown) => void
 
-/** `upgradeMs` is the time in which a socket must become a WebSocket. */
+/** Creates the transport. `upgradeMs` is how long a socket may take to become a WebSocket. */
 export function limitedWebSockets(upgradeMs: number = UPGRADE_TIMEOUT_MS): Transports[number] {
   const create = webSockets()
   return (components) => {
@@ -50,11 +48,18 @@ export function limitedWebSockets(upgradeMs: number = UPGRADE_TIMEOUT_MS): Trans
 }
 
 function limited(listener: Listener, upgradeMs: number): Listener {
-  const inside = listener as unknown as Inside
+  const inside = internalsOf<Inside>(listener, 'WebSocket listener', {
+    server: 'object',
+    http: 'declared',
+    https: 'declared',
+    httpRequestHandler: 'function',
+    wsServer: {
+      options: { maxPayload: 'number', maxFragments: 'number', maxBufferedChunks: 'number', closeTimeout: 'number' },
+      handleUpgrade: 'function',
+    },
+  })
   const { server, wsServer } = inside
-  assert(typeof wsServer?.options?.maxPayload === 'number', 'a WebSocket listener has the server of ws')
   wsServer.options.maxPayload = MAX_WEBSOCKET_FRAME_BYTES
-  assert(typeof wsServer.options.maxBufferedChunks === 'number', 'ws limits the pieces of a message')
   wsServer.options.maxFragments = MAX_WEBSOCKET_FRAGMENTS
   wsServer.options.maxBufferedChunks = MAX_WEBSOCKET_READS
   // A refused WebSocket is read without limits until it has closed.
@@ -75,9 +80,7 @@ function limited(listener: Listener, upgradeMs: number): Listener {
   const listen = listener.listen.bind(listener)
   listener.listen = async (address) => {
     await listen(address)
-    const http = inside.http ?? inside.https
-    assert(http !== undefined, 'a WebSocket listener has an HTTP server')
-    guardHttp(http, MAX_WEBSOCKET_SOCKETS, server)
+    guardHttp((inside.http ?? inside.https)!, MAX_WEBSOCKET_SOCKETS, server)
     inside.http?.on('connection', limitHead)
   }
   server.on('connection', (socket) => {

@@ -1,6 +1,5 @@
 /**
- * Makes small messages on an encrypted connection cheaper. Both changes use members of the libraries' classes
- * that are missing from their published interfaces, and leave the bytes on the wire as they are.
+ * Makes small messages on an encrypted connection cheaper. Neither change alters the bytes on the wire.
  *
  * - The TCP transport writes each piece of a frame by itself. So the two bytes of a frame's length cost a
  *   system call and a packet, and wake the peer for nothing. Here all pieces leave in one write.
@@ -9,25 +8,25 @@
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { assert } from '../../core/base/index.ts'
+import { internalsOf } from './internals.ts'
 import { NetworkError } from '../types.ts'
 
 /** A connection of `@chainsafe/libp2p-noise`. */
 interface Encrypted {
-  readonly stream: Plain
+  readonly stream: object
   readonly decoder: { lengthDecoder(data: Uint8ArrayList): number }
 }
 
-/** A connection of a transport. Only those of TCP have a socket. */
-interface Plain {
-  readonly socket?: { cork(): void; uncork(): void }
+/** A connection of the TCP transport. */
+interface Tcp {
+  readonly socket: { cork(): void; uncork(): void }
   sendData(data: Uint8ArrayList): unknown
 }
 
 const LENGTH_BYTES = 2
 const TAG_BYTES = 16
 
-/** Throws for a frame without content. The library never sends one, and no layer above would count it. */
+/** Reads a frame's length. Throws for an empty frame, which the library never sends and no limit would count. */
 function lengthOf(data: Uint8ArrayList): number {
   // Without both bytes of the length, even an empty frame is incomplete, so the decoder waits.
   if (data.byteLength < LENGTH_BYTES) return 0
@@ -36,13 +35,19 @@ function lengthOf(data: Uint8ArrayList): number {
   return length
 }
 
-/** Changes a connection that has finished its handshake, and returns it. */
+/** Patches a connection that has finished its handshake, and returns it. */
 export function withWholeFrames(connection: MessageStream): MessageStream {
-  const { stream, decoder } = connection as unknown as Encrypted
-  assert(typeof decoder?.lengthDecoder === 'function', 'noise has a decoder of lengths')
-  decoder.lengthDecoder = lengthOf
+  const encrypted = internalsOf<Encrypted>(connection, 'noise', {
+    stream: 'object',
+    decoder: { lengthDecoder: 'function' },
+  })
+  encrypted.decoder.lengthDecoder = lengthOf
+  if ('websocket' in encrypted.stream) return connection
+  const stream = internalsOf<Tcp>(encrypted.stream, 'TCP connection', {
+    socket: { cork: 'function', uncork: 'function' },
+    sendData: 'function',
+  })
   const { socket } = stream
-  if (socket === undefined) return connection
   const send = stream.sendData.bind(stream)
   stream.sendData = (data) => {
     socket.cork()

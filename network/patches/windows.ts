@@ -1,25 +1,22 @@
 /**
- * Fewer window updates on yamux streams. The library answers each frame of data with an update, so every
+ * Sends fewer window updates on yamux streams. The library answers each frame of data with an update, so every
  * gossip message costs two frames. But the peer needs an update only before its window is used up. Here it
  * gets one when half of it is used, as other implementations of yamux do.
  */
 import type { Stream, StreamMuxer } from '@libp2p/interface'
+import { internalsOf } from './internals.ts'
 
-/** Members of the library's streams that are missing from the published interface. */
 interface Windowed {
   readonly state: number
   /** Bytes that the peer may still send. */
   readonly recvWindowCapacity: number
-  /** Bytes that it may send after an update. */
+  /** Bytes that the peer may send after an update. */
   readonly recvWindow: number
   sendWindowUpdate(): void
 }
 
-/**
- * Is called with each stream that the peer opens, before anything is read from it. A listener would come too
- * late.
- */
-interface Opened {
+interface Muxer {
+  /** Gets each stream that the peer opens, before anything is read. An event listener would come too late. */
   onRemoteStream(stream: Stream): void
 }
 
@@ -31,15 +28,20 @@ const ESTABLISHED = 3
 
 export function withFewUpdates(muxer: StreamMuxer): StreamMuxer {
   const open = muxer.createStream.bind(muxer)
-  muxer.createStream = async (options) => calmed(await open(options))
-  const remote = muxer as StreamMuxer & Opened
+  muxer.createStream = async (options) => withHalfWindowUpdates(await open(options))
+  const remote = internalsOf<Muxer>(muxer, 'yamux', { onRemoteStream: 'function' })
   const opened = remote.onRemoteStream.bind(remote)
-  remote.onRemoteStream = (stream) => opened(calmed(stream))
+  remote.onRemoteStream = (stream) => opened(withHalfWindowUpdates(stream))
   return muxer
 }
 
-function calmed(stream: Stream): Stream {
-  const windowed = stream as unknown as Windowed
+function withHalfWindowUpdates(stream: Stream): Stream {
+  const windowed = internalsOf<Windowed>(stream, 'stream', {
+    state: 'number',
+    recvWindowCapacity: 'number',
+    recvWindow: 'number',
+    sendWindowUpdate: 'function',
+  })
   const update = windowed.sendWindowUpdate.bind(windowed)
   windowed.sendWindowUpdate = () => {
     const { state, recvWindowCapacity, recvWindow } = windowed

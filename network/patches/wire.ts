@@ -11,15 +11,17 @@ import { CLOSE_TIMEOUT_MS } from '../limits.ts'
 import { hostOf } from '../peers/room.ts'
 import { NetworkError } from '../types.ts'
 import { CONNECTIONS_PER_TURN, MAX_CONNECTION_REPLIES, TURN_WORK } from '../wire-limits.ts'
+import { internalsOf } from './internals.ts'
 import { mergePiecesOfClass } from './pieces.ts'
 
-/** Members of a transport's connection that are missing from the published interface. */
 interface Inside {
   readonly remoteAddr: Multiaddr
   readonly readBuffer: object
-  readonly socket?: Socket
-  readonly websocket?: Socket
   onData(data: Uint8Array): void
+}
+
+interface WebSocketConnection {
+  readonly websocket: Socket
   sendReset(): void
 }
 
@@ -39,7 +41,7 @@ export interface Wire {
   isWaiting(): boolean
   spend(work: number): void
   unsentBytes(): number
-  /** Ends the limits for setting up. `onTurn` is called after each wait, before the socket is read again. */
+  /** Marks the connection as set up, which lifts the handshake's limits. `onTurn` is called after each wait, before the socket is read again. */
   establish(onTurn: () => void): void
 }
 
@@ -47,19 +49,22 @@ const wires = new WeakMap<object, Wire>()
 /** The waiting connections of each host. The host that was served last comes last. */
 const lines = new Map<string, (() => void)[]>()
 
-/** The wire of a connection that has passed {@link paced}. */
+/** Returns the wire of a connection that has passed {@link paced}. */
 export function wireOf(connection: object): Wire {
   const wire = wires.get(connection)
   assert(wire !== undefined, 'each connection is paced from its start')
   return wire
 }
 
-/** Changes the connection of a transport before its handshake, and returns it. */
+/** Patches the connection of a transport before its handshake, and returns it. */
 export function paced<C extends MessageStream>(connection: C): C {
-  const inside = connection as unknown as Inside
-  const socket = inside.socket ?? inside.websocket
-  assert(socket !== undefined, 'a connection has a socket')
-  assert(typeof inside.onData === 'function', 'a connection has a method that takes bytes')
+  const inside = internalsOf<Inside>(connection, 'connection', {
+    remoteAddr: 'object',
+    readBuffer: 'object',
+    onData: 'function',
+  })
+  const web = 'websocket' in connection ? webSocketInternals(connection) : undefined
+  const socket = web?.websocket ?? internalsOf<{ socket: Socket }>(connection, 'TCP connection', { socket: 'object' }).socket
   mergePiecesOfClass(inside.readBuffer)
   const host = hostOf(inside.remoteAddr)
   let work = 0
@@ -87,10 +92,10 @@ export function paced<C extends MessageStream>(connection: C): C {
     // The frames of the handshake are not counted, so each two bytes count as a frame.
     spend(onTurn === undefined ? 1 + data.byteLength / 2 : 1)
   }
-  if (socket === inside.websocket) {
+  if (web !== undefined) {
     for (const event of ['ping', 'pong'] as const) socket.on?.(event, () => spend(1))
     // The library closes with a code that is not allowed, so the socket would stay open.
-    inside.sendReset = () => (socket.terminate ?? socket.close)?.call(socket)
+    web.sendReset = () => (socket.terminate ?? socket.close)?.call(socket)
   } else cutAfterEnd(socket)
   limitReplies(connection, MAX_CONNECTION_REPLIES, () => onTurn !== undefined)
   wires.set(connection, {
@@ -104,9 +109,13 @@ export function paced<C extends MessageStream>(connection: C): C {
   return connection
 }
 
+function webSocketInternals(connection: object): WebSocketConnection {
+  return internalsOf<WebSocketConnection>(connection, 'WebSocket connection', { websocket: 'object', sendReset: 'function' })
+}
+
 /**
  * Destroys a TCP socket soon after the peer has closed its half. libp2p then forgets the connection. If the
- * peer does not read, the socket and its unsent data would stay for good, outside all limits.
+ * peer does not read, the socket and its unsent data would stay forever, outside all limits.
  */
 function cutAfterEnd(socket: Socket): void {
   socket.on?.('end', () => {

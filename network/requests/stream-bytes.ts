@@ -18,7 +18,7 @@ export function bytesOf(stream: Stream, signal: AbortSignal): AsyncGenerator<Byt
   const queue = new Uint8ArrayList()
   const state: Arrivals = {
     isEnded: stream.readableEnded || stream.readStatus === 'closed',
-    isMeant: stream.remoteWriteStatus === 'closed' && stream.status === 'open',
+    isClosedByPeer: stream.remoteWriteStatus === 'closed' && stream.status === 'open',
     isResuming: false,
     wake: () => undefined,
   }
@@ -28,7 +28,7 @@ export function bytesOf(stream: Stream, signal: AbortSignal): AsyncGenerator<Byt
     state.wake()
   }
   const onRemoteEnd = (): void => {
-    state.isMeant = true
+    state.isClosedByPeer = true
   }
   const onEnd = (): void => {
     state.isEnded = true
@@ -52,8 +52,7 @@ export function bytesOf(stream: Stream, signal: AbortSignal): AsyncGenerator<Byt
 
 interface Arrivals {
   isEnded: boolean
-  /** Whether the other side has closed its end of the stream. */
-  isMeant: boolean
+  isClosedByPeer: boolean
   failure?: Error | undefined
   /** Whether `resume` is delivering the bytes that a paused stream has held back. */
   isResuming: boolean
@@ -90,7 +89,7 @@ async function* drain(
       } else if (state.failure !== undefined) {
         throw state.failure
       } else if (state.isEnded) {
-        if (state.isMeant) return
+        if (state.isClosedByPeer) return
         throw new Error('the connection was closed')
       } else {
         await orAborted(

@@ -1,7 +1,7 @@
 /** What arrives on a stream: frames with their prefixes, requests, answers chunk by chunk. */
 import { encode } from 'it-length-prefixed'
 import { concat } from '../../../core/base/index.ts'
-import { choiceOf } from '../../../network/patches/early-streams.ts'
+import { choiceOf } from '../../../network/requests/early-streams.ts'
 import type { ProtocolLimits } from '../../../network/protocols.ts'
 import { ask, serve } from '../../../network/requests/request-response.ts'
 import { NetworkError } from '../../../network/types.ts'
@@ -34,7 +34,7 @@ export function streams(): readonly Target[] {
       covers: [
         'network/requests/request-response.ts ask',
         'network/requests/answers.ts readAnswer',
-        'network/patches/early-streams.ts afterAgreement',
+        'network/requests/early-streams.ts afterAgreement',
       ],
       form: 'bytes',
       samples: [[end], [chunk(20), end], [chunk(64), chunk(0), chunk(64), end]].map((frames) =>

@@ -8,6 +8,7 @@ import { createGossip, gossipService } from '../../../network/gossip/gossip.ts'
 import { createHost } from '../../../network/hosts/libp2p-host.ts'
 import { createNode } from '../../../network/hosts/libp2p-node.ts'
 import { topicName } from '../../../network/names.ts'
+import type { Tables } from '../../../network/patches/gossip-tables.ts'
 import { MAX_DELIVERY_RECORDS, MAX_SEEN_IDS } from '../../../network/wire-limits.ts'
 
 const networkId = new Uint8Array(32).fill(9)
@@ -99,7 +100,7 @@ describe('what gossip leaves behind', () => {
   })
 
   it('the tables by message keep only their newest entries', async () => {
-    const { score, seenCache } = (await aPair()).pubsub
+    const { score, seenCache } = (await aPair()).pubsub as unknown as Tables
     for (let i = 0; i <= MAX_SEEN_IDS; i++) {
       score.deliveryRecords.ensureRecord(String(i))
       seenCache.put(String(i))

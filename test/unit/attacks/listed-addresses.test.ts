@@ -4,7 +4,7 @@ import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
 import { createNode } from '../../../network/hosts/libp2p-node.ts'
 import { peerNameOf } from '../../../network/index.ts'
-import { dnsaddrResolvers } from '../../../network/patches/dnsaddr.ts'
+import { dnsaddrResolvers } from '../../../network/peers/dnsaddr.ts'
 
 const KEY = new Uint8Array(32).fill(1)
 const PEER = peerNameOf(KEY)

@@ -1,12 +1,12 @@
 /**
  * Resolves `/dnsaddr` within limits. libp2p's resolver follows references to further names, and keeps every
- * answer. The owner of one name could so fill the memory of each node that dials it.
+ * answer. The owner of one name could use this to fill the memory of each node that dials it.
  */
 import { Resolver } from 'node:dns/promises'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import type { Resolvers } from '../hosts/libp2p-node.ts'
 import { MAX_ADDRESSES_PER_PEER } from '../limits.ts'
-import { peerOf, usablePeerAt } from '../peers/addresses.ts'
+import { peerOf, usablePeerAt } from './addresses.ts'
 import { MAX_REPORTED_ADDRESS_BYTES } from '../wire-limits.ts'
 
 const PREFIX = 'dnsaddr='

@@ -1,14 +1,14 @@
 /**
  * Streams on which a request leaves at once, together with the name of its protocol. Otherwise a host first
  * waits until the peer agrees to the protocol, which costs one more round trip for each request. libp2p has
- * the option `negotiateFully: false` for this, but version 3.5.2 ignores it.
+ * the option `negotiateFully: false` for this, but version 3.5.2 ignores it unless patched (`patches/muxer.ts`).
  *
  * Such a stream begins with the lines of multistream-select
  * (https://github.com/multiformats/multistream-select), each after its length like a frame of a request: the
  * version, then the protocol. The peer answers with the same lines, or with `na` if it does not speak the
  * protocol. Then its answer follows.
  */
-import type { NewStreamOptions, StreamMuxer } from '@libp2p/interface'
+import type { NewStreamOptions } from '@libp2p/interface'
 import { fromUtf8, utf8 } from '../../core/base/index.ts'
 import { NetworkError } from '../types.ts'
 
@@ -17,21 +17,7 @@ const VERSION = '/multistream/1.0.0'
 /** Asks libp2p for a stream that begins with {@link choiceOf}. */
 export const EARLY: Pick<NewStreamOptions, 'negotiateFully'> = { negotiateFully: false }
 
-/**
- * Makes a muxer obey `negotiateFully: false`. It names the protocol of the stream itself, and libp2p then
- * negotiates none.
- */
-export function withEarlyStreams(muxer: StreamMuxer): StreamMuxer {
-  const open = muxer.createStream.bind(muxer)
-  muxer.createStream = async (options: Parameters<typeof open>[0] & NewStreamOptions = {}) => {
-    const stream = await open(options)
-    if (options.negotiateFully === false && options.protocol !== undefined) stream.protocol = options.protocol
-    return stream
-  }
-  return muxer
-}
-
-/** The frames with which an early stream begins. */
+/** Returns the frames with which an early stream begins. */
 export function choiceOf(protocol: string): readonly Uint8Array[] {
   return [VERSION, protocol].map((line) => utf8(`${line}\n`))
 }

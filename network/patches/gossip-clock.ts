@@ -1,0 +1,47 @@
+/**
+ * Clears gossipsub's timed tables when the wall clock is set back, because gossipsub measures time with it.
+ * After a step of an hour, no vote could otherwise be sent a second time for that hour.
+ */
+import { internalsOf } from './internals.ts'
+
+interface Table {
+  clear(): void
+}
+
+interface Tables {
+  readonly seenCache: Table
+  readonly publishedMessageIds: Table
+  readonly backoff: Map<string, unknown>
+  readonly score: { readonly deliveryRecords: Table }
+}
+
+/** How often the clock is checked, and the smallest step that counts. NTP corrects smaller ones gradually. */
+const CHECK_MS = 1000
+
+/** Returns a watch that checks the clock between `start` and `stop`. */
+export function forgetOnClockStep(service: object): { start(): void; stop(): void } {
+  const table = { clear: 'function' } as const
+  const pubsub = internalsOf<Tables>(service, 'gossipsub', {
+    seenCache: table,
+    publishedMessageIds: table,
+    backoff: 'map',
+    score: { deliveryRecords: table },
+  })
+  const forget = (): void => {
+    const { seenCache, publishedMessageIds, backoff, score } = pubsub
+    for (const one of [seenCache, publishedMessageIds, backoff, score.deliveryRecords]) one.clear()
+  }
+  const offset = (): number => Date.now() - performance.now()
+  let timer: ReturnType<typeof setInterval> | undefined
+  return {
+    start: () => {
+      let before = offset()
+      timer = setInterval(() => {
+        const now = offset()
+        if (now < before - CHECK_MS) forget()
+        before = now
+      }, CHECK_MS)
+    },
+    stop: () => clearInterval(timer),
+  }
+}

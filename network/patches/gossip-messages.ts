@@ -1,0 +1,36 @@
+/** Hooks into gossipsub's validation of received messages. */
+import type { TopicValidatorResult } from '@chainsafe/libp2p-gossipsub'
+import type { PeerName } from '../types.ts'
+import { internalsOf } from './internals.ts'
+
+type Report = (id: string, from: PeerName, result: TopicValidatorResult) => void
+
+interface Receiving {
+  validateReceivedMessage(from: object, message: { data?: Uint8Array }): Promise<unknown>
+}
+
+/** Returns the function that reports a verdict. Gossipsub documents it, but omits it from its types. */
+export function reporterOf(service: object): Report {
+  const pubsub = internalsOf<{ reportMessageValidationResult: Report }>(service, 'gossipsub', {
+    reportMessageValidationResult: 'function',
+  })
+  return (id, from, result) => pubsub.reportMessageValidationResult(id, from, result)
+}
+
+/** Gives each received message its own bytes. Gossipsub keeps it for seconds, and so its whole frame. */
+export function detachMessages(service: object): void {
+  const pubsub = internalsOf<Receiving>(service, 'gossipsub', { validateReceivedMessage: 'function' })
+  const validate = pubsub.validateReceivedMessage.bind(pubsub)
+  pubsub.validateReceivedMessage = (peer, message) => {
+    if (message.data !== undefined) message.data = ownBytes(message.data)
+    return validate(peer, message)
+  }
+}
+
+/** Copies a view into a connection's buffer, unless it nearly fills that buffer. */
+function ownBytes(message: Uint8Array): Uint8Array {
+  const { buffer, byteOffset, length } = message
+  return buffer.byteLength > 1.25 * length
+    ? new Uint8Array(message)
+    : new Uint8Array(buffer, byteOffset, length)
+}

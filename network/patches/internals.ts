@@ -1,0 +1,45 @@
+/**
+ * The one way in which the patches in this folder reach private members of libp2p and its packages. A patch
+ * declares an interface of the members that it uses, and the compiler demands a check for each of them. So an
+ * upgrade that renames a member fails with its name, and cannot silently switch a limit off.
+ *
+ * Members of services are checked when a host is created. Members of listeners, connections and streams are
+ * checked when each is created, before the patch changes it.
+ */
+import { AssertionFailure } from '../../core/base/index.ts'
+
+/** The kind of a member. `declared` accepts any value, including undefined, if the property exists. */
+type Kind = 'function' | 'number' | 'object' | 'map' | 'array' | 'declared'
+
+/** The kind of each member of `T`. An object can instead list its own members. */
+export type Members<T> = { readonly [Name in keyof T]-?: Kind | Members<T[Name]> }
+
+interface AnyMembers {
+  readonly [name: string]: Kind | AnyMembers
+}
+
+/** Asserts that `object` has these members, and returns it with their types. `what` names it in the error. */
+export function internalsOf<T extends object>(object: unknown, what: string, members: Members<T>): T {
+  check(object, what, members as AnyMembers)
+  return object as T
+}
+
+function check(object: unknown, path: string, members: AnyMembers): void {
+  if (kindOf(object) !== 'object') throw missing(path, 'object')
+  for (const [name, expected] of Object.entries(members)) {
+    const value = (object as Record<string, unknown>)[name]
+    if (typeof expected === 'object') check(value, `${path}.${name}`, expected)
+    else if (expected === 'declared' ? !(name in (object as object)) : kindOf(value) !== expected)
+      throw missing(`${path}.${name}`, expected)
+  }
+}
+
+function kindOf(value: unknown): string {
+  if (value instanceof Map) return 'map'
+  if (Array.isArray(value)) return 'array'
+  return value === null ? 'null' : typeof value
+}
+
+function missing(path: string, kind: Kind): AssertionFailure {
+  return new AssertionFailure(`libp2p has changed: a patch needs ${path} (${kind}); update network/patches`)
+}

@@ -1,0 +1,30 @@
+/** Applies the patches of each encrypted connection and of its multiplexer, yamux. */
+import { yamux } from '@chainsafe/libp2p-yamux'
+import type { NewStreamOptions, StreamMuxer, StreamMuxerFactory } from '@libp2p/interface'
+import { withFrameLimits } from './frame-limits.ts'
+import { withWholeFrames } from './whole-frames.ts'
+import { withFewUpdates } from './windows.ts'
+
+export function muxer(options: Parameters<typeof yamux>[0]): () => StreamMuxerFactory {
+  return () => {
+    const factory: StreamMuxerFactory = yamux(options)()
+    const create = factory.createStreamMuxer.bind(factory)
+    factory.createStreamMuxer = (connection) =>
+      withFewUpdates(withEarlyStreams(withFrameLimits(withWholeFrames(connection), create)))
+    return factory
+  }
+}
+
+/**
+ * Makes a muxer obey `negotiateFully: false` (`requests/early-streams.ts`). libp2p negotiates no protocol for
+ * a stream that already names one.
+ */
+function withEarlyStreams(muxer: StreamMuxer): StreamMuxer {
+  const open = muxer.createStream.bind(muxer)
+  muxer.createStream = async (options: Parameters<typeof open>[0] & NewStreamOptions = {}) => {
+    const stream = await open(options)
+    if (options.negotiateFully === false && options.protocol !== undefined) stream.protocol = options.protocol
+    return stream
+  }
+  return muxer
+}

@@ -43,7 +43,10 @@ export function deadlinesBy(setTimer: SetTimer): CreateDeadline {
   return (ms, what, ...parents) => startDeadline(setTimer, ms, what, parents)
 }
 
-/** Starts a deadline without `AbortSignal.any`, which leaks memory in a parent signal that lives as long as the host. */
+/**
+ * Starts a deadline without `AbortSignal.any`, which leaks memory in a parent signal that lives as long as
+ * the host.
+ */
 function startDeadline(
   setTimer: SetTimer,
   ms: number,

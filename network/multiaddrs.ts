@@ -1,4 +1,7 @@
-/** Exports the functions on multiaddrs. They are not in `index.ts`, because pages that use only web addresses should not load libp2p's parser. */
+/**
+ * Exports the functions on multiaddrs. They are not in `index.ts`, because pages that use only web addresses
+ * should not load libp2p's parser.
+ */
 export {
   isWebSocket,
   listenSocket,

@@ -14,7 +14,9 @@ export interface ProtocolLimits {
   readonly chunkBytes: number
   readonly chunks: number
   readonly answerBytes: number
-  /** Whether an oversized answer ends early, so that the peer can ask for the rest. Otherwise it is refused. */
+  /**
+   * Whether an oversized answer ends early, so that the peer can ask for the rest. Otherwise it is refused.
+   */
   readonly isList: boolean
   /** Maximum silence: until the request has arrived, between chunks, and until a chunk is taken. */
   readonly idleMs: number
@@ -34,13 +36,18 @@ export interface TopicLimits {
 
 const MIB = 1024 * 1024
 
-/** Returns the limits for an answer of one chunk. The defaults suit a short answer that is read from memory. */
+/**
+ * Returns the limits for an answer of one chunk. The defaults suit a short answer that is read from memory.
+ */
 function one(requestBytes: number, chunkBytes: number, more: Partial<ProtocolLimits> = {}): ProtocolLimits {
   const defaults = { chunks: 1, isList: false, idleMs: 10_000, streams: 64, streamsPerPeer: 8 }
   return { requestBytes, chunkBytes, answerBytes: chunkBytes, ...defaults, ...more }
 }
 
-/** Returns the limits for a list of large items from disk: few requests at once, and a peer asks again for the rest. */
+/**
+ * Returns the limits for a list of large items from disk: few requests at once, and a peer asks again for the
+ * rest.
+ */
 function list(
   requestBytes: number,
   chunkBytes: number,

@@ -1,6 +1,8 @@
 /**
  * Shares the node's only thread among its peers and web visitors by the time that they use (start-time fair
- * queueing: Goyal, Vin and Cheng, 1996). Work never waits while the thread is free. It is never refused either, so each caller must limit its waiting turns. If a caller frees a place when a request ends, it must pass the request's signal.
+ * queueing: Goyal, Vin and Cheng, 1996). Work never waits while the thread is free. It is never refused
+ * either, so each caller must limit its waiting turns. If a caller frees a place when a request ends, it must
+ * pass the request's signal.
  *
  * Each peer has a line for each kind of work. The line that has used the least time goes next, so costly work
  * delays only its own line. Peer ids cost nothing, so all peers that are not kept share one half of the time.
@@ -25,7 +27,10 @@ class Group {
   /** The lines that wait or run, in the order of their last turns. */
   readonly busy = new Map<string, Line>()
   readonly #usedByIdle = new RecentMap<number>(MAX_THREAD_LINES)
-  /** The time that a line would have used if it had always been busy. An idle line rejoins at this level or above. */
+  /**
+   * The time that a line would have used if it had always been busy. An idle line rejoins at this level or
+   * above.
+   */
   #level = 0
   #running: Line | undefined
 
@@ -72,7 +77,9 @@ class Group {
   }
 }
 
-/** Creates the scheduler of one host. `now` must never go back. If it stands still, lines simply alternate. */
+/**
+ * Creates the scheduler of one host. `now` must never go back. If it stands still, lines simply alternate.
+ */
 export function shareThread(isKept: IsKept, now: () => number = monotonic): TakeTurn {
   const kept = new Group()
   const others = new Group()

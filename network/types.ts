@@ -37,7 +37,10 @@ export type IsKept = (peer: PeerName) => boolean
 
 /** The kinds of work that a peer causes. `answers` are its answers to our requests. */
 export type Work = Topic | 'frames' | 'requests' | 'answers'
-/** Resolves when it is this peer's turn on the thread. The peer is charged for the time until the caller next waits. Rejects with a `NetworkError` if the signal is aborted first. */
+/**
+ * Resolves when it is this peer's turn on the thread. The peer is charged for the time until the caller next
+ * waits. Rejects with a `NetworkError` if the signal is aborted first.
+ */
 export type TakeTurn = (peer: PeerName, work: Work, signal?: AbortSignal) => Promise<void>
 
 export interface Peer {
@@ -47,7 +50,10 @@ export interface Peer {
 
 /** Judges a gossip message. `from` is the peer that delivered it, not its author. */
 export type GossipHandler = (from: PeerName, payload: Uint8Array) => Promise<Verdict>
-/** Answers a request with chunks. The peer gets the message of a NetworkError, but not that of other errors. The signal is aborted when the request ends or the host stops. */
+/**
+ * Answers a request with chunks. The peer gets the message of a NetworkError, but not that of other errors.
+ * The signal is aborted when the request ends or the host stops.
+ */
 export type RequestHandler = (
   from: PeerName,
   request: Uint8Array,

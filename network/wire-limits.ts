@@ -24,7 +24,10 @@ export const MAX_PING_STREAM_BYTES = 1024
 export const MAX_IDENTITY_BYTES: number = 16 * 1024
 /** Maximum bytes of an address that a peer reports. A name in the DNS has at most 253. */
 export const MAX_REPORTED_ADDRESS_BYTES = 320
-/** Maximum frames queued behind an unsent one. Streams wait while a connection is full, but yamux's replies do not. */
+/**
+ * Maximum frames queued behind an unsent one. Streams wait while a connection is full, but yamux's replies do
+ * not.
+ */
 export const MAX_UNSENT_FRAMES = 16_384
 /** Maximum unsent bytes of a connection: the full windows of 32 streams. */
 export const MAX_UNSENT_BYTES: number = 64 * 1024 * 1024
@@ -37,11 +40,19 @@ export const MAX_HTTP_SOCKETS = 4096
 export const MAX_PIPELINED_REQUESTS = 16
 /** Minimum average size of the pieces of a body. A piece of one byte needs about this much memory. */
 export const MIN_BODY_PIECE_BYTES = 256
-/** Maximum total by which a series of pieces may fall short of the minimum. So any body may come in 256 pieces. */
+/**
+ * Maximum total by which a series of pieces may fall short of the minimum. So any body may come in 256
+ * pieces.
+ */
 export const MAX_MISSING_PIECE_BYTES: number = 256 * MIN_BODY_PIECE_BYTES
 /** Maximum bytes before a socket becomes a WebSocket. Node.js allows headers of 16 KiB. */
 export const MAX_UPGRADE_BYTES: number = 32 * 1024
-/** Maximum records of who delivered a message. Gossipsub uses them only to score the senders of later copies. */
+/**
+ * Maximum records of who delivered a message. Gossipsub uses them only to score the senders of later copies.
+ */
 export const MAX_DELIVERY_RECORDS = 10_000
-/** Maximum ids by which gossipsub recognises a repeated message. Subscribers ignore the repeats that it misses. */
+/**
+ * Maximum ids by which gossipsub recognises a repeated message. Subscribers ignore the repeats that it
+ * misses.
+ */
 export const MAX_SEEN_IDS = 100_000

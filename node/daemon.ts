@@ -128,7 +128,10 @@ export async function startDaemon(options: {
   }
 }
 
-/** Opens all ports, or none if one fails. Without a validator key, the journal and the last-signed record are only in memory. */
+/**
+ * Opens all ports, or none if one fails. Without a validator key, the journal and the last-signed record are
+ * only in memory.
+ */
 async function openPorts(
   home: Home,
   addresses: () => readonly string[],
@@ -181,7 +184,10 @@ async function openPorts(
   }
 }
 
-/** Returns the addresses to stay connected with, the operator's first. Skips unusable addresses of validators, because the ledger does not refuse them. */
+/**
+ * Returns the addresses to stay connected with, the operator's first. Skips unusable addresses of validators,
+ * because the ledger does not refuse them.
+ */
 function bootstrapOf(
   { genesis, keys, settings }: Pick<Home, 'genesis' | 'keys' | 'settings'>,
   logger: RootLogger,

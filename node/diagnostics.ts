@@ -23,9 +23,9 @@ import type { Chain } from './chain/chain.ts'
 import type { ProtocolStanding, UpgradeWatch } from './chain/protocol-upgrade.ts'
 import { type Check, checksOf } from './health/checks.ts'
 import type { PastHeight, PastHeights } from './health/heights.ts'
+import { MAX_WAITING_ELECTIONS } from './health/limits.ts'
 import { type Situation, situationsOf } from './health/situations.ts'
 import { type Presence, type VitalsSources, vitalsOf } from './health/vitals.ts'
-import { MAX_WAITING_ELECTIONS } from './health/limits.ts'
 import type { Pool } from './pool/pool.ts'
 import type { Recovery } from './repair/recovery.ts'
 import type { Sync } from './sync/sync.ts'
@@ -75,7 +75,10 @@ export interface Diagnostics {
   })[]
   readonly protocol: ProtocolStanding
   readonly isCatchingUp: boolean
-  /** The height up to which this node has verified all ballots' proofs. Above it, the node relies on the validators' certificates for now. */
+  /**
+   * The height up to which this node has verified all ballots' proofs. Above it, the node relies on the
+   * validators' certificates for now.
+   */
   readonly proofsVerifiedTo: number
   /** The current height's report. Absent while the node catches up. */
   readonly consensus?: HeightReport
@@ -85,7 +88,10 @@ export interface Diagnostics {
   readonly situations: readonly Situation[]
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
   readonly elections: Readonly<Record<Phase, number>>
-  /** Up to `MAX_WAITING_ELECTIONS` elections that wait for trustees. Those that are being decrypted come first. */
+  /**
+   * Up to `MAX_WAITING_ELECTIONS` elections that wait for trustees. Those that are being decrypted come
+   * first.
+   */
   readonly waitingElections: readonly WaitingElection[]
   /** Says why no block becomes final, or else what an election waits for. Absent if nothing waits. */
   readonly waiting?: string
@@ -175,7 +181,10 @@ export function diagnose(sources: Sources): Diagnostics {
   })
 }
 
-/** Removes the free disk space from a report, because anyone can connect as a peer. The operator sees it over HTTP. */
+/**
+ * Removes the free disk space from a report, because anyone can connect as a peer. The operator sees it over
+ * HTTP.
+ */
 export function reportForPeers(report: Diagnostics): Diagnostics {
   const checks = report.checks.map((check) => {
     const { value: _, ...rest } = check
@@ -184,7 +193,10 @@ export function reportForPeers(report: Diagnostics): Diagnostics {
   return { ...report, checks }
 }
 
-/** Lists the elections that wait for their trustees. Results come before the keys of future elections, because voters are waiting for them. */
+/**
+ * Lists the elections that wait for their trustees. Results come before the keys of future elections, because
+ * voters are waiting for them.
+ */
 export function waitingElectionsOf(
   state: State,
   records: readonly ElectionRecord[] = elections(state),

@@ -1,4 +1,7 @@
-/** The exports of the node, which connects the pure folders to clocks, disks and sockets. Commands import single files instead, to load no more than they need. */
+/**
+ * The exports of the node, which connects the pure folders to clocks, disks and sockets. Commands import
+ * single files instead, to load no more than they need.
+ */
 export { type Clock, sleep, systemClock, type Timer } from './clock.ts'
 export type { Diagnostics } from './diagnostics.ts'
 export { NodeError, type NodeErrorCode } from './error.ts'

@@ -14,7 +14,10 @@ export interface Lifetime {
   fail(error: unknown): void
 }
 
-/** Creates a lifetime that ends by calling `close`. `name` is for the log, and `directory` is the home for {@link nodeError}. */
+/**
+ * Creates a lifetime that ends by calling `close`. `name` is for the log, and `directory` is the home for
+ * {@link nodeError}.
+ */
 export function createLifetime(
   name: string,
   close: () => Promise<void>,

@@ -1,4 +1,7 @@
-/** Combines abort signals. In Node.js 20, `AbortSignal.any` leaks memory at every call if a parent signal lives as long as the node. Here the caller prevents that with `letGo`. */
+/**
+ * Combines abort signals. In Node.js 20, `AbortSignal.any` leaks memory at every call if a parent signal
+ * lives as long as the node. Here the caller prevents that with `letGo`.
+ */
 
 export interface Linked {
   readonly signal: AbortSignal

@@ -1,4 +1,7 @@
-/** Log levels and formats. They are not in `log.ts`, so that commands can read settings without loading the logger. */
+/**
+ * Log levels and formats. They are not in `log.ts`, so that commands can read settings without loading the
+ * logger.
+ */
 
 /** Log levels of the settings, from the fewest lines to the most. */
 export const LOG_LEVELS = ['silent', 'error', 'warn', 'info', 'debug'] as const

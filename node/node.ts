@@ -22,7 +22,6 @@ import type { Machine } from './health/machine.ts'
 import { type Vitals, vitalsOf } from './health/vitals.ts'
 import { type Decryptions, memoryDecryptions } from './home/trustee-decryptions.ts'
 import type { NodeKeys } from './keys/keys.ts'
-import { MAX_VERIFIER_JOBS } from './verifier/limits.ts'
 import type { Logger } from './log.ts'
 import { type Meter, NO_METER, type QueueFill } from './meter.ts'
 import { announceBlock, receiveGossip } from './peers/gossip.ts'
@@ -36,6 +35,7 @@ import { Sync } from './sync/sync.ts'
 import { createChainBoard } from './trustee/board.ts'
 import type { Mixer } from './trustee/mixer.ts'
 import { Trustee, type TrusteeDependencies } from './trustee/trustee.ts'
+import { MAX_VERIFIER_JOBS } from './verifier/limits.ts'
 import type { BallotVerifier } from './verifier/verifier.ts'
 
 export interface NodeOptions {
@@ -207,7 +207,10 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   }
 }
 
-/** Tells the node's parts, in order, that a block has become final. Metrics and the daemon follow (`Chain.onCommit`). */
+/**
+ * Tells the node's parts, in order, that a block has become final. Metrics and the daemon follow
+ * (`Chain.onCommit`).
+ */
 function afterCommit(parts: Parts, committed: Committed): void {
   const { height, round, block } = committed
   const transactions = block.transactions.length

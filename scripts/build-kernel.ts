@@ -57,7 +57,8 @@ export async function compileKernel(
       `core/crypto/kernel/assembly/${entry}`,
       ...OPTIONS,
       ...(isQuick ? [] : ['-O3']),
-      // `--converge` repeats all passes until the code stops shrinking. With passes that add instructions, it never ends.
+      // `--converge` repeats all passes until the code stops shrinking. With passes that add instructions, it
+      // never ends.
       ...(isQuick || more.includes('--runPasses') ? [] : ['--converge']),
       // Every voter's page loads the kernel for secrets. Shrinking keeps its speed and saves a quarter.
       ...(entry === SECRETS_ENTRY ? ['--shrinkLevel', '1'] : []),

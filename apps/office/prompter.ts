@@ -1,6 +1,7 @@
 /** The desk at which clerks, registrars and auditors work: a terminal, or a page. */
-import type { AskPassphrase } from '../../node/keys/keys.ts'
+
 import { PROGRESS_INTERVAL_MS } from '../../node/chain/limits.ts'
+import type { AskPassphrase } from '../../node/keys/keys.ts'
 
 export interface Prompter {
   /** Says how far the work is. `share` is the part that is done, from 0 to 1, if it is known. */

@@ -180,8 +180,8 @@ export function gossipService(
 }
 
 /**
- * Patches a gossipsub service, and runs the three topics over it. `onVerdict` and `onOverflow` get the peer that
- * delivered the message.
+ * Patches a gossipsub service, and runs the three topics over it. `onVerdict` and `onOverflow` get the peer
+ * that delivered the message.
  */
 export function createGossip(
   pubsub: GossipSub,

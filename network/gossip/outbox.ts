@@ -1,7 +1,11 @@
 /**
- * Holds back the batches of transactions for one peer, so that votes can overtake them. Both share a TCP connection, and nothing overtakes bytes that the operating system has accepted. So the connection gets only as many bytes of batches as it delivers within a short time, and the rest waits here.
+ * Holds back the batches of transactions for one peer, so that votes can overtake them. Both share a TCP
+ * connection, and nothing overtakes bytes that the operating system has accepted. So the connection gets only
+ * as many bytes of batches as it delivers within a short time, and the rest waits here.
  *
- * The answer to a ping acknowledges all bytes that were sent before it. The window of unacknowledged bytes grows while answers come quickly and shrinks when they come late, like that of LEDBAT (RFC 6817), but in steps of whole round trips.
+ * The answer to a ping acknowledges all bytes that were sent before it. The window of unacknowledged bytes
+ * grows while answers come quickly and shrinks when they come late, like that of LEDBAT (RFC 6817), but in
+ * steps of whole round trips.
  */
 import type { SetTimer } from '../deadline.ts'
 import * as limits from '../limits.ts'
@@ -13,7 +17,10 @@ export interface Parcel {
 }
 
 export interface OutboxDependencies {
-  /** Resolves when the peer has received everything sent so far. If the connection has ended, it may reject or hang. */
+  /**
+   * Resolves when the peer has received everything sent so far. If the connection has ended, it may reject or
+   * hang.
+   */
   readonly ping: () => Promise<unknown>
   /** Milliseconds by a clock that never goes back. */
   readonly now: () => number
@@ -55,7 +62,10 @@ export class Outbox {
     this.#add(this.#own, parcel)
   }
 
-  /** Adds a batch of another node. The peer probably gets it from its author, so the batch waits for a moment, in case the peer says that it has it. */
+  /**
+   * Adds a batch of another node. The peer probably gets it from its author, so the batch waits for a moment,
+   * in case the peer says that it has it.
+   */
   forward(parcel: Parcel): void {
     this.#add(this.#forwarded, parcel)
   }
@@ -90,11 +100,14 @@ export class Outbox {
     return parcel
   }
 
-  /** Takes the oldest forwarded batch if it has waited long enough. Otherwise sets a timer for that moment. */
+  /**
+   * Takes the oldest forwarded batch if it has waited long enough. Otherwise sets a timer for that moment.
+   */
   #takeForwarded(now: number): Parcel | undefined {
     const [first] = this.#forwarded
     if (first === undefined) return undefined
-    // Cap the delay. After a stall the average stays too long until the next ping, and only sent batches cause one.
+    // Cap the delay. After a stall the average stays too long until the next ping, and only sent batches
+    // cause one.
     const delayMs = Math.min(
       limits.FORWARD_ROUND_TRIPS * this.#usualMs,
       limits.FORWARDED_BATCH_LIFETIME_MS / 2,

@@ -1,7 +1,11 @@
 /**
- * The bounded queue in front of a topic's subscriber. Messages that do not fit are ignored, so that a flood costs its sender more than us.
+ * The bounded queue in front of a topic's subscriber. Messages that do not fit are ignored, so that a flood
+ * costs its sender more than us.
  *
- * Each peer has a line, and the lines take turns for the places of running messages. Peer ids cost nothing, so equal shares are not enough. Kept peers, such as validators, get every second place, a reserve of places, and the space of other peers if needed. A message with a place then waits for its peer's turn on the thread (`thread.ts`).
+ * Each peer has a line, and the lines take turns for the places of running messages. Peer ids cost nothing,
+ * so equal shares are not enough. Kept peers, such as validators, get every second place, a reserve of
+ * places, and the space of other peers if needed. A message with a place then waits for its peer's turn on
+ * the thread (`thread.ts`).
  */
 import { type CreateDeadline, createDeadline, orAborted } from '../deadline.ts'
 import { VERDICT_TIMEOUT_MS } from '../limits.ts'
@@ -156,7 +160,10 @@ class Lines {
     return { from, isKept, waiting: [], isAtThread: false, messages: 0, bytes: 0, running: 0 }
   }
 
-  /** Drops the newest messages of other lines until `needed` fits. Takes from the longest line first, and from kept peers last. */
+  /**
+   * Drops the newest messages of other lines until `needed` fits. Takes from the longest line first, and from
+   * kept peers last.
+   */
   #makeSpace(own: Line, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
     const rank = (line: Line): number => line[unit] + (line.isKept ? 0 : limit)
     while (this.#all[unit] + needed > limit) {

@@ -8,8 +8,8 @@ export type HostLogLevel = 'info' | 'debug'
 
 export interface Libp2pTransport extends Transport {
   /**
-   * Replaces the list of kept peers, which began as `bootstrap`. Throws a NetworkError and changes nothing if an address is
-   * malformed.
+   * Replaces the list of kept peers, which began as `bootstrap`. Throws a NetworkError and changes nothing if
+   * an address is malformed.
    */
   keep(addresses: readonly string[]): void
 }

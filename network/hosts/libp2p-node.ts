@@ -13,17 +13,17 @@ import { createLibp2p, type Libp2pOptions, type ServiceFactoryMap } from 'libp2p
 import { Uint8ArrayList } from 'uint8arraylist'
 import { assert, concat } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
-import { type Direct, directDials } from '../patches/direct-dials.ts'
 import * as limits from '../limits.ts'
 import { networkTag } from '../names.ts'
+import { type Direct, directDials } from '../patches/direct-dials.ts'
 import { strictNoise } from '../patches/handshake.ts'
 import { limitIdentities } from '../patches/identities.ts'
+import { muxer } from '../patches/muxer.ts'
 import { limitPeerStore } from '../patches/peer-store.ts'
 import { mergePiecesOfClass } from '../patches/pieces.ts'
 import { paced } from '../patches/wire.ts'
 import { createDoor } from '../peers/room.ts'
 import type { PeerName } from '../types.ts'
-import { muxer } from '../patches/muxer.ts'
 
 export type Transports = NonNullable<Libp2pOptions['transports']>
 export type Resolvers = NonNullable<NonNullable<Libp2pOptions['connectionManager']>['resolvers']>
@@ -126,7 +126,9 @@ export async function createNode(options: NodeOptions): Promise<Node> {
   return node
 }
 
-/** Returns the private key for a seed of 32 bytes. libp2p's raw form consists of the seed and the public key. */
+/**
+ * Returns the private key for a seed of 32 bytes. libp2p's raw form consists of the seed and the public key.
+ */
 function hostKey(seed: Uint8Array): PrivateKey {
   assert(seed.length === 32, 'the seed of a host key has 32 bytes')
   return privateKeyFromRaw(concat(seed, publicKeyOf(seed)))

@@ -2,8 +2,8 @@
 // Must be the first import, because libp2p 3 calls Promise.withResolvers, which Node.js 20 lacks.
 import '../patches/older-engines.ts'
 import { tcp } from '@libp2p/tcp'
-import { dnsaddrResolvers } from '../peers/dnsaddr.ts'
 import { limitedWebSockets } from '../patches/web-sockets.ts'
+import { dnsaddrResolvers } from '../peers/dnsaddr.ts'
 import type { Libp2pOptions, Libp2pTransport } from './host.ts'
 import { createHost } from './libp2p-host.ts'
 

@@ -18,7 +18,10 @@ export type Answerer = (
   ...request: Parameters<RequestHandler>
 ) => ReturnType<RequestHandler>
 
-/** Makes a transport's handlers callable for requests that arrive another way. These also take turns on the thread. */
+/**
+ * Makes a transport's handlers callable for requests that arrive another way. These also take turns on the
+ * thread.
+ */
 export function withAnswerer<T extends Transport>(
   transport: T,
 ): { readonly transport: T; readonly answer: Answerer } {
@@ -31,7 +34,8 @@ export function withAnswerer<T extends Transport>(
   const answer: Answerer = (protocol, from, request, signal) => {
     const handler = handlers.get(protocol)
     if (handler === undefined) throw new Error(`nothing answers ${protocol} yet`)
-    // Submissions use another line, so that a host's questions do not wait behind hundreds of its submissions.
+    // Submissions use another line, so that a host's questions do not wait behind hundreds of its
+    // submissions.
     const work = protocol === 'submit' ? 'transactions' : 'requests'
     return inTurns(
       () => handler(from, request, signal),
@@ -41,7 +45,10 @@ export function withAnswerer<T extends Transport>(
   return { transport, answer }
 }
 
-/** Yields the body of a response, within the protocol's limits. `onFailure` gets our own faults, whose details the client does not get. */
+/**
+ * Yields the body of a response, within the protocol's limits. `onFailure` gets our own faults, whose details
+ * the client does not get.
+ */
 export async function* answerBody(
   protocol: Protocol,
   chunks: (signal: AbortSignal) => AsyncIterable<Uint8Array>,

@@ -6,7 +6,10 @@ import { NetworkError, type Transport } from '../types.ts'
 import { type Fetch, isWebAddress } from './question.ts'
 import { createHttpTransport } from './transport.ts'
 
-/** Creates a transport that uses HTTP for web addresses. For other addresses it starts the transport from `load`. */
+/**
+ * Creates a transport that uses HTTP for web addresses. For other addresses it starts the transport from
+ * `load`.
+ */
 export function createEitherTransport(
   networkId: Uint8Array,
   load: () => Promise<Transport>,

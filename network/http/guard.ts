@@ -21,9 +21,11 @@ interface Held {
 }
 
 /**
- * Limits the sockets and requests of a server that already has its handler. `accepting` is the server that accepts the sockets, if that is a different one.
+ * Limits the sockets and requests of a server that already has its handler. `accepting` is the server that
+ * accepts the sockets, if that is a different one.
  *
- * A pipelined request begins only when the earlier ones are answered. On Node.js 20, a waiting response gets no `close` when its connection ends, so its handler would keep its place in a queue forever.
+ * A pipelined request begins only when the earlier ones are answered. On Node.js 20, a waiting response gets
+ * no `close` when its connection ends, so its handler would keep its place in a queue forever.
  */
 export function guardHttp(
   server: Server,

@@ -30,7 +30,9 @@ export function isWebAddress(address: string): boolean {
   return webAddress(address) !== undefined
 }
 
-/** Normalises a web address: ending in /, without query and fragment. Undefined for other kinds of addresses. */
+/**
+ * Normalises a web address: ending in /, without query and fragment. Undefined for other kinds of addresses.
+ */
 export function webAddress(address: string): string | undefined {
   if (!/^https?:\/\//i.test(address)) return undefined
   try {
@@ -55,7 +57,10 @@ const PROTOCOL_VERSIONS: Readonly<Partial<Record<Protocol, number>>> = {
   archive: 2,
 }
 
-/** Returns a protocol's path below a node's base address. `tag` is the first 16 hexadecimal digits of the network id. */
+/**
+ * Returns a protocol's path below a node's base address. `tag` is the first 16 hexadecimal digits of the
+ * network id.
+ */
 export function questionPath(tag: string, protocol: Protocol): string {
   return `psephos/${tag}/${protocol}/${PROTOCOL_VERSIONS[protocol] ?? 1}`
 }

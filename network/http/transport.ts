@@ -1,4 +1,8 @@
-/** The transport of a client that asks nodes over HTTP. With it, a web page needs no libp2p. A peer's name is its base address. TLS protects the questions; the answers have their own proofs. The client serves nothing and takes no part in gossip. */
+/**
+ * The transport of a client that asks nodes over HTTP. With it, a web page needs no libp2p. A peer's name is
+ * its base address. TLS protects the questions; the answers have their own proofs. The client serves nothing
+ * and takes no part in gossip.
+ */
 
 import { abortedBy, createDeadline, type Deadline } from '../deadline.ts'
 import { webPath } from '../names.ts'
@@ -10,13 +14,18 @@ import { type Fetch, post, webAddress } from './question.ts'
 
 /** The HTTP status of an overloaded server. The client then asks another one. */
 const TOO_BUSY = 503
-/** The HTTP status of a server that is no psephos node, belongs to another network, or runs an older release. */
+/**
+ * The HTTP status of a server that is no psephos node, belongs to another network, or runs an older release.
+ */
 const NOT_FOUND = 404
 
 /** Creates a transport that reaches the peers at web addresses. */
 export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch): Transport {
   const known = new Set<string>()
-  /** The functions that end the running questions. Node.js would take an AbortSignal with many listeners for a leak. */
+  /**
+   * The functions that end the running questions. Node.js would take an AbortSignal with many listeners for a
+   * leak.
+   */
   const underWay = new Set<(error: NetworkError) => void>()
   let isStopped = false
   const unused = async (): Promise<never> => {

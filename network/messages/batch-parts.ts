@@ -1,5 +1,6 @@
 /**
- * Reads a batch of transactions without the SSZ library, which would encode it again to check that it is canonical. Speed matters here, because every ballot arrives in a batch. The bytes are a list of offsets,
+ * Reads a batch of transactions without the SSZ library, which would encode it again to check that it is
+ * canonical. Speed matters here, because every ballot arrives in a batch. The bytes are a list of offsets,
  * followed by the records; a record has two offsets, the transaction and its accelerator.
  */
 import * as limits from '../limits.ts'

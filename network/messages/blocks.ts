@@ -109,7 +109,10 @@ export const decodeReachedRequest: ssz.Decode<ReachedRequest> = REACHED_REQUEST.
 export interface Reached {
   readonly validator: number
   readonly signature: Uint8Array
-  /** The encoded certificate of the validator's last block, which proves its height. Empty before the first block. */
+  /**
+   * The encoded certificate of the validator's last block, which proves its height. Empty before the first
+   * block.
+   */
   readonly certificate: Uint8Array
 }
 
@@ -146,7 +149,10 @@ export const BLOCKS_REQUEST: Message<BlocksRequest> = message(
 export const encodeBlocksRequest: ssz.Encode<BlocksRequest> = BLOCKS_REQUEST.encode
 export const decodeBlocksRequest: ssz.Decode<BlocksRequest> = BLOCKS_REQUEST.decode
 
-/** Request of `light`. The response has, in order, each block between `from` and the target after which the validator set changes, and then the target. */
+/**
+ * Request of `light`. The response has, in order, each block between `from` and the target after which the
+ * validator set changes, and then the target.
+ */
 export interface LightRequest {
   /** The height of the head that the client trusts; 0 for the genesis. */
   readonly from: number

@@ -111,7 +111,10 @@ export const PAGE_REQUEST: Message<ActsRequest> = message(
 export const encodeActsRequest: ssz.Encode<ActsRequest> = PAGE_REQUEST.encode
 export const decodeActsRequest: ssz.Decode<ActsRequest> = PAGE_REQUEST.decode
 
-/** Returns the text that replaces the uuid in a request of `acts`, to ask for transactions whose ids begin like `id`. */
+/**
+ * Returns the text that replaces the uuid in a request of `acts`, to ask for transactions whose ids begin
+ * like `id`.
+ */
 export function idSubject(id: Uint8Array): string {
   return `id:${toHex(id.subarray(0, 4))}`
 }

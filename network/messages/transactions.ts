@@ -41,8 +41,8 @@ export const decodeTransactionBatch: ssz.Decode<readonly OfferedTransaction[]> =
 
 /**
  * Request of `transactions` and `offered`: ids of 32 bytes each. The response of `transactions` has one
- * chunk, an encoded transaction, for each id that the peer knows. The response of `offered` has batches of transactions, with
- * their accelerators.
+ * chunk, an encoded transaction, for each id that the peer knows. The response of `offered` has batches of
+ * transactions, with their accelerators.
  */
 export const IDS: Message<readonly Uint8Array[]> = message(
   'list of ids',

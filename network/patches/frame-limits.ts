@@ -5,10 +5,10 @@
  */
 import { type MessageStream, type Stream, StreamMessageEvent, type StreamMuxer } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
-import { internalsOf } from './internals.ts'
 import { STREAM_WINDOW_BYTES } from '../limits.ts'
 import { NetworkError } from '../types.ts'
 import * as limits from '../wire-limits.ts'
+import { internalsOf } from './internals.ts'
 import { mergePiecesOfClass, unpinned } from './pieces.ts'
 import { limitReplies, type Wire, wireOf } from './wire.ts'
 
@@ -88,7 +88,9 @@ function watchUnsent(muxer: Muxer, connection: MessageStream, wire: Wire): () =>
   const unsent = (): number => connection.writeBufferLength + wire.unsentBytes()
   const send = muxer.send.bind(muxer)
   let total = 0
-  /** The offset in `total` at which a marked frame ends. When that frame is sent, the newest one is marked. */
+  /**
+   * The offset in `total` at which a marked frame ends. When that frame is sent, the newest one is marked.
+   */
   let mark = 0
   let behindMark = 0
   muxer.send = (data) => {

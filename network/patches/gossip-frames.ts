@@ -5,11 +5,11 @@
  * is a valid frame. So one stranger could stall a node.
  */
 import type { Stream } from '@libp2p/interface'
-import { internalsOf } from './internals.ts'
 import { fieldsOf } from '../gossip/gossip-fields.ts'
 import * as limits from '../limits.ts'
 import { NetworkError, type PeerName, type TakeTurn } from '../types.ts'
 import { MAX_GOSSIP_UNREAD_PIECES } from '../wire-limits.ts'
+import { internalsOf } from './internals.ts'
 
 type Frames = AsyncIterable<{ subarray(): Uint8Array }>
 
@@ -22,12 +22,15 @@ export interface Reading {
   pipePeerReadStream(peer: object, frames: Frames): Promise<void>
 }
 
-/** Maximum streams of a peer that wait for a turn. It has only one, but replaced ones can leave a frame behind. */
+/**
+ * Maximum streams of a peer that wait for a turn. It has only one, but replaced ones can leave a frame
+ * behind.
+ */
 const MAX_WAITING_STREAMS = 4
 
 /**
- * Applies the patch. `onBroken` gets a peer whose stream was cut for a bad frame. The rate of frames is no fault, because others
- * can make an honest node send many, such as IDONTWANT.
+ * Applies the patch. `onBroken` gets a peer whose stream was cut for a bad frame. The rate of frames is no
+ * fault, because others can make an honest node send many, such as IDONTWANT.
  */
 export function meterFrames(
   service: object,

@@ -5,9 +5,9 @@
  * that never answers could keep a validator waiting for ever.
  */
 import type { Connection } from '@libp2p/interface'
-import { internalsOf } from './internals.ts'
 import { GOSSIP_OPENING_TIMEOUT_MS } from '../limits.ts'
 import type { PeerName } from '../types.ts'
+import { internalsOf } from './internals.ts'
 
 type Opener = Pick<Connection, 'newStream'>
 
@@ -16,7 +16,10 @@ interface Opening {
   createOutboundStream(peer: object, connection: Opener): Promise<void>
 }
 
-/** Applies the patch. The connections of one peer take turns, because gossipsub keeps only one stream to a peer. */
+/**
+ * Applies the patch. The connections of one peer take turns, because gossipsub keeps only one stream to a
+ * peer.
+ */
 export function separateOpenings(service: object): void {
   const pubsub = internalsOf<Opening>(service, 'gossipsub', { createOutboundStream: 'function' })
   const open = pubsub.createOutboundStream.bind(pubsub)

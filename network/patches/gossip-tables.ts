@@ -5,9 +5,9 @@
  * only by age.
  */
 import type { Connection, Stream } from '@libp2p/interface'
-import { internalsOf } from './internals.ts'
 import { NetworkError, type PeerName } from '../types.ts'
 import { MAX_DELIVERY_RECORDS, MAX_SEEN_IDS } from '../wire-limits.ts'
+import { internalsOf } from './internals.ts'
 
 export interface Tables {
   readonly peers: ReadonlyMap<PeerName, object>

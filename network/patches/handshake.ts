@@ -3,8 +3,8 @@
  * a malformed RSA key of 25 bytes makes its decoder fill gigabytes. So the key's form is checked first.
  */
 import { noise } from '@chainsafe/libp2p-noise'
-import { internalsOf } from './internals.ts'
 import { NetworkError } from '../types.ts'
+import { internalsOf } from './internals.ts'
 
 /** The protobuf of a public key begins with the type Ed25519 and the length 32. */
 const KEY_PREFIX = [0x08, 0x01, 0x12, 0x20]
@@ -31,7 +31,9 @@ export function isEd25519Key(bytes: Uint8Array): boolean {
 export function strictNoise(): ReturnType<typeof noise> {
   return (components) => {
     const encrypter = noise()(components)
-    const { crypto } = internalsOf<{ crypto: Crypto }>(encrypter, 'noise', { crypto: { decrypt: 'function' } })
+    const { crypto } = internalsOf<{ crypto: Crypto }>(encrypter, 'noise', {
+      crypto: { decrypt: 'function' },
+    })
     return Object.defineProperty(encrypter, 'crypto', { get: () => checkingPayload(crypto) })
   }
 }
@@ -47,7 +49,10 @@ function checkingPayload(crypto: Crypto): Crypto {
   return { ...crypto, decrypt }
 }
 
-/** Whether a payload has our form. Each field may occur only once, because a later key would replace the first. */
+/**
+ * Whether a payload has our form. Each field may occur only once, because a later key would replace the
+ * first.
+ */
 function isPlainPayload(payload: Uint8Array): boolean {
   const key = fieldAt(payload, 0, TAGS.key)
   if (key === undefined || !isEd25519Key(key)) return false

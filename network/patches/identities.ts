@@ -3,10 +3,10 @@
  * quadratic time: one address of 8,000 bytes would block the thread for 0.4 seconds.
  */
 import type { Identify } from '@libp2p/identify'
-import { internalsOf } from './internals.ts'
 import { MAX_ADDRESSES_PER_PEER } from '../limits.ts'
 import { MAX_REPORTED_ADDRESS_BYTES } from '../wire-limits.ts'
 import { isEd25519Key } from './handshake.ts'
+import { internalsOf } from './internals.ts'
 
 /** The fields of an identity that hosts use. */
 interface Identity {

@@ -1,10 +1,13 @@
 /**
  * Limits libp2p's store of peers. The library keeps up to 80 KiB of what each peer id says about itself,
- * forever. It also decodes, sorts and compares all of that for each new stream, outside all turns on the thread.
+ * forever. It also decodes, sorts and compares all of that for each new stream, outside all turns on the
+ * thread.
  */
 import type { Libp2p, PeerId } from '@libp2p/interface'
 
-/** Applies the patch. `maxGone` is the maximum number of peers that stay in the store after they have left. */
+/**
+ * Applies the patch. `maxGone` is the maximum number of peers that stay in the store after they have left.
+ */
 export function limitPeerStore(libp2p: Libp2p, maxGone: number): void {
   const { peerStore } = libp2p
   const patch = peerStore.patch.bind(peerStore)

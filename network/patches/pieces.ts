@@ -3,7 +3,8 @@
  *
  * Every layer of libp2p collects bytes in a `Uint8ArrayList`, with one array a piece. A piece of one byte
  * costs a hundred bytes of memory, and removing n pieces takes n * n steps. Most of these lists are hidden in
- * closures, so this file changes their class. The bytes of a list never change, and a short list also keeps its pieces.
+ * closures, so this file changes their class. The bytes of a list never change, and a short list also keeps
+ * its pieces.
  */
 import { concatAll } from '../../core/base/index.ts'
 import { MERGED_PIECE_BYTES, UNMERGED_PIECES } from '../wire-limits.ts'
@@ -30,7 +31,10 @@ export function mergePiecesOfClass(sample: object): void {
   }
 }
 
-/** Appends a piece. Merges it only with pieces of at most twice the size, so that each byte is copied fewer than 30 times. */
+/**
+ * Appends a piece. Merges it only with pieces of at most twice the size, so that each byte is copied fewer
+ * than 30 times.
+ */
 function pushMerged(pieces: Uint8Array[], piece: Uint8Array): void {
   let start = pieces.length
   let size = piece.length

@@ -8,9 +8,9 @@ import type { ClientRequest } from 'node:http'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { multiaddrToUri } from '@multiformats/multiaddr-to-uri'
 import { WebSocket } from 'ws'
-import { internalsOf } from './internals.ts'
 import { CLOSE_TIMEOUT_MS, MAX_WEBSOCKET_FRAME_BYTES } from '../limits.ts'
 import { MAX_UPGRADE_BYTES, MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from '../wire-limits.ts'
+import { internalsOf } from './internals.ts'
 
 const OPTIONS = {
   perMessageDeflate: false,
@@ -47,7 +47,10 @@ interface Transport {
 
 /** Changes how a WebSocket transport dials. */
 export function dialWithLimits(transport: object): void {
-  const inside = internalsOf<Transport>(transport, 'WebSocket transport', { dial: 'function', _connect: 'function' })
+  const inside = internalsOf<Transport>(transport, 'WebSocket transport', {
+    dial: 'function',
+    _connect: 'function',
+  })
   inside._connect = async (address, options) => {
     options.signal.throwIfAborted()
     const socket = new WebSocket(multiaddrToUri(address), OPTIONS)

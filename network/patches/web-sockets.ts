@@ -7,7 +7,6 @@ import type { Server as HttpServer, ServerResponse } from 'node:http'
 import type { Server, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { webSockets } from '@libp2p/websockets'
-import { internalsOf } from './internals.ts'
 import type { Transports } from '../hosts/libp2p-node.ts'
 import { guardHttp } from '../http/guard.ts'
 import {
@@ -17,6 +16,7 @@ import {
   UPGRADE_TIMEOUT_MS,
 } from '../limits.ts'
 import { MAX_UPGRADE_BYTES, MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from '../wire-limits.ts'
+import { internalsOf } from './internals.ts'
 import { dialWithLimits } from './web-socket-dials.ts'
 
 type Transport = ReturnType<Transports[number]>
@@ -54,7 +54,12 @@ function limited(listener: Listener, upgradeMs: number): Listener {
     https: 'declared',
     httpRequestHandler: 'function',
     wsServer: {
-      options: { maxPayload: 'number', maxFragments: 'number', maxBufferedChunks: 'number', closeTimeout: 'number' },
+      options: {
+        maxPayload: 'number',
+        maxFragments: 'number',
+        maxBufferedChunks: 'number',
+        closeTimeout: 'number',
+      },
       handleUpgrade: 'function',
     },
   })

@@ -8,8 +8,8 @@
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { internalsOf } from './internals.ts'
 import { NetworkError } from '../types.ts'
+import { internalsOf } from './internals.ts'
 
 /** A connection of `@chainsafe/libp2p-noise`. */
 interface Encrypted {
@@ -26,7 +26,9 @@ interface Tcp {
 const LENGTH_BYTES = 2
 const TAG_BYTES = 16
 
-/** Reads a frame's length. Throws for an empty frame, which the library never sends and no limit would count. */
+/**
+ * Reads a frame's length. Throws for an empty frame, which the library never sends and no limit would count.
+ */
 function lengthOf(data: Uint8ArrayList): number {
   // Without both bytes of the length, even an empty frame is incomplete, so the decoder waits.
   if (data.byteLength < LENGTH_BYTES) return 0

@@ -1,7 +1,7 @@
 /**
- * Sends fewer window updates on yamux streams. The library answers each frame of data with an update, so every
- * gossip message costs two frames. But the peer needs an update only before its window is used up. Here it
- * gets one when half of it is used, as other implementations of yamux do.
+ * Sends fewer window updates on yamux streams. The library answers each frame of data with an update, so
+ * every gossip message costs two frames. But the peer needs an update only before its window is used up. Here
+ * it gets one when half of it is used, as other implementations of yamux do.
  */
 import type { Stream, StreamMuxer } from '@libp2p/interface'
 import { internalsOf } from './internals.ts'

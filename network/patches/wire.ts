@@ -41,7 +41,10 @@ export interface Wire {
   isWaiting(): boolean
   spend(work: number): void
   unsentBytes(): number
-  /** Marks the connection as set up, which lifts the handshake's limits. `onTurn` is called after each wait, before the socket is read again. */
+  /**
+   * Marks the connection as set up, which lifts the handshake's limits. `onTurn` is called after each wait,
+   * before the socket is read again.
+   */
   establish(onTurn: () => void): void
 }
 
@@ -64,7 +67,9 @@ export function paced<C extends MessageStream>(connection: C): C {
     onData: 'function',
   })
   const web = 'websocket' in connection ? webSocketInternals(connection) : undefined
-  const socket = web?.websocket ?? internalsOf<{ socket: Socket }>(connection, 'TCP connection', { socket: 'object' }).socket
+  const socket =
+    web?.websocket ??
+    internalsOf<{ socket: Socket }>(connection, 'TCP connection', { socket: 'object' }).socket
   mergePiecesOfClass(inside.readBuffer)
   const host = hostOf(inside.remoteAddr)
   let work = 0
@@ -110,7 +115,10 @@ export function paced<C extends MessageStream>(connection: C): C {
 }
 
 function webSocketInternals(connection: object): WebSocketConnection {
-  return internalsOf<WebSocketConnection>(connection, 'WebSocket connection', { websocket: 'object', sendReset: 'function' })
+  return internalsOf<WebSocketConnection>(connection, 'WebSocket connection', {
+    websocket: 'object',
+    sendReset: 'function',
+  })
 }
 
 /**

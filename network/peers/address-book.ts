@@ -1,4 +1,8 @@
-/** Stores the addresses of kept peers, and the addresses that have answered a dial. Only the latter are limited: a full book forgets the oldest peer. A kept address is never evicted, because a cheat can list many addresses under an honest peer's id. Addresses that peers report are not stored. */
+/**
+ * Stores the addresses of kept peers, and the addresses that have answered a dial. Only the latter are
+ * limited: a full book forgets the oldest peer. A kept address is never evicted, because a cheat can list
+ * many addresses under an honest peer's id. Addresses that peers report are not stored.
+ */
 
 import { MAX_ADDRESSES_PER_PEER, MAX_KNOWN_PEERS } from '../limits.ts'
 import type { PeerName } from '../types.ts'
@@ -8,7 +12,10 @@ export interface AddressBook {
   add(peer: PeerName, address: string): void
   /** Replaces the kept addresses and returns their peers. Throws and changes nothing if one is malformed. */
   keep(addresses: readonly string[]): ReadonlySet<PeerName>
-  /** Returns a peer's addresses: those that have answered, newest first, and then the kept ones in their order. */
+  /**
+   * Returns a peer's addresses: those that have answered, newest first, and then the kept ones in their
+   * order.
+   */
   of(peer: PeerName): readonly string[]
 }
 

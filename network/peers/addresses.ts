@@ -18,7 +18,9 @@ export function peerOf(address: Multiaddr): PeerName | undefined {
   return address.getComponents().findLast(({ name }) => name === 'p2p')?.value
 }
 
-/** Returns the peer id at the end of an address. Throws a NetworkError if the address is invalid or has none. */
+/**
+ * Returns the peer id at the end of an address. Throws a NetworkError if the address is invalid or has none.
+ */
 export function peerAt(address: string): PeerName {
   const peer = peerOf(parseAddress(address))
   if (peer === undefined || toPeerId(peer) === undefined)
@@ -41,7 +43,9 @@ export function usablePeerAt(address: string): PeerName | undefined {
   }
 }
 
-/** Returns a validator's dialable addresses. Keeps only those with the first peer id, so that it is one peer. */
+/**
+ * Returns a validator's dialable addresses. Keeps only those with the first peer id, so that it is one peer.
+ */
 export function usableAddresses(addresses: readonly string[]): readonly string[] {
   const peers = addresses.map(usablePeerAt)
   const first = peers.find((peer) => peer !== undefined)
@@ -58,7 +62,10 @@ export interface Socket {
   readonly port: number
 }
 
-/** Returns the host and port of a listen address, or undefined unless it is TCP or WebSockets on an IP address. */
+/**
+ * Returns the host and port of a listen address, or undefined unless it is TCP or WebSockets on an IP
+ * address.
+ */
 export function listenSocket(address: string): Socket | undefined {
   try {
     const components = multiaddr(address).getComponents()
@@ -82,7 +89,9 @@ export function isWebSocket(address: string): boolean {
   }
 }
 
-/** Removes WebSocket addresses, because Node.js works better with TCP. If there are no others, returns all. */
+/**
+ * Removes WebSocket addresses, because Node.js works better with TCP. If there are no others, returns all.
+ */
 export function withoutWebSockets(addresses: readonly string[]): readonly string[] {
   const others = addresses.filter((address) => !isWebSocket(address))
   return others.length > 0 ? others : addresses

@@ -1,4 +1,8 @@
-/** Dials addresses independently of each other. libp2p's own queue joins all dials with the same peer id and tries their addresses in turn. So a cheat could list a silent address under an honest peer's id, and use up that peer's time. The key exchange checks the peer id, so a dial fails if another peer answers. */
+/**
+ * Dials addresses independently of each other. libp2p's own queue joins all dials with the same peer id and
+ * tries their addresses in turn. So a cheat could list a silent address under an honest peer's id, and use up
+ * that peer's time. The key exchange checks the peer id, so a dial fails if another peer answers.
+ */
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { createDeadline, orAborted } from '../deadline.ts'
@@ -14,7 +18,10 @@ interface Attempt {
   callers: number
 }
 
-/** Creates the function that dials. Concurrent dials of one address share an attempt, until the last caller gives up. */
+/**
+ * Creates the function that dials. Concurrent dials of one address share an attempt, until the last caller
+ * gives up.
+ */
 export function createDial({ libp2p, direct }: Node): Dial {
   const attempts = new Map<string, Attempt>()
   const begin = (target: Multiaddr): Attempt => {

@@ -6,8 +6,8 @@ import { Resolver } from 'node:dns/promises'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import type { Resolvers } from '../hosts/libp2p-node.ts'
 import { MAX_ADDRESSES_PER_PEER } from '../limits.ts'
-import { peerOf, usablePeerAt } from './addresses.ts'
 import { MAX_REPORTED_ADDRESS_BYTES } from '../wire-limits.ts'
+import { peerOf, usablePeerAt } from './addresses.ts'
 
 const PREFIX = 'dnsaddr='
 

@@ -109,7 +109,10 @@ export class Membership {
     return this.open(addresses.map(parseAddress), peer, signal, waits)
   }
 
-  /** Connects to the first of these addresses that answers. If `waits` is true, also waits until the peer has identified. Rejects with a NetworkError whose message begins with `what`. */
+  /**
+   * Connects to the first of these addresses that answers. If `waits` is true, also waits until the peer has
+   * identified. Rejects with a NetworkError whose message begins with `what`.
+   */
   async open(
     targets: Multiaddr[],
     what: string,
@@ -242,7 +245,10 @@ export class Membership {
   }
 }
 
-/** Describes a peer. Keeps only usable addresses with its own id, because the peer chooses them and operators read them. */
+/**
+ * Describes a peer. Keeps only usable addresses with its own id, because the peer chooses them and operators
+ * read them.
+ */
 function peerFrom({ listenAddrs, connection }: IdentifyResult): Peer {
   const id = connection.remotePeer.toString()
   const reported = listenAddrs

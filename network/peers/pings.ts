@@ -1,5 +1,7 @@
 /**
- * Finds connections whose peer is silent. libp2p's own monitor also closes good connections: all of them if the wall clock is set back by an hour, and any whose peer pauses for ten seconds, because it sends a second ping but allows only one.
+ * Finds connections whose peer is silent. libp2p's own monitor also closes good connections: all of them if
+ * the wall clock is set back by an hour, and any whose peer pauses for ten seconds, because it sends a second
+ * ping but allows only one.
  *
  * Silence is counted in checks, not in time, so that a node that was suspended does not blame its peers.
  */
@@ -11,7 +13,9 @@ import { isOpen } from './room.ts'
 
 export interface Pinging<C extends object> {
   readonly connections: () => readonly C[]
-  /** Resolves to whether the peer responded in any way, after PING_TIMEOUT_MS at the latest. Never rejects. */
+  /**
+   * Resolves to whether the peer responded in any way, after PING_TIMEOUT_MS at the latest. Never rejects.
+   */
   readonly ping: (connection: C) => Promise<boolean>
   /** Called once for a connection whose peer has been silent for PING_INTERVAL_MS plus PING_TIMEOUT_MS. */
   readonly onSilent: (connection: C) => void

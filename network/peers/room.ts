@@ -3,7 +3,8 @@
  * ones.
  *
  * Connections to peers with kept addresses, such as validators, stay. Among the rest, a host with more than
- * its share loses a connection first. Otherwise the least recently useful peer is closed. A peer is useful when it asks, answers or sends new gossip.
+ * its share loses a connection first. Otherwise the least recently useful peer is closed. A peer is useful
+ * when it asks, answers or sends new gossip.
  */
 import type { Connection, MultiaddrConnection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -15,7 +16,9 @@ export interface Guest {
   readonly usedAt: number
 }
 
-/** Picks the connection to close, or undefined if all are kept. A host with more than `share` loses one first. */
+/**
+ * Picks the connection to close, or undefined if all are kept. A host with more than `share` loses one first.
+ */
 export function firstToLeave<T extends Guest>(guests: readonly T[], share: number): T | undefined {
   const others = guests.filter(({ isKept }) => !isKept)
   const ofHosts = new Map<string, T[]>()
@@ -25,7 +28,10 @@ export function firstToLeave<T extends Guest>(guests: readonly T[], share: numbe
   return candidates.toSorted((a, b) => a.usedAt - b.usedAt)[0]
 }
 
-/** Returns the host of an address. An IPv6 /64 network counts as one host, because its owner can use any address in it. */
+/**
+ * Returns the host of an address. An IPv6 /64 network counts as one host, because its owner can use any
+ * address in it.
+ */
 export function hostOf(address: Multiaddr): string {
   return hostOfIp(address.getComponents()[0]?.value ?? '')
 }
@@ -39,7 +45,10 @@ export function hostOfIp(value: string): string {
   return groups.slice(0, 4).join(':')
 }
 
-/** Limits each host's connections that have not proved their peer id yet, because all hosts share these places. */
+/**
+ * Limits each host's connections that have not proved their peer id yet, because all hosts share these
+ * places.
+ */
 export interface Door {
   /** Admits a new connection. Returns false if its host has too many. */
   enter(connection: MultiaddrConnection): boolean

@@ -7,7 +7,11 @@ interface Socket {
   once(event: 'close', listener: () => void): unknown
 }
 
-/** Limits a server to `max` sockets. One host, such as a proxy, may have all of them while no other needs any. On a full server, a new socket replaces the oldest one of the host that has the most. If the new socket's own host has about as many, it is closed instead. */
+/**
+ * Limits a server to `max` sockets. One host, such as a proxy, may have all of them while no other needs any.
+ * On a full server, a new socket replaces the oldest one of the host that has the most. If the new socket's
+ * own host has about as many, it is closed instead.
+ */
 export function shareSockets(
   server: { on(event: 'connection', listener: (socket: Socket) => void): unknown },
   max: number,

@@ -10,7 +10,9 @@ import { displace, type Holder } from './places.ts'
 
 export interface Admission {
   enter(peer: PeerName, holder?: Holder): boolean
-  /** Frees the place that `enter` gave for these arguments. Does nothing if the request has lost its place. */
+  /**
+   * Frees the place that `enter` gave for these arguments. Does nothing if the request has lost its place.
+   */
   leave(peer: PeerName, holder?: Holder): void
 }
 

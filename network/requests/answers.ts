@@ -23,7 +23,10 @@ function refusal(text: string): Uint8Array {
   return concat(REFUSED, utf8(cutText(text)))
 }
 
-/** Yields the frames of an answer. A NetworkError becomes a refusal with its message. Any other error is our own fault, and the peer gets no details. */
+/**
+ * Yields the frames of an answer. A NetworkError becomes a refusal with its message. Any other error is our
+ * own fault, and the peer gets no details.
+ */
 export async function* answerFrames(
   chunks: AsyncIterable<Uint8Array>,
   limits: ProtocolLimits,
@@ -97,7 +100,10 @@ function printable(bytes: Uint8Array): string {
   return text.replaceAll(/\p{C}/gu, ' ').trim() || 'the peer refused without a reason'
 }
 
-/** Takes a turn on the thread before each chunk is made and again before it is sent, because making it may wait for the disk, and sending it for the reader. */
+/**
+ * Takes a turn on the thread before each chunk is made and again before it is sent, because making it may
+ * wait for the disk, and sending it for the reader.
+ */
 export async function* inTurns(
   answer: () => AsyncIterable<Uint8Array>,
   turn: () => Promise<void>,

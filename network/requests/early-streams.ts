@@ -1,7 +1,8 @@
 /**
  * Streams on which a request leaves at once, together with the name of its protocol. Otherwise a host first
  * waits until the peer agrees to the protocol, which costs one more round trip for each request. libp2p has
- * the option `negotiateFully: false` for this, but version 3.5.2 ignores it unless patched (`patches/muxer.ts`).
+ * the option `negotiateFully: false` for this, but version 3.5.2 ignores it unless patched
+ * (`patches/muxer.ts`).
  *
  * Such a stream begins with the lines of multistream-select
  * (https://github.com/multiformats/multistream-select), each after its length like a frame of a request: the

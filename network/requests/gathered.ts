@@ -1,10 +1,16 @@
-/** Combines small pieces of an answer that are available at the same time. Each send has a fixed cost, about that of some kilobytes. */
+/**
+ * Combines small pieces of an answer that are available at the same time. Each send has a fixed cost, about
+ * that of some kilobytes.
+ */
 import { Uint8ArrayList } from 'uint8arraylist'
 import { GATHERED_BYTES } from '../limits.ts'
 
 const LATER = Symbol('later')
 
-/** Yields the same bytes, gathered until they reach GATHERED_BYTES. Waits at most one turn of the event loop for more. */
+/**
+ * Yields the same bytes, gathered until they reach GATHERED_BYTES. Waits at most one turn of the event loop
+ * for more.
+ */
 export async function* gathered(
   source: AsyncIterable<Uint8Array | Uint8ArrayList>,
 ): AsyncGenerator<Uint8ArrayList> {

@@ -1,4 +1,7 @@
-/** Shares the places of requests among hosts. Limits for each peer are not enough, because peer ids cost nothing and a slow reader keeps its place. */
+/**
+ * Shares the places of requests among hosts. Limits for each peer are not enough, because peer ids cost
+ * nothing and a slow reader keeps its place.
+ */
 import { NetworkError } from '../types.ts'
 
 /** A request that has a place. */
@@ -8,7 +11,10 @@ export interface Holder {
   readonly end: (reason: NetworkError) => void
 }
 
-/** Frees a place for `host` when all are taken: ends and returns the newest request of the host with the most places. Returns undefined if `host` has about as many, so a host never loses its only place. */
+/**
+ * Frees a place for `host` when all are taken: ends and returns the newest request of the host with the most
+ * places. Returns undefined if `host` has about as many, so a host never loses its only place.
+ */
 export function displace<T extends Holder>(holders: Iterable<T>, host: string): T | undefined {
   const ofHosts = new Map<string, T[]>()
   let most: readonly T[] = []

@@ -12,7 +12,10 @@ import { READ_AHEAD_BYTES } from '../limits.ts'
 
 type Bytes = Uint8Array | Uint8ArrayList
 
-/** Yields the bytes that arrive from now on, until the other side ends the stream. Throws if the connection closes first, even in an orderly way. */
+/**
+ * Yields the bytes that arrive from now on, until the other side ends the stream. Throws if the connection
+ * closes first, even in an orderly way.
+ */
 export function bytesOf(stream: Stream, signal: AbortSignal): AsyncGenerator<Bytes> {
   // A list merges small pieces (pieces.ts).
   const queue = new Uint8ArrayList()
@@ -63,7 +66,10 @@ function pauseIfFull(stream: Stream, queue: Uint8ArrayList): void {
   if (queue.byteLength >= READ_AHEAD_BYTES && stream.readStatus === 'readable') stream.pause()
 }
 
-/** Resumes a paused stream, and only afterwards pauses it again if needed. `stream.resume` ends by telling the sender to go on, so a pause during it would not stop the sender, and the stream's buffer would overflow. */
+/**
+ * Resumes a paused stream, and only afterwards pauses it again if needed. `stream.resume` ends by telling the
+ * sender to go on, so a pause during it would not stop the sender, and the stream's buffer would overflow.
+ */
 function resume(stream: Stream, queue: Uint8ArrayList, state: Arrivals): void {
   state.isResuming = true
   stream.resume()

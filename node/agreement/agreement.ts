@@ -21,7 +21,6 @@ import {
 import { decodeEnvelope, type PeerName, type Transport, type Verdict } from '../../network/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import type { Committed } from '../chain/chain.ts'
-import { MAX_HEIGHTS_AHEAD, MAX_SEEN_MESSAGES, REPEAT_INTERVAL_MS } from './limits.ts'
 import type { QueueFill } from '../meter.ts'
 import type { OwnTransactions } from '../peers/own-transactions.ts'
 import type { Pool } from '../pool/pool.ts'
@@ -31,6 +30,7 @@ import { Assembly } from './assembly.ts'
 import { hasOnlyIds, isAttached, isPadded } from './attached-block.ts'
 import { EvidenceSubmitter } from './evidence.ts'
 import { type Heard, LatestVotes } from './latest-votes.ts'
+import { MAX_HEIGHTS_AHEAD, MAX_SEEN_MESSAGES, REPEAT_INTERVAL_MS } from './limits.ts'
 import { OwnKeyWatch } from './own-key.ts'
 import { PeerBudgets } from './peer-budgets.ts'
 import { Proposer } from './proposer.ts'
@@ -136,7 +136,8 @@ export class Agreement {
       return 'ignore'
     }
     if (height > next) sync.noteHeight(from, height - 1)
-    // If the validator set of this height can still change, the signer may lose its seat. Check this before any `await`, because the set can become certain meanwhile.
+    // If the validator set of this height can still change, the signer may lose its seat. Check this before
+    // any `await`, because the set can become certain meanwhile.
     if (height > next + MAX_HEIGHTS_AHEAD || !validatorSets.isCertain(height)) return 'ignore'
     // The core skips the checks of a known statement, but other nodes would reject a flawed copy of it.
     if (isFlawed(message.value, validatorSets.at(height).keys.length)) return 'reject'

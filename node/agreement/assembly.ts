@@ -1,9 +1,16 @@
 /**
- * Completes blocks that arrived by reference, with only the ids of their transactions. The transactions come from the pool, from the blocks of the current height, or from peers.
+ * Completes blocks that arrived by reference, with only the ids of their transactions. The transactions come
+ * from the pool, from the blocks of the current height, or from peers.
  *
- * A peer forwards a block only after it has completed the block itself. So the sender has all transactions and is asked first. If it is slow, the node also asks other peers and each later sender of the block. If no peer has the transactions, the node drops the block, and its round passes. The bytes, peers and time of a fetch are limited.
+ * A peer forwards a block only after it has completed the block itself. So the sender has all transactions
+ * and is asked first. If it is slow, the node also asks other peers and each later sender of the block. If no
+ * peer has the transactions, the node drops the block, and its round passes. The bytes, peers and time of a
+ * fetch are limited.
  *
- * A message that waits here occupies a place in its topic's queue, and its sender decides for how long. So each peer may have only a few waiting messages, and so may all strangers together. Kept peers, such as validators, never depend on a stranger: they have their own places, do not join a stranger's fetch, and are not asked on a stranger's behalf.
+ * A message that waits here occupies a place in its topic's queue, and its sender decides for how long. So
+ * each peer may have only a few waiting messages, and so may all strangers together. Kept peers, such as
+ * validators, never depend on a stranger: they have their own places, do not join a stranger's fetch, and are
+ * not asked on a stranger's behalf.
  */
 import { setMaxListeners } from 'node:events'
 import { fromHex, RecentMap } from '../../core/base/index.ts'
@@ -12,12 +19,19 @@ import { decodeSparingWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../.
 import { NetworkError, type PeerName } from '../../network/index.ts'
 import type { CommonParts } from '../chain/chain.ts'
 import { sleep } from '../clock.ts'
-import { ASSEMBLY_HEDGE_MS, ASSEMBLY_HEDGE_PEERS, ASSEMBLY_TIMEOUT_MS, MAX_ASSEMBLIES, MAX_ASSEMBLIES_PER_PEER, MAX_WHOLE_BLOCKS } from './limits.ts'
 import { MAX_PEER_BUDGETS } from '../limits.ts'
 import { linkedTo } from '../linked.ts'
 import type { QueueFill } from '../meter.ts'
 import { fitting } from '../pool/entry.ts'
 import { type Fetched, PartialBlocks } from './fetched.ts'
+import {
+  ASSEMBLY_HEDGE_MS,
+  ASSEMBLY_HEDGE_PEERS,
+  ASSEMBLY_TIMEOUT_MS,
+  MAX_ASSEMBLIES,
+  MAX_ASSEMBLIES_PER_PEER,
+  MAX_WHOLE_BLOCKS,
+} from './limits.ts'
 import { SharedStreams } from './shared-streams.ts'
 import { TransactionsById } from './transactions-by-id.ts'
 
@@ -226,7 +240,10 @@ interface Fetch {
   readonly whole: Promise<WholeBlock | undefined>
 }
 
-/** Whether two blocks with the same id name the same transactions. Without this check, one peer's false references could decide the result for another peer's block. */
+/**
+ * Whether two blocks with the same id name the same transactions. Without this check, one peer's false
+ * references could decide the result for another peer's block.
+ */
 function haveSameItems(a: ReferringBlock['items'], b: ReferringBlock['items']): boolean {
   const idOf = (item: Decoded | string | undefined): string | undefined =>
     typeof item === 'string' ? item : item?.id

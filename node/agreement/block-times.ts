@@ -9,7 +9,13 @@ import { RecentMap } from '../../core/base/index.ts'
 import { electionCeremony, liveElections, type State, type WholeBlock } from '../../core/ledger/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import { type Clock, sleep } from '../clock.ts'
-import { BLOCK_DELAY_GROWTH, CLOCK_LOOK_MS, MAX_BLOCK_DELAY_MS, MAX_BLOCKS_PER_HEIGHT, MAX_CLOCK_LEAD_MS } from './limits.ts'
+import {
+  BLOCK_DELAY_GROWTH,
+  CLOCK_LOOK_MS,
+  MAX_BLOCK_DELAY_MS,
+  MAX_BLOCKS_PER_HEIGHT,
+  MAX_CLOCK_LEAD_MS,
+} from './limits.ts'
 
 type Dated = Pick<WholeBlock, 'id' | 'header'>
 

@@ -44,7 +44,10 @@ export function isHeld(signed: Signed, state: State): boolean {
   return held.some((one) => one !== undefined && statementKey(one) === key)
 }
 
-/** Returns the id of the block that travels with a message. Prepares, commits, and round changes without a prepared block have none. */
+/**
+ * Returns the id of the block that travels with a message. Prepares, commits, and round changes without a
+ * prepared block have none.
+ */
 export function attachedBlockId({ signed: { statement } }: Message): BlockId | undefined {
   if (statement.kind === 'proposal') return statement.blockId
   return statement.kind === 'roundChange' ? statement.prepared?.blockId : undefined

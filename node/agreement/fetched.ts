@@ -29,7 +29,11 @@ export class Fetched {
   }
 }
 
-/** Keeps the transactions of incomplete fetches, so that a block's next sender is asked only for the rest. Each sender has its own places, so a peer can replace only its own entries. Strangers displace no kept peer. */
+/**
+ * Keeps the transactions of incomplete fetches, so that a block's next sender is asked only for the rest.
+ * Each sender has its own places, so a peer can replace only its own entries. Strangers displace no kept
+ * peer.
+ */
 export class PartialBlocks {
   readonly #ofKept = new RecentMap<RecentMap<Fetched>>(MAX_PARTIAL_KEPT_PEERS)
   readonly #ofStrangers = new RecentMap<RecentMap<Fetched>>(MAX_PARTIAL_STRANGERS)
@@ -45,7 +49,10 @@ export class PartialBlocks {
     }
   }
 
-  /** Returns the missing transactions that earlier fetches brought. Their ids are hashes, so any sender will do. */
+  /**
+   * Returns the missing transactions that earlier fetches brought. Their ids are hashes, so any sender will
+   * do.
+   */
   resume(blockId: string, missing: ReadonlySet<string>): Fetched {
     const fetched = new Fetched()
     for (const earlier of new Set(this.#all().flatMap((blocks) => blocks.get(blockId) ?? [])))

@@ -39,12 +39,12 @@ import type { Chain } from '../chain/chain.ts'
 import { divergence } from '../chain/divergence.ts'
 import type { Timer } from '../clock.ts'
 import { NodeError } from '../error.ts'
-import { MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
 import type { Meter, QueueFill } from '../meter.ts'
 import type { Sync } from '../sync/sync.ts'
 import type { BlockTimes } from './block-times.ts'
 import { blockIdOf } from './consensus-message.ts'
 import { decodeRecord, encodeRecord, isSilent, type JournalRecord } from './journal-record.ts'
+import { MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
 import { PendingRequests, type Request } from './pending-requests.ts'
 import type { Proposer } from './proposer.ts'
 import type { Self } from './validator-sets.ts'
@@ -216,7 +216,10 @@ export class HeightRun {
     return effects
   }
 
-  /** Whether a request can begin. A prepared block can be proposed before its bytes arrive; its check then waits. */
+  /**
+   * Whether a request can begin. A prepared block can be proposed before its bytes arrive; its check then
+   * waits.
+   */
   #mayBegin(request: Request): boolean {
     if (request.type === 'finalise') return true
     return this.#isActive && (request.type !== 'checkBlock' || this.#blocks.has(request.blockId))

@@ -4,8 +4,8 @@
  */
 import type { AuthenticMessage } from '../../consensus/index.ts'
 import type { WholeBlock } from '../../core/ledger/index.ts'
-import { MAX_HEIGHTS_AHEAD, MAX_INBOX_BYTES_PER_VALIDATOR, MAX_INBOX_PER_VALIDATOR } from './limits.ts'
 import { statementKey } from './consensus-message.ts'
+import { MAX_HEIGHTS_AHEAD, MAX_INBOX_BYTES_PER_VALIDATOR, MAX_INBOX_PER_VALIDATOR } from './limits.ts'
 
 interface Kept {
   readonly message: AuthenticMessage

@@ -24,7 +24,10 @@ export interface JournalRecord {
   readonly block?: Uint8Array
 }
 
-/** The first record of a height at which this validator does not vote, because its signed statements were lost (`repair/`). No encoded input has these bytes. */
+/**
+ * The first record of a height at which this validator does not vote, because its signed statements were lost
+ * (`repair/`). No encoded input has these bytes.
+ */
 export const SILENCE: Uint8Array = utf8('psephos/silent-height/1')
 
 export function isSilent(records: readonly Uint8Array[]): boolean {
@@ -32,7 +35,10 @@ export function isSilent(records: readonly Uint8Array[]): boolean {
   return first !== undefined && equalBytes(first, SILENCE)
 }
 
-/** `lateMessage` is a message with `isLate` [R23]. Releases without that rule treat such a record as damaged, but can read all other records. */
+/**
+ * `lateMessage` is a message with `isLate` [R23]. Releases without that rule treat such a record as damaged,
+ * but can read all other records.
+ */
 const INPUTS = ['work', 'message', 'blockBuilt', 'blockChecked', 'timeout', 'lateMessage'] as const
 const RECORD = new ContainerType({
   input: new UintNumberType(1),

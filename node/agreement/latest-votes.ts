@@ -1,7 +1,11 @@
 /**
- * Remembers two things for each validator: the signed statement of its highest slot, and the message that arrived last.
+ * Remembers two things for each validator: the signed statement of its highest slot, and the message that
+ * arrived last.
  *
- * A starting validator asks its peers for its own highest statement (`own-key.ts`). An authentic answer shows whether its key was used meanwhile. The statements come from consensus messages, including nested ones, and from certificates. They are not stored: after a restart, the node reads them from the journal and from the certificates of the last blocks.
+ * A starting validator asks its peers for its own highest statement (`own-key.ts`). An authentic answer shows
+ * whether its key was used meanwhile. The statements come from consensus messages, including nested ones, and
+ * from certificates. They are not stored: after a restart, the node reads them from the journal and from the
+ * certificates of the last blocks.
  */
 
 import type { AuthenticMessage, Signed, StatementKind } from '../../consensus/index.ts'
@@ -9,9 +13,9 @@ import { decodeCertificate, signaturesOf } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import { type ChainStore, compareSlots, type Journal } from '../../storage/index.ts'
 import type { Clock } from '../clock.ts'
-import { LATE_VOTE_INTERVAL_MS, MAX_HEIGHTS_AHEAD, RECALLED_CERTIFICATES } from './limits.ts'
 import { slotOf } from './consensus-message.ts'
 import { decodeRecord } from './journal-record.ts'
+import { LATE_VOTE_INTERVAL_MS, MAX_HEIGHTS_AHEAD, RECALLED_CERTIFICATES } from './limits.ts'
 import type { ValidatorSets } from './validator-sets.ts'
 
 /** The last message that arrived from a validator, and when, by the monotonic clock. */
@@ -68,7 +72,10 @@ export class LatestVotes {
     for (const one of signatures) this.note({ statement: { kind: 'commit', height, round, blockId }, ...one })
   }
 
-  /** Loads the statements of the last blocks and of the current height from storage. A validator could equivocate only at these heights and later ones. */
+  /**
+   * Loads the statements of the last blocks and of the current height from storage. A validator could
+   * equivocate only at these heights and later ones.
+   */
   async recall(store: ChainStore, journal: Journal): Promise<void> {
     for (const record of journal.records()) {
       const decoded = decodeRecord(record)
@@ -87,7 +94,10 @@ export class LatestVotes {
     if (name !== undefined) this.#heard.set(name, { height, round, kind, at: this.#clock.monotonic() })
   }
 
-  /** Whether a late statement, if authentic, would show that a recently silent validator is alive. `head` is the height of our last block. */
+  /**
+   * Whether a late statement, if authentic, would show that a recently silent validator is alive. `head` is
+   * the height of our last block.
+   */
   isNews(signed: Signed, head: number): boolean {
     const { height, round } = signed.statement
     if (height + MAX_HEIGHTS_AHEAD <= head) return false

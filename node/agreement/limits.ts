@@ -4,26 +4,44 @@ import { MIB } from '../limits.ts'
 
 /** How far a block's time may be ahead of this validator's clock (design, section 4). */
 export const MAX_CLOCK_LEAD_MS = 2000
-/** Maximum age of a new block that arrives in round 0, if an election was due to change since its time. Equal to `MAX_CLOCK_LEAD_MS`. */
+/**
+ * Maximum age of a new block that arrives in round 0, if an election was due to change since its time. Equal
+ * to `MAX_CLOCK_LEAD_MS`.
+ */
 export const MAX_BLOCK_DELAY_MS = 2000
-/** Each round multiplies `MAX_BLOCK_DELAY_MS` by this factor, so that a block is eventually accepted. The seventh round allows more than an hour. */
+/**
+ * Each round multiplies `MAX_BLOCK_DELAY_MS` by this factor, so that a block is eventually accepted. The
+ * seventh round allows more than an hour.
+ */
 export const BLOCK_DELAY_GROWTH = 4
 /**
  * How often a validator reads its clock while a block's time is too far ahead, because the clock may be
  * corrected meanwhile.
  */
 export const CLOCK_LOOK_MS = 500
-/** How much each transaction of the last block lengthens the interval before the next block. This is about the cost of a transaction for four daemons on two cores. */
+/**
+ * How much each transaction of the last block lengthens the interval before the next block. This is about the
+ * cost of a transaction for four daemons on two cores.
+ */
 export const BLOCK_INTERVAL_TRANSACTION_MS = 1
 /** Maximum interval between blocks, so that finality stays well below two seconds under any load. */
 export const BLOCK_INTERVAL_MAX_MS = 550
 /** A block counts as full from this share of the maximum size on. Ten more ordinary ballots would not fit. */
 export const FULL_BLOCK_SHARE = 0.98
-/** How long a validator pauses after a commit if agreement took longer than the interval. It is short, because it delays a ballot that has just missed a block. */
+/**
+ * How long a validator pauses after a commit if agreement took longer than the interval. It is short, because
+ * it delays a ballot that has just missed a block.
+ */
 export const COMMIT_PAUSE_MS = 10
-/** Building a block may take the round's time divided by this number, because the other validators must execute the block in the same round. */
+/**
+ * Building a block may take the round's time divided by this number, because the other validators must
+ * execute the block in the same round.
+ */
 export const BUILD_ROUND_FRACTION = 8
-/** Agreement on a block may take the round's time divided by this number. If the last block took longer, the next blocks are smaller, so that no round is lost. */
+/**
+ * Agreement on a block may take the round's time divided by this number. If the last block took longer, the
+ * next blocks are smaller, so that no round is lost.
+ */
 export const AGREEMENT_ROUND_FRACTION = 2
 /** A block may always have this many transactions. Smaller blocks are not used to measure the speed. */
 export const MIN_PROPOSED_TRANSACTIONS = 64
@@ -44,21 +62,36 @@ export const MAX_MAILBOX = 4096
 export const MAX_SEEN_MESSAGES = 16_384
 /** How long repeats of a message are dropped. Honest validators repeat twice a round. */
 export const REPEAT_INTERVAL_MS = 400
-/** Maximum rate and burst of one peer's consensus messages, including forwarded ones. Enough for 100 validators and several rounds. */
+/**
+ * Maximum rate and burst of one peer's consensus messages, including forwarded ones. Enough for 100
+ * validators and several rounds.
+ */
 export const PEER_MESSAGES_PER_SECOND = 500
 export const PEER_MESSAGES_BURST = 4096
-/** Maximum rate and burst of one validator's unusual statements at one height. A statement is unusual if its round is not near ours, or if its slot already has two statements. */
+/**
+ * Maximum rate and burst of one validator's unusual statements at one height. A statement is unusual if its
+ * round is not near ours, or if its slot already has two statements.
+ */
 export const SIGNER_STATEMENTS_PER_SECOND = 10
 export const SIGNER_STATEMENTS_BURST = 64
-/** Minimum interval and maximum burst of a validator's round changes for far rounds, because each is journalled. The interval is the longest default round. */
+/**
+ * Minimum interval and maximum burst of a validator's round changes for far rounds, because each is
+ * journalled. The interval is the longest default round.
+ */
 export const FAR_ROUND_INTERVAL_MS = 30_000
 export const FAR_ROUNDS_BURST = 8
-/** Maximum rate and burst at which one validator's repeats and early statements are forwarded. Enough for the statements of two rounds in each repeat interval. */
+/**
+ * Maximum rate and burst at which one validator's repeats and early statements are forwarded. Enough for the
+ * statements of two rounds in each repeat interval.
+ */
 export const SIGNER_FORWARDS_PER_SECOND = 20
 export const SIGNER_FORWARDS_BURST = 32
 /** Maximum remembered budgets of validators: the largest set, for each height whose messages are kept. */
 export const MAX_SIGNER_BUDGETS = 2048
-/** Number of recent blocks whose certificates are read at the start. A running validator has signed at least one of them. */
+/**
+ * Number of recent blocks whose certificates are read at the start. A running validator has signed at least
+ * one of them.
+ */
 export const RECALLED_CERTIFICATES = 16
 
 /** Maximum messages that wait for the transactions of their blocks, from all peers that are not kept. */
@@ -73,7 +106,10 @@ export const MAX_PARTIAL_KEPT_PEERS = 128
 export const MAX_PARTIAL_STRANGERS = 4
 /** How long fetching the transactions of a block may take. It must fit into a round. */
 export const ASSEMBLY_TIMEOUT_MS = 2000
-/** How long only the sender of a block is asked for its transactions, or twice its usual answer time if that is longer. Then up to `ASSEMBLY_HEDGE_PEERS` other peers are asked, too. */
+/**
+ * How long only the sender of a block is asked for its transactions, or twice its usual answer time if that
+ * is longer. Then up to `ASSEMBLY_HEDGE_PEERS` other peers are asked, too.
+ */
 export const ASSEMBLY_HEDGE_MS = 150
 export const ASSEMBLY_HEDGE_PEERS = 3
 /** How long the node uses the older protocol, without accelerators, with a peer that lacks the newer one. */

@@ -1,8 +1,9 @@
 /**
- * Detects that another process signs with this validator's key (T31). The last-signed record is durable before a statement is sent, so this home has signed nothing above the record. If an authentic statement of ours is
- * above the record, or differs from it in the recorded slot, then another process made it with our key, or
- * this home made it after the backup from which it was restored. In both cases the validator would equivocate
- * if it went on, so the node stops.
+ * Detects that another process signs with this validator's key (T31). The last-signed record is durable
+ * before a statement is sent, so this home has signed nothing above the record. If an authentic statement of
+ * ours is above the record, or differs from it in the recorded slot, then another process made it with our
+ * key, or this home made it after the backup from which it was restored. In both cases the validator would
+ * equivocate if it went on, so the node stops.
  *
  * The node checks all of its own statements in gossip and in certificates, at all times. Before its first
  * statement, it also asks its peers for the last statement that they know. A peer cannot invent one, because
@@ -19,10 +20,10 @@ import { verifySignature } from '../../core/crypto/index.ts'
 import { encodeStatementRequest, NetworkError, type PeerName, type Transport } from '../../network/index.ts'
 import { compareSlots, type LastSigned, type SigningSlot } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
-import { MAX_KNOWN_PEERS } from '../sync/limits.ts'
-import { PENALTY_BAD_STATEMENT } from './limits.ts'
 import type { Logger } from '../log.ts'
+import { MAX_KNOWN_PEERS } from '../sync/limits.ts'
 import { slotOf } from './consensus-message.ts'
+import { PENALTY_BAD_STATEMENT } from './limits.ts'
 import type { AgreementOptions } from './validator-sets.ts'
 
 export interface OwnKeyDependencies {
@@ -75,7 +76,10 @@ export class OwnKeyWatch {
     if (this.#isOurs(signed)) this.#judge(signed.statement)
   }
 
-  /** Checks evidence against any validator. Evidence at or below a barrier that `psephos repair` has set does not stop the node again. */
+  /**
+   * Checks evidence against any validator. Evidence at or below a barrier that `psephos repair` has set does
+   * not stop the node again.
+   */
   hearEvidence({ first }: Evidence): void {
     if (!this.#isOurs(first)) return
     const last = this.#dependencies.lastSigned.last()
@@ -109,7 +113,10 @@ export class OwnKeyWatch {
     }
   }
 
-  /** Returns the statement if our key signed it. Does not check the validator index, because this node may not know the validator set of that height yet. */
+  /**
+   * Returns the statement if our key signed it. Does not check the validator index, because this node may not
+   * know the validator set of that height yet.
+   */
   #authentic(bytes: Uint8Array, publicKey: Uint8Array): Statement | undefined {
     const signed = decodeSigned(bytes)
     if (!signed.ok) return undefined

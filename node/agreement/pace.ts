@@ -15,7 +15,12 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
-import { BLOCK_INTERVAL_MAX_MS, BLOCK_INTERVAL_TRANSACTION_MS, COMMIT_PAUSE_MS, FULL_BLOCK_SHARE } from './limits.ts'
+import {
+  BLOCK_INTERVAL_MAX_MS,
+  BLOCK_INTERVAL_TRANSACTION_MS,
+  COMMIT_PAUSE_MS,
+  FULL_BLOCK_SHARE,
+} from './limits.ts'
 
 export interface PaceDependencies {
   readonly clock: Clock
@@ -45,7 +50,10 @@ export class Pace {
     this.#intervalMs = parameters().blockIntervalMs
   }
 
-  /** Sets the next interval. It counts from `begunAt`, when this block's height began here, so that the time for agreement does not lengthen it. */
+  /**
+   * Sets the next interval. It counts from `begunAt`, when this block's height began here, so that the time
+   * for agreement does not lengthen it.
+   */
   afterCommit({ block }: Pick<Committed, 'block'>, begunAt?: number): void {
     this.#lastBegunAt = begunAt
     // After a full block, waiting could not make the next one larger.
@@ -69,7 +77,8 @@ export class Pace {
     // The next block's time decides whether an election is due, even if the chain is ahead of the clocks.
     const blockTime = Math.max(clock.now(), chain.state().head.time + 1)
     const idleMs = Math.min(this.#parameters().heartbeatMs - passedMs, this.#dueAt - blockTime)
-    // A short pause always follows a commit, so that a late validator can import the blocks that it has missed.
+    // A short pause always follows a commit, so that a late validator can import the blocks that it has
+    // missed.
     const leastMs = Math.min(COMMIT_PAUSE_MS, this.#intervalMs) - passedMs
     const earliest = (this.#lastBegunAt ?? chain.committedAt()) + this.#intervalMs
     const waitMs = Math.max(leastMs, earliest - clock.monotonic(), hasWork() ? 0 : idleMs)
@@ -88,7 +97,10 @@ export class Pace {
   }
 }
 
-/** Returns the milliseconds between the starts of two heights, after a block with this many transactions. Never longer than the heartbeat. */
+/**
+ * Returns the milliseconds between the starts of two heights, after a block with this many transactions.
+ * Never longer than the heartbeat.
+ */
 export function intervalAfter(
   transactions: number,
   { blockIntervalMs, heartbeatMs }: Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>,

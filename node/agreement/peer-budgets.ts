@@ -1,12 +1,15 @@
-/** Limits the consensus messages of each peer. A validator has a second budget for its own votes, so that the messages that it forwards cannot crowd them out. */
+/**
+ * Limits the consensus messages of each peer. A validator has a second budget for its own votes, so that the
+ * messages that it forwards cannot crowd them out.
+ */
 
 import { decodeMessage } from '../../consensus/index.ts'
 import { Budget, toHex } from '../../core/base/index.ts'
 import { decodeEnvelope, type PeerName } from '../../network/index.ts'
 import type { Clock } from '../clock.ts'
 import { MAX_PEER_BUDGETS } from '../limits.ts'
-import { PEER_MESSAGES_BURST, PEER_MESSAGES_PER_SECOND } from './limits.ts'
 import { isPeerOf } from '../peers/validator-peer.ts'
+import { PEER_MESSAGES_BURST, PEER_MESSAGES_PER_SECOND } from './limits.ts'
 import type { ValidatorSets } from './validator-sets.ts'
 
 const LIMITS = { perSecond: PEER_MESSAGES_PER_SECOND, burst: PEER_MESSAGES_BURST, keys: MAX_PEER_BUDGETS }

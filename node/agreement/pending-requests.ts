@@ -1,4 +1,7 @@
-/** Tracks the core's unanswered requests. After a replay of the journal, exactly the requests that a crash interrupted remain, and recovery carries them out. */
+/**
+ * Tracks the core's unanswered requests. After a replay of the journal, exactly the requests that a crash
+ * interrupted remain, and recovery carries them out.
+ */
 import { type BlockId, type Effect, type Input, isSameStatement } from '../../consensus/index.ts'
 
 /** Effects that need an answer or an action. All other effects are handled once, when they occur. */

@@ -1,14 +1,15 @@
 /**
  * Builds the next block from the pool, with the time of our clock. It limits the block's size, because every
  * validator must execute the block while the round's timer runs. Without a limit, blocks would grow under
- * overload until rounds fail and the work for them is lost. The limit depends on how long this node took to build the last blocks, and how long the validators took to agree on the last one.
+ * overload until rounds fail and the work for them is lost. The limit depends on how long this node took to
+ * build the last blocks, and how long the validators took to agree on the last one.
  */
 import { timeoutMs } from '../../consensus/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, type Parameters } from '../../core/ledger/index.ts'
 import type { Committed, CommonParts, ExecutedBlock } from '../chain/chain.ts'
-import { AGREEMENT_ROUND_FRACTION, BUILD_ROUND_FRACTION, MIN_PROPOSED_TRANSACTIONS } from './limits.ts'
 import type { OwnTransactions } from '../peers/own-transactions.ts'
 import type { Pool } from '../pool/pool.ts'
+import { AGREEMENT_ROUND_FRACTION, BUILD_ROUND_FRACTION, MIN_PROPOSED_TRANSACTIONS } from './limits.ts'
 
 export interface ProposerDependencies extends Pick<CommonParts, 'clock' | 'chain'> {
   readonly pool: Pool
@@ -46,7 +47,10 @@ export class Proposer {
     return block
   }
 
-  /** Estimates from a block how many transactions the validators can agree on in time. `begunAt` is when its height began here, if this node took part. */
+  /**
+   * Estimates from a block how many transactions the validators can agree on in time. `begunAt` is when its
+   * height began here, if this node took part.
+   */
   afterCommit({ block, round }: Pick<Committed, 'block' | 'round'>, begunAt: number | undefined): void {
     const { length } = block.transactions
     const isSmall = length < MIN_PROPOSED_TRANSACTIONS
@@ -56,7 +60,8 @@ export class Proposer {
     // Earlier rounds say nothing about this block, because their proposers may have been offline.
     for (let lost = 0; lost < round; lost++) tookMs -= timeoutMs(times, lost)
     const agreeable = (length * times.roundTimeoutMs) / AGREEMENT_ROUND_FRACTION / Math.max(1, tookMs)
-    // A small block's time is mostly fixed cost, so it may only raise the limit. It must be able to, because at the lowest limit a single rejected candidate makes a block small.
+    // A small block's time is mostly fixed cost, so it may only raise the limit. It must be able to, because
+    // at the lowest limit a single rejected candidate makes a block small.
     this.#agreeable = isSmall ? Math.max(agreeable, this.#agreeable) : agreeable
   }
 

@@ -11,7 +11,6 @@ import type { Decoded, WholeBlock } from '../../core/ledger/index.ts'
 import { Turns } from '../../storage/index.ts'
 import type { Committed } from '../chain/chain.ts'
 import { demandKnownVersion } from '../chain/protocol-upgrade.ts'
-import { MAX_INBOX_PER_VALIDATOR, MAX_MAILBOX } from './limits.ts'
 import type { QueueFill } from '../meter.ts'
 import type { Pool } from '../pool/pool.ts'
 import { BlockTimes } from './block-times.ts'
@@ -19,6 +18,7 @@ import { isHeld } from './consensus-message.ts'
 import { HeightRun, type HeightRunDependencies } from './height-run.ts'
 import { Inbox } from './inbox.ts'
 import { isSilent } from './journal-record.ts'
+import { MAX_INBOX_PER_VALIDATOR, MAX_MAILBOX } from './limits.ts'
 import { Pace } from './pace.ts'
 import type { AgreementOptions } from './validator-sets.ts'
 
@@ -117,7 +117,11 @@ export class Runner {
     ]
   }
 
-  /** Gives a message and its block to the core. The caller has authenticated it against a validator set that can no longer change, and checked it for flaws. Returns `ignore` if the core drops it or this node cannot judge it now. */
+  /**
+   * Gives a message and its block to the core. The caller has authenticated it against a validator set that
+   * can no longer change, and checked it for flaws. Returns `ignore` if the core drops it or this node cannot
+   * judge it now.
+   */
   async receive(message: AuthenticMessage, block: WholeBlock | undefined): Promise<Outcome> {
     const { height } = message.signed.statement
     const next = this.#dependencies.chain.height() + 1

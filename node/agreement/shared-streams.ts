@@ -1,4 +1,9 @@
-/** Limits the requests to a peer for blocks that other peers sent. Such a block may name ids that do not exist, and a peer answers only a few requests at once. So these requests share a few streams, and the peer's other streams stay free for its own blocks. A sender may use one shared stream at each peer, and senders take turns. */
+/**
+ * Limits the requests to a peer for blocks that other peers sent. Such a block may name ids that do not
+ * exist, and a peer answers only a few requests at once. So these requests share a few streams, and the
+ * peer's other streams stay free for its own blocks. A sender may use one shared stream at each peer, and
+ * senders take turns.
+ */
 import { assert } from '../../core/base/index.ts'
 import { type PeerName, PROTOCOL_LIMITS } from '../../network/index.ts'
 

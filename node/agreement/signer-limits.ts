@@ -9,10 +9,23 @@
 import { MAX_ROUNDS_AHEAD, type Signed } from '../../consensus/index.ts'
 import { Budget, RecentMap } from '../../core/base/index.ts'
 import type { Clock } from '../clock.ts'
-import { FAR_ROUND_INTERVAL_MS, FAR_ROUNDS_BURST, MAX_SEEN_MESSAGES, MAX_SIGNER_BUDGETS, REPEAT_INTERVAL_MS, SIGNER_FORWARDS_BURST, SIGNER_FORWARDS_PER_SECOND, SIGNER_STATEMENTS_BURST, SIGNER_STATEMENTS_PER_SECOND } from './limits.ts'
 import { slotKey, statementKey } from './consensus-message.ts'
+import {
+  FAR_ROUND_INTERVAL_MS,
+  FAR_ROUNDS_BURST,
+  MAX_SEEN_MESSAGES,
+  MAX_SIGNER_BUDGETS,
+  REPEAT_INTERVAL_MS,
+  SIGNER_FORWARDS_BURST,
+  SIGNER_FORWARDS_PER_SECOND,
+  SIGNER_STATEMENTS_BURST,
+  SIGNER_STATEMENTS_PER_SECOND,
+} from './limits.ts'
 
-/** Free statements in a slot: a vote and its contradiction. So a validator cannot hide evidence by using up its own budget. */
+/**
+ * Free statements in a slot: a vote and its contradiction. So a validator cannot hide evidence by using up
+ * its own budget.
+ */
 const FREE_PER_SLOT = 2
 
 export class SignerLimits {

@@ -1,7 +1,7 @@
 /**
  * `psephos backup`: copies a home from its files, whether its daemon runs or not. The copy has the settings,
- * genesis file, card, peer id, keys (still encrypted, if they are), the record of the trustee's decryptions, and
- * the database. It does not have the journal and the last-signed record. They would be outdated when the
+ * genesis file, card, peer id, keys (still encrypted, if they are), the record of the trustee's decryptions,
+ * and the database. It does not have the journal and the last-signed record. They would be outdated when the
  * backup is restored, and an outdated guard is worse than none (T31). `../repair/recovery.ts` replaces them.
  *
  * A home that was never started has no database. A backup is still useful, because its keys exist nowhere
@@ -130,7 +130,9 @@ async function smallFiles({ directory, settings }: HomeOfNoNetwork): Promise<rea
 
 const STAGING = 'backup-'
 
-/** Removes the files that killed backups left behind. They keep obsolete tables of the database on the disk. */
+/**
+ * Removes the files that killed backups left behind. They keep obsolete tables of the database on the disk.
+ */
 async function removeStale(data: string): Promise<void> {
   for (const name of await readdir(data).catch(() => [])) {
     const pid = name.startsWith(STAGING) ? Number(name.slice(STAGING.length)) : Number.NaN

@@ -20,8 +20,8 @@ import {
 import { NodeError } from '../error.ts'
 import { syncDirectory } from '../file-system.ts'
 import { BACKUP_MANIFEST } from '../home/home.ts'
-import { BACKUP_SLACK_BYTES, MAX_BACKUP_FILES, MAX_BACKUP_MANIFEST_BYTES } from './limits.ts'
 import { MAX_NAME_LENGTH } from '../home/limits.ts'
+import { BACKUP_SLACK_BYTES, MAX_BACKUP_FILES, MAX_BACKUP_MANIFEST_BYTES } from './limits.ts'
 
 /**
  * A file of a backup. Its path is relative to the backup's directory, with `/`. The hash is in hexadecimal.
@@ -76,7 +76,10 @@ export function encodeManifest({ files, ...about }: BackupManifest): Uint8Array 
   return utf8(`${head},\n  "files": [\n${lines}\n  ]\n}\n`)
 }
 
-/** Decodes a manifest. Checks that every path stays inside the backup and is not the journal or last-signed record. */
+/**
+ * Decodes a manifest. Checks that every path stays inside the backup and is not the journal or last-signed
+ * record.
+ */
 export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, Refusal<'backup-invalid'>> {
   if (bytes.length > MAX_BACKUP_MANIFEST_BYTES)
     return refuse('backup-invalid', `${BACKUP_MANIFEST} has more than ${MAX_BACKUP_MANIFEST_BYTES} bytes`)

@@ -13,10 +13,10 @@ import { createDirectory } from '../file-system.ts'
 import { BACKUP_MANIFEST, dataPaths, exists, homeKeyFiles, readAnyHome } from '../home/home.ts'
 import { openDecryptions } from '../home/trustee-decryptions.ts'
 import { throwNodeError } from '../lifetime.ts'
-import { MAX_BACKUP_MANIFEST_BYTES } from './limits.ts'
 import { headOfDatabase } from '../repair/check-chain.ts'
 import { canAskOthers } from '../repair/recovery.ts'
 import { markRestored } from '../repair/restored-home.ts'
+import { MAX_BACKUP_MANIFEST_BYTES } from './limits.ts'
 import { type BackupManifest, copyInto, decodeManifest, requireRoom, settleFiles } from './manifest.ts'
 
 interface RestoreOptions {
@@ -27,7 +27,10 @@ interface RestoreOptions {
 
 export interface Restored {
   readonly manifest: BackupManifest
-  /** When the restored home votes. `waits`: after it has asked the other validators. `alone`: there are too few to ask. `joins`: it has no network yet. `observes`: never, because it is no validator. */
+  /**
+   * When the restored home votes. `waits`: after it has asked the other validators. `alone`: there are too
+   * few to ask. `joins`: it has no network yet. `observes`: never, because it is no validator.
+   */
   readonly vote: 'waits' | 'alone' | 'joins' | 'observes'
 }
 

@@ -12,14 +12,19 @@ import { NodeError } from '../error.ts'
 import { MAX_CACHED_BLOCKS } from './limits.ts'
 
 export interface BallotArchive {
-  /** Reads a finalised ballot. The caller must know that it exists: if it is missing, the storage is damaged. */
+  /**
+   * Reads a finalised ballot. The caller must know that it exists: if it is missing, the storage is damaged.
+   */
   ballot(id: Uint8Array): Promise<AnyBallot>
   transaction(id: Uint8Array): Promise<Uint8Array | undefined>
 }
 
 /** An archive that can also serve whole boards. */
 export interface BoardArchive extends BallotArchive {
-  /** Returns a function that reads the JSON of ballots. It is fastest for a board in order, because it first tries the transactions that follow the previous ballot. */
+  /**
+   * Returns a function that reads the JSON of ballots. It is fastest for a board in order, because it first
+   * tries the transactions that follow the previous ballot.
+   */
   texts(): (id: Uint8Array) => Promise<string>
 }
 

@@ -19,7 +19,10 @@ import type { Logger } from '../log.ts'
 import { type Chain, isWhole, type ProofsBy } from './chain.ts'
 import { divergence, fork } from './divergence.ts'
 
-/** Why a block is not proven. All codes but `unknown-set` are the sender's fault. `unknown-set` means that this node lacks the earlier blocks that name the validators. */
+/**
+ * Why a block is not proven. All codes but `unknown-set` are the sender's fault. `unknown-set` means that
+ * this node lacks the earlier blocks that name the validators.
+ */
 export type ProofRefusal = Refusal<'malformed' | 'bad-certificate' | 'unknown-set'>
 /** `not-next`: the block is here already, or earlier blocks are missing. */
 export type ImportRefusal = ProofRefusal | Refusal<'not-next'>

@@ -35,11 +35,11 @@ import type { Transport } from '../../network/index.ts'
 import { type ChainStore, Turns } from '../../storage/index.ts'
 import type { Clock } from '../clock.ts'
 import { NodeError } from '../error.ts'
-import { MAX_EXECUTED_BLOCKS, MAX_VERIFIED_IDS } from './limits.ts'
 import type { Logger } from '../log.ts'
 import { type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
 import type { BallotArchive } from './ballot-archive.ts'
 import { fork } from './divergence.ts'
+import { MAX_EXECUTED_BLOCKS, MAX_VERIFIED_IDS } from './limits.ts'
 import { demandKnownVersion } from './protocol-upgrade.ts'
 
 /** A block that was executed on top of the head at that time. */
@@ -49,7 +49,10 @@ export interface ExecutedBlock extends WholeBlock {
   readonly areProofsDeferred: boolean
 }
 
-/** How a block's proofs are accepted. With `certificate`, this node relies on the quorum for now, because more than f honest validators have verified them. */
+/**
+ * How a block's proofs are accepted. With `certificate`, this node relies on the quorum for now, because more
+ * than f honest validators have verified them.
+ */
 export type ProofsBy = 'verification' | 'certificate'
 
 /** The last finalised block. Certified answers are proved against it. */
@@ -163,7 +166,10 @@ export class Chain {
     this.#verified.set(id, true)
   }
 
-  /** Adds a second source of verified ids. The pool has most of them anyway, and a second table would cost time. */
+  /**
+   * Adds a second source of verified ids. The pool has most of them anyway, and a second table would cost
+   * time.
+   */
   relyOn(isVerified: (id: string) => boolean): void {
     this.#isVerifiedElsewhere = isVerified
   }
@@ -238,12 +244,18 @@ export class Chain {
     return ok(areProofsDeferred ? executed : this.#remember(executed))
   }
 
-  /** Returns the height up to which this node has verified all ballots' proofs. Above it, some proofs were accepted on certificates. */
+  /**
+   * Returns the height up to which this node has verified all ballots' proofs. Above it, some proofs were
+   * accepted on certificates.
+   */
   proofsVerifiedTo(): number {
     return this.#dependencies.store.proofsVerifiedTo()
   }
 
-  /** Commits a block whose certificate the caller has verified. Returns false if the block is committed already. Fails with `fork` if the head is another block of that height. */
+  /**
+   * Commits a block whose certificate the caller has verified. Returns false if the block is committed
+   * already. Fails with `fork` if the head is another block of that height.
+   */
   commit(block: ExecutedBlock, certificate: Certificate): Promise<boolean> {
     return this.#commits.take(() => this.#commit(block, certificate))
   }

@@ -8,9 +8,15 @@ export const PROGRESS_INTERVAL_MS = 5000
 /** Maximum remembered ids of verified transactions that are not final: a full pool and some proposals. */
 export const MAX_VERIFIED_IDS = 65_536
 
-/** Maximum ballots of past blocks in one call of the verifier, so that the node soon notices a stop or a failure. */
+/**
+ * Maximum ballots of past blocks in one call of the verifier, so that the node soon notices a stop or a
+ * failure.
+ */
 export const RECHECK_BALLOTS = 16
-/** Maximum blocks without unverified ballots between two saves of the progress. Saving after every block would cost more than checking it. */
+/**
+ * Maximum blocks without unverified ballots between two saves of the progress. Saving after every block would
+ * cost more than checking it.
+ */
 export const RECHECK_BLOCKS = 256
 
 /** Maximum remembered executed proposals. A height needs one, and one more for each round change. */

@@ -5,8 +5,8 @@
 import { subjectsOfBlock } from '../../core/ledger/index.ts'
 import { type ChainStore, type Database, openChainStore } from '../../storage/index.ts'
 import type { Clock } from '../clock.ts'
-import { PROGRESS_INTERVAL_MS } from './limits.ts'
 import { type Logger, SILENT } from '../log.ts'
+import { PROGRESS_INTERVAL_MS } from './limits.ts'
 
 export function openStoredChain(
   database: Database,

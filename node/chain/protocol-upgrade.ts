@@ -8,8 +8,8 @@
 import type { Release, State } from '../../core/ledger/index.ts'
 import { governance, newestOf, protocolVersionAt, rulesOf } from '../../core/ledger/index.ts'
 import { NodeError } from '../error.ts'
-import { PACE_BLOCKS } from './limits.ts'
 import type { Logger } from '../log.ts'
+import { PACE_BLOCKS } from './limits.ts'
 
 export interface ProtocolStanding {
   /** Version of the next block. */

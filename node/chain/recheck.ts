@@ -16,11 +16,11 @@ import {
 } from '../../core/ledger/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
-import { RECHECK_BALLOTS, RECHECK_BLOCKS } from './limits.ts'
 import { SYNC_PROGRESS_MS } from '../sync/limits.ts'
 import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
 import type { CommonParts } from './chain.ts'
 import { unproven } from './divergence.ts'
+import { RECHECK_BALLOTS, RECHECK_BLOCKS } from './limits.ts'
 
 export interface RecheckDependencies extends Omit<CommonParts, 'transport'> {
   readonly store: ChainStore
@@ -44,7 +44,9 @@ export class Recheck {
     })
   }
 
-  /** Checks for work after every block, because one that is stored during a save does not count as verified. */
+  /**
+   * Checks for work after every block, because one that is stored during a save does not count as verified.
+   */
   afterCommit(): void {
     this.#startIfBehind()
   }
@@ -132,7 +134,9 @@ export class Recheck {
     return jobs.length
   }
 
-  /** Returns the ballots of a block that still need verification, or undefined if the block cannot be read. */
+  /**
+   * Returns the ballots of a block that still need verification, or undefined if the block cannot be read.
+   */
   #jobsOf(height: number, bytes: Uint8Array): readonly BallotJob[] | undefined {
     const { chain } = this.#dependencies
     const block = decodeBlock(bytes)

@@ -3,11 +3,19 @@
  * node.
  */
 import { durationText } from '../../core/base/index.ts'
-import type { Clock, Timer } from '../clock.ts'
-import { HEALTH_INTERVAL_MS, HIGH_CLOCK_OFFSET_MS, HIGH_LAG_MS, LOW_DISK_BYTES, MAX_BLOCKS_BEHIND, MAX_LAG_MS, MIN_DISK_BYTES } from './limits.ts'
 import { MAX_CLOCK_LEAD_MS } from '../agreement/limits.ts'
-import { MAX_SUBMITTED_JOBS, MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
+import type { Clock, Timer } from '../clock.ts'
 import type { Logger } from '../log.ts'
+import { MAX_SUBMITTED_JOBS, MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
+import {
+  HEALTH_INTERVAL_MS,
+  HIGH_CLOCK_OFFSET_MS,
+  HIGH_LAG_MS,
+  LOW_DISK_BYTES,
+  MAX_BLOCKS_BEHIND,
+  MAX_LAG_MS,
+  MIN_DISK_BYTES,
+} from './limits.ts'
 import type { Vitals } from './vitals.ts'
 
 export type CheckName =
@@ -89,7 +97,8 @@ const RULES: readonly Rule[] = [
     name: 'verification',
     unit: 'ballots',
     value: ({ verifying }) => verifying,
-    // Above `warn`, clients will soon be told to try again. At `fail`, other nodes' ballots have to wait, too.
+    // Above `warn`, clients will soon be told to try again. At `fail`, other nodes' ballots have to wait,
+    // too.
     limits: () => ({ warn: MAX_SUBMITTED_JOBS / 2, fail: MAX_VERIFIER_JOBS }),
     advice: 'give the node more cores, and see verifierThreads in node.yaml',
     problem: (ballots) => `${ballots} ballots wait to be verified`,

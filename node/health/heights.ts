@@ -1,4 +1,7 @@
-/** Records the last heights: how long each took, how many rounds it needed, and which validators delayed it. Logs the slow ones. */
+/**
+ * Records the last heights: how long each took, how many rounds it needed, and which validators delayed it.
+ * Logs the slow ones.
+ */
 
 import { type HeightReport, maxFaulty, proposerOf, quorum } from '../../consensus/index.ts'
 import { durationText, listText } from '../../core/base/index.ts'
@@ -6,8 +9,8 @@ import type { Agreement } from '../agreement/agreement.ts'
 import type { ValidatorSets } from '../agreement/validator-sets.ts'
 import type { Committed } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
-import { SLOW_HEIGHT_ROUNDS, SLOW_HEIGHTS_OVER_MS, SLOW_HEIGHTS_REMINDER_MS } from './limits.ts'
 import type { Logger } from '../log.ts'
+import { SLOW_HEIGHT_ROUNDS, SLOW_HEIGHTS_OVER_MS, SLOW_HEIGHTS_REMINDER_MS } from './limits.ts'
 import { progressLimitMs } from './vitals.ts'
 
 export interface PastHeights {
@@ -48,7 +51,11 @@ export function watchHeights(
   return { afterCommit, last: () => last, slow: () => slow }
 }
 
-/** Returns the validators that delayed the lost rounds. A round's proposer is blamed, because a late proposal keeps honest validators from voting. But if the proposal got votes, and more than f validators neither voted nor asked for the next round, these are blamed. */
+/**
+ * Returns the validators that delayed the lost rounds. A round's proposer is blamed, because a late proposal
+ * keeps honest validators from voting. But if the proposal got votes, and more than f validators neither
+ * voted nor asked for the next round, these are blamed.
+ */
 export function lateIn(report: HeightReport, lastRound: number, n: number): readonly number[] {
   const late = new Set<number>()
   const needed = quorum(n)
@@ -67,7 +74,10 @@ export function lateIn(report: HeightReport, lastRound: number, n: number): read
 
 export interface PastHeight {
   readonly height: number
-  /** Milliseconds from the height's beginning (a waiting transaction or the heartbeat) until it was final here. */
+  /**
+   * Milliseconds from the height's beginning (a waiting transaction or the heartbeat) until it was final
+   * here.
+   */
   readonly tookMs: number
   /** Number of rounds; 1 if none was lost. */
   readonly rounds: number
@@ -91,7 +101,11 @@ interface Series {
   readonly toldAt: number
 }
 
-/** Logs slow heights. While one of n validators is offline, every n-th height loses a round. So it logs only the first slow height, changes (another late validator, or a much longer time), an hourly count, and the end. */
+/**
+ * Logs slow heights. While one of n validators is offline, every n-th height loses a round. So it logs only
+ * the first slow height, changes (another late validator, or a much longer time), an hourly count, and the
+ * end.
+ */
 export class SlowHeights {
   readonly #logger: Logger
   #series: Series | undefined

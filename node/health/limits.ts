@@ -1,8 +1,8 @@
 /** Thresholds and intervals of the health checks. */
 import { assert } from '../../core/base/index.ts'
-import { MAX_POOL_BYTES } from '../pool/limits.ts'
 import { MAX_CLOCK_LEAD_MS } from '../agreement/limits.ts'
 import { GIB } from '../limits.ts'
+import { MAX_POOL_BYTES } from '../pool/limits.ts'
 
 /** After this many heartbeats without a block, diagnostics say what the network waits for. */
 export const WAITING_AFTER_HEARTBEATS = 3
@@ -11,17 +11,26 @@ export const MAX_WAITING_ELECTIONS = 16
 
 /** A validator counts as silent if it was not heard for a heartbeat plus this many rounds. */
 export const SILENT_ROUNDS = 2
-/** Maximum rounds in a row that faulty proposers may cost before a node counts as stuck. If f is smaller, f is used. */
+/**
+ * Maximum rounds in a row that faulty proposers may cost before a node counts as stuck. If f is smaller, f is
+ * used.
+ */
 export const MAX_LOST_ROUNDS = 2
 /** A height is logged as slow if it took this many times the first round's timeout. */
 export const SLOW_HEIGHT_ROUNDS = 1
 /** How long `psephos status` mentions the last slow height. */
 export const SLOW_HEIGHT_MEMORY_MS = 60_000
-/** How long no height must be slow before the log says that the slowness is over. With one of 100 validators offline, one height in 100 is slow. */
+/**
+ * How long no height must be slow before the log says that the slowness is over. With one of 100 validators
+ * offline, one height in 100 is slow.
+ */
 export const SLOW_HEIGHTS_OVER_MS = 600_000
 /** How often the log repeats that heights are slow. */
 export const SLOW_HEIGHTS_REMINDER_MS = 3_600_000
-/** Maximum blocks that a ready node may be behind. It asks the others for their height every two seconds, and they may finalise twenty blocks in that time. */
+/**
+ * Maximum blocks that a ready node may be behind. It asks the others for their height every two seconds, and
+ * they may finalise twenty blocks in that time.
+ */
 export const MAX_BLOCKS_BEHIND = 32
 /**
  * Free disk space below which the operator is warned. A board of a million ballots takes half a GiB, and

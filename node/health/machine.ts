@@ -52,7 +52,9 @@ export async function watchMachine(directory: string, clock: Clock): Promise<Mac
   }
 }
 
-/** Measures the disk. If the file system does not report its space, the values are absent and raise no alarm. */
+/**
+ * Measures the disk. If the file system does not report its space, the values are absent and raise no alarm.
+ */
 async function diskOf(directory: string): Promise<Pick<MachineReadings, 'diskBytes' | 'diskFreeBytes'>> {
   try {
     const { bavail, blocks, bsize } = await statfs(directory)

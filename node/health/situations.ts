@@ -8,9 +8,9 @@ import type { HeightReport } from '../../consensus/index.ts'
 import { durationText, listText } from '../../core/base/index.ts'
 import type { Parameters } from '../../core/ledger/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../agreement/limits.ts'
-import { SLOW_HEIGHT_MEMORY_MS, WAITING_AFTER_HEARTBEATS } from './limits.ts'
 import { machineProblems, timeText } from './checks.ts'
 import { type PastHeight, slowHeightText } from './heights.ts'
+import { SLOW_HEIGHT_MEMORY_MS, WAITING_AFTER_HEARTBEATS } from './limits.ts'
 import { type Presence, silenceLimitMs, type Vitals } from './vitals.ts'
 
 export interface Scene {
@@ -65,7 +65,9 @@ const ROWS: readonly Row[] = [
   { code: 'late-validators', isWaiting: false, say: lateValidators },
 ]
 
-/** Lists the current problems: first at most one that stops this node, then minor ones, then the machine's. */
+/**
+ * Lists the current problems: first at most one that stops this node, then minor ones, then the machine's.
+ */
 export function situationsOf(scene: Scene): readonly Situation[] {
   const found: Situation[] = []
   for (const { code, isWaiting, say } of ROWS) {
@@ -100,7 +102,10 @@ function noQuorum({ timing, vitals: { validators, quorum, progressAgeMs } }: Sce
   return `nothing was finalised for ${durationText(progressAgeMs)}: ${silentText(silent, timing)}; ${standing(validators, silent, quorum)}. Call those who run ${whom}; where they do run, the connection to them is cut`
 }
 
-/** Explains a stall by validators of older releases, which do not vote for a block that is ahead of their clocks. */
+/**
+ * Explains a stall by validators of older releases, which do not vote for a block that is ahead of their
+ * clocks.
+ */
 function clocksBehind({ timing, vitals: { progressAgeMs, chainLeadMs } }: Scene): string | undefined {
   if (chainLeadMs <= MAX_CLOCK_LEAD_MS || progressAgeMs < WAITING_AFTER_HEARTBEATS * timing.heartbeatMs)
     return undefined

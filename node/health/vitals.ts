@@ -11,10 +11,10 @@ import type { PeerName, Transport } from '../../network/index.ts'
 import type { Agreement } from '../agreement/agreement.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
-import { MAX_LOST_ROUNDS, SILENT_ROUNDS } from './limits.ts'
 import { isPeerOf } from '../peers/validator-peer.ts'
 import type { Pool } from '../pool/pool.ts'
 import type { Sync } from '../sync/sync.ts'
+import { MAX_LOST_ROUNDS, SILENT_ROUNDS } from './limits.ts'
 import type { Machine, MachineReadings } from './machine.ts'
 
 export interface Vitals extends MachineReadings {
@@ -56,7 +56,10 @@ export interface Presence {
   readonly isSilent: boolean
   /** The last known height of the validator's node. Absent if that node is not connected. */
   readonly standsAt?: number
-  /** How long the validator's node has answered every status request. Absent if it did not answer the last one. */
+  /**
+   * How long the validator's node has answered every status request. Absent if it did not answer the last
+   * one.
+   */
   readonly answersForMs?: number
 }
 
@@ -143,7 +146,10 @@ interface Claim {
   readonly clockLeadMs: number
 }
 
-/** Returns the heights and clocks that validators' nodes report. Other nodes count only if no validator is connected, because anyone can run any number of them. */
+/**
+ * Returns the heights and clocks that validators' nodes report. Other nodes count only if no validator is
+ * connected, because anyone can run any number of them.
+ */
 function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]): readonly Claim[] {
   const validators = nodes.filter((id) => genesis.validators.some((validator) => isPeerOf(validator, id)))
   return (validators.length > 0 ? validators : nodes).flatMap((id) => {
@@ -152,13 +158,19 @@ function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]):
   })
 }
 
-/** Returns the highest height that more than `faulty` nodes claim, or the lowest claim if there are fewer. So `faulty` liars cannot make this node look behind. */
+/**
+ * Returns the highest height that more than `faulty` nodes claim, or the lowest claim if there are fewer. So
+ * `faulty` liars cannot make this node look behind.
+ */
 export function honestHeight(claims: readonly Pick<Claim, 'height'>[], faulty: number): number | undefined {
   const descending = claims.map(({ height }) => height).sort((a, b) => b - a)
   return descending[Math.min(faulty, descending.length - 1)]
 }
 
-/** Returns the median; of two middle values, the one nearer to 0. So if half of the answers are lies, they can hide a wrong clock but not make a right one look wrong. */
+/**
+ * Returns the median; of two middle values, the one nearer to 0. So if half of the answers are lies, they can
+ * hide a wrong clock but not make a right one look wrong.
+ */
 export function medianTowardsZero(values: readonly number[]): number | undefined {
   const sorted = [...values].sort((a, b) => a - b)
   const low = sorted[Math.floor((sorted.length - 1) / 2)]
@@ -167,7 +179,10 @@ export function medianTowardsZero(values: readonly number[]): number | undefined
   return low > 0 ? low : Math.min(high, 0)
 }
 
-/** Returns how long a node may go without a block before it counts as stuck: a heartbeat, the rounds that faulty proposers may cost in a row, and one more round. */
+/**
+ * Returns how long a node may go without a block before it counts as stuck: a heartbeat, the rounds that
+ * faulty proposers may cost in a row, and one more round.
+ */
 export function progressLimitMs(parameters: Parameters, validators: number): number {
   const lost = Math.min(maxFaulty(validators), MAX_LOST_ROUNDS)
   let limit = parameters.heartbeatMs

@@ -183,7 +183,10 @@ export function decodeTrusteeCard(file: Uint8Array): TrusteeCard | undefined {
   return short.success ? short.data : trusteeOf(value)
 }
 
-/** Returns the signed bytes: a domain tag and a JSON array of the fields in a fixed order. They do not depend on the file's formatting. */
+/**
+ * Returns the signed bytes: a domain tag and a JSON array of the fields in a fixed order. They do not depend
+ * on the file's formatting.
+ */
 function signedBytes(card: ValidatorFields | OfficeFields): Uint8Array {
   const { office, name, made } = card
   const addresses = card.office === 'validator' ? card.addresses : []

@@ -1,7 +1,9 @@
 /** Limits of the files in a home. */
 import { KIB } from '../limits.ts'
 
-/** Maximum length of a name, so that it fits a line of `psephos status`. The genesis file has the same limit. */
+/**
+ * Maximum length of a name, so that it fits a line of `psephos status`. The genesis file has the same limit.
+ */
 export const MAX_NAME_LENGTH = 64
 /** Maximum addresses to listen on. A host needs only TCP and WebSockets, for IPv4 and IPv6. */
 export const MAX_LISTEN_ADDRESSES = 16
@@ -14,5 +16,8 @@ export const MAX_SETTINGS_CHARACTERS: number = 64 * KIB
 
 /** Maximum bytes of a card: enough for the most and longest addresses and a few signatures. */
 export const MAX_CARD_BYTES: number = 8 * KIB
-/** How long a card is valid. Founders agree within weeks, so an older card is from an earlier attempt, and its keys may be lost. */
+/**
+ * How long a card is valid. Founders agree within weeks, so an older card is from an earlier attempt, and its
+ * keys may be lost.
+ */
 export const CARD_LIFETIME_MS: number = 90 * 24 * 3_600_000

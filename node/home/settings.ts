@@ -11,10 +11,9 @@ import * as z from 'zod'
 import { present, unicodeText } from '../../core/base/index.ts'
 import { listenSocket, peerAt, type Socket } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
-import { MAX_LISTEN_ADDRESSES, MAX_NAME_LENGTH, MAX_PEER_ADDRESSES, MAX_SETTINGS_CHARACTERS } from './limits.ts'
+import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../log-levels.ts'
 import { MAX_TRUSTEE_MIN_VOTERS } from '../trustee/limits.ts'
 import { MAX_VERIFIER_THREADS } from '../verifier/limits.ts'
-import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../log-levels.ts'
 import {
   httpSockets,
   PAGES_SETTINGS,
@@ -22,6 +21,12 @@ import {
   pagesFaults,
   parseHttpListen,
 } from '../web/index.ts'
+import {
+  MAX_LISTEN_ADDRESSES,
+  MAX_NAME_LENGTH,
+  MAX_PEER_ADDRESSES,
+  MAX_SETTINGS_CHARACTERS,
+} from './limits.ts'
 import { type Fault, parseYaml } from './yaml-file.ts'
 
 /** The settings. The schema below describes each one and its default. */
@@ -102,7 +107,9 @@ const SETTINGS = z.strictObject({
   ),
 })
 
-/** Adds this machine's defaults to the settings. Settings whose absence switches a feature off stay absent. */
+/**
+ * Adds this machine's defaults to the settings. Settings whose absence switches a feature off stay absent.
+ */
 export function inForce(
   settings: NodeSettings,
 ): NodeSettings & Required<Pick<NodeSettings, 'logFormat' | 'verifierThreads'>> {

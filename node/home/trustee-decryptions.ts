@@ -32,7 +32,10 @@ export interface DecryptionOf {
   readonly election: string
   /** The trustee's public key in hexadecimal. */
   readonly trustee: string
-  /** `tickets`: batches of tickets of voters who voted on paper. `ceremony`: a step that waits for the operator. Later protocol versions may add kinds. */
+  /**
+   * `tickets`: batches of tickets of voters who voted on paper. `ceremony`: a step that waits for the
+   * operator. Later protocol versions may add kinds.
+   */
   readonly kind: 'tally' | 'tickets' | 'ceremony'
 }
 
@@ -58,7 +61,10 @@ export interface WaitingDecryption extends Omit<Decryption, 'at'> {
   readonly name: string
   /** ISO 8601. Empty for a ceremony. */
   readonly closedAt: string
-  /** `few-voters`: the tally has fewer voters than the settings require. `restored`: this home was restored after the closing. `earlier-release`: an earlier release began the ceremony. */
+  /**
+   * `few-voters`: the tally has fewer voters than the settings require. `restored`: this home was restored
+   * after the closing. `earlier-release`: an earlier release began the ceremony.
+   */
   readonly reason: 'few-voters' | 'restored' | 'earlier-release'
 }
 
@@ -249,7 +255,10 @@ function encode(content: object): Uint8Array {
   return utf8(`${JSON.stringify(content, null, 2)}\n`)
 }
 
-/** Returns the path of an election's own file. Its name is a hash, because uuids are case-sensitive and some file systems are not. */
+/**
+ * Returns the path of an election's own file. Its name is a hash, because uuids are case-sensitive and some
+ * file systems are not.
+ */
 function ownPath({ election }: ElectionOf): string {
   return `${DECRYPTED_FOLDER}/${toHex(sha256(election))}.json`
 }

@@ -15,7 +15,10 @@ export interface YamlDocument {
   lineAt(offset: number): number
 }
 
-/** Parses a text whose lines end in \n. Before a value and at the beginning of a line, tabs and unusual blanks count as plain spaces. */
+/**
+ * Parses a text whose lines end in \n. Before a value and at the beginning of a line, tabs and unusual blanks
+ * count as plain spaces.
+ */
 export function parseYaml(typed: string): YamlDocument {
   const text = withPlainBlanks(typed)
   const lines = new LineCounter()

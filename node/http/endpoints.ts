@@ -36,7 +36,10 @@ function readiness(vitals: Vitals, isVerbose: boolean): HttpAnswer {
   return { ...jsonAnswer({}, status), body: `{${head},"checks":[\n${lines}\n]}\n` }
 }
 
-/** Describes the current height with validators' names, for people and dashboards: who voted in which round, and what the height waits for. */
+/**
+ * Describes the current height with validators' names, for people and dashboards: who voted in which round,
+ * and what the height waits for.
+ */
 function consensusView({
   height,
   consensus,

@@ -12,8 +12,8 @@ import fastify from 'fastify'
 import { utf8 } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { NodeError } from '../error.ts'
-import { HTTP_REQUEST_TIMEOUT_MS, MAX_HTTP_CONNECTIONS } from './limits.ts'
 import { guardHttp, type HttpAddress, parseHttpListen } from '../web/index.ts'
+import { HTTP_REQUEST_TIMEOUT_MS, MAX_HTTP_CONNECTIONS } from './limits.ts'
 
 export interface HttpAnswer {
   readonly status: number
@@ -45,7 +45,8 @@ export async function startHttpServer(
   { address, token }: { readonly address: HttpAddress; readonly token?: string | undefined },
   endpoints: readonly Endpoint[],
 ): Promise<HttpServer> {
-  // Serve each address of `localhost` ourselves, because fastify's server for the second one would lack our limits.
+  // Serve each address of `localhost` ourselves, because fastify's server for the second one would lack our
+  // limits.
   const found = address.host === 'localhost' ? await lookup(address.host, { all: true }).catch(() => []) : []
   const [host = address.host, ...others] = found.map((one) => one.address)
   const first = await serve({ ...address, host }, token, endpoints)

@@ -11,7 +11,6 @@ import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { NodeError } from '../error.ts'
 import { placeNew, placeOver, syncDirectory } from '../file-system.ts'
 import { MAX_HTTP_TOKEN_LENGTH } from '../http/limits.ts'
-import { MAX_KEY_FILE_BYTES, MIN_PASSPHRASE_LENGTH } from './limits.ts'
 import { systemRandom } from '../random.ts'
 import {
   decodeKeystore,
@@ -21,6 +20,7 @@ import {
   type KeyPurpose,
   type Protection,
 } from './keystore.ts'
+import { MAX_KEY_FILE_BYTES, MIN_PASSPHRASE_LENGTH } from './limits.ts'
 
 /** The private keys of a node, 32 bytes each. */
 export interface NodeKeys {

@@ -30,7 +30,14 @@ import {
   utf8,
 } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
-import { MAX_KEY_FILE_BYTES, MAX_PASSPHRASE_LENGTH, MAX_SCRYPT_N, MIN_PASSPHRASE_LENGTH, MIN_SCRYPT_N, SCRYPT_N } from './limits.ts'
+import {
+  MAX_KEY_FILE_BYTES,
+  MAX_PASSPHRASE_LENGTH,
+  MAX_SCRYPT_N,
+  MIN_PASSPHRASE_LENGTH,
+  MIN_SCRYPT_N,
+  SCRYPT_N,
+} from './limits.ts'
 
 const SECRET_BYTES = 32
 const SALT_BYTES = 32

@@ -73,7 +73,10 @@ export function createMetrics(): Metrics {
   }
 }
 
-/** The metrics of libp2p that are shown: those without peers in their labels (T38). If several daemons run in one process, only the last daemon's values are complete. */
+/**
+ * The metrics of libp2p that are shown: those without peers in their labels (T38). If several daemons run in
+ * one process, only the last daemon's values are complete.
+ */
 const SHOWN = [
   'libp2p_data_transfer_bytes_total',
   'libp2p_protocol_streams_total',

@@ -30,7 +30,10 @@ const one = (help: string, read: (moment: Moment) => number | undefined): Readin
   read: (moment) => [['', read(moment)]],
 })
 
-/** Defines a metric with a value for each validator. It is omitted while the node catches up, because the node does not follow agreement then. */
+/**
+ * Defines a metric with a value for each validator. It is omitted while the node catches up, because the node
+ * does not follow agreement then.
+ */
 const each = (help: string, read: (validator: Presence, moment: Moment) => number | undefined): Reading => ({
   help,
   label: 'validator',
@@ -177,7 +180,10 @@ export function createReadings(instruments: Instruments): (moment: Moment) => vo
   }
 }
 
-/** Counts missed blocks. A certificate has only a quorum's commits, so it cannot tell who missed. Instead, a validator has missed a block if it was not heard at that height or the next one. */
+/**
+ * Counts missed blocks. A certificate has only a quorum's commits, so it cannot tell who missed. Instead, a
+ * validator has missed a block if it was not heard at that height or the next one.
+ */
 export function createMissedBlocks(instruments: Instruments): (moment: Moment) => void {
   const missed = instruments.counter(
     'consensus_validator_missed_blocks_total',

@@ -14,8 +14,13 @@ import {
 import { decodeUuid, displace, type Holder, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Clock } from '../clock.ts'
-import { ARCHIVE_PATIENCE_MS, ARCHIVE_PIECE_BYTES, MAX_ARCHIVES_AT_ONCE, MIN_ARCHIVE_BYTES_PER_SECOND } from './limits.ts'
 import { type AnswerSource, accepted, certified } from './answers.ts'
+import {
+  ARCHIVE_PATIENCE_MS,
+  ARCHIVE_PIECE_BYTES,
+  MAX_ARCHIVES_AT_ONCE,
+  MIN_ARCHIVE_BYTES_PER_SECOND,
+} from './limits.ts'
 
 export interface ArchiveSource extends AnswerSource {
   readonly ballots: Pick<BoardArchive, 'texts'>
@@ -29,7 +34,9 @@ export type ArchiveAnswers = (
   host?: string,
 ) => AsyncGenerator<Uint8Array>
 
-/** Serves at most MAX_ARCHIVES_AT_ONCE archives at once. Hosts share these places; further readers get `busy`. */
+/**
+ * Serves at most MAX_ARCHIVES_AT_ONCE archives at once. Hosts share these places; further readers get `busy`.
+ */
 export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
   const { clock } = source
   const readers = new Set<Holder>()
@@ -68,7 +75,9 @@ export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
   }
 }
 
-/** Yields the proof and the archive as of the current state. Blocks that become final later are not included. */
+/**
+ * Yields the proof and the archive as of the current state. Blocks that become final later are not included.
+ */
 async function* openArchive(
   { chain, ballots, clock }: ArchiveSource,
   uuid: string,

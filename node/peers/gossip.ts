@@ -11,10 +11,10 @@ import type { Agreement } from '../agreement/agreement.ts'
 import type { AgreementOptions } from '../agreement/validator-sets.ts'
 import { importAnnounced } from '../chain/block-import.ts'
 import type { Committed, CommonParts } from '../chain/chain.ts'
-import { MAX_ACCELERATOR_RATIO } from './limits.ts'
 import { isNeverValid } from '../pool/entry.ts'
 import type { Pool } from '../pool/pool.ts'
 import type { Sync } from '../sync/sync.ts'
+import { MAX_ACCELERATOR_RATIO } from './limits.ts'
 import type { Publish } from './publish.ts'
 import { isPeerOf } from './validator-peer.ts'
 
@@ -36,7 +36,10 @@ export function receiveGossip(options: AgreementOptions, dependencies: GossipDep
   subscribe('blocks', (from, payload) => receiveBlock(options, dependencies, from, payload))
 }
 
-/** Whether this peer is a validator's node. Such a peer is never penalised for gossip: it may only have forwarded the message, and the others may lack a quorum without it. */
+/**
+ * Whether this peer is a validator's node. Such a peer is never penalised for gossip: it may only have
+ * forwarded the message, and the others may lack a quorum without it.
+ */
 function isValidator(peer: PeerName, { validatorSets }: AgreementOptions): boolean {
   const { validators } = validatorSets.genesis()
   return validators.some((validator) => isPeerOf(validator, peer))
@@ -57,7 +60,9 @@ async function receiveTransactions(
   const bad = outcomes.filter(
     ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,
   )
-  // Only a batch without any good transaction counts against its sender, because an honest node forwards a batch for one good transaction and may not have verified the others. Otherwise a stranger could make honest nodes refuse each other. A known transaction counts as good.
+  // Only a batch without any good transaction counts against its sender, because an honest node forwards a
+  // batch for one good transaction and may not have verified the others. Otherwise a stranger could make
+  // honest nodes refuse each other. A known transaction counts as good.
   if (bad.length > 0) return bad.length === outcomes.length ? 'reject' : 'ignore'
   // Do not forward padded accelerators. Older releases do, so the sender is not at fault.
   const isPadded = batch.value.some(

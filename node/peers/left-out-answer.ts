@@ -15,7 +15,10 @@ export interface LeftOutSource {
 /** Maximum ballots searched between two pauses. This takes about a millisecond. */
 const BALLOTS_AT_ONCE = 2048
 
-/** Yields the left-out ballots from the requested position on, each with its position. Pauses during a long search, so that other work can run. */
+/**
+ * Yields the left-out ballots from the requested position on, each with its position. Pauses during a long
+ * search, so that other work can run.
+ */
 export async function* leftOutAnswer(
   request: Uint8Array,
   { chain, ballots, clock }: LeftOutSource,

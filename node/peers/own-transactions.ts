@@ -4,10 +4,20 @@
  */
 import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
 import type { Clock, Timer } from '../clock.ts'
-import { GOSSIP_BATCH_INTERVAL_MS, GOSSIP_BATCH_TRANSACTION_MS, MAX_GOSSIP_BATCH_BYTES, MAX_GOSSIP_BATCH_TRANSACTIONS, MAX_REPUBLISHED_TRANSACTIONS, MIN_REPUBLISHED_TRANSACTIONS, REPUBLISH_AFTER_MS, REPUBLISH_PAUSE_MAX_MS, SETTLED_PER_REPUBLISHED } from './limits.ts'
 import type { QueueFill } from '../meter.ts'
 import type { PoolEntry } from '../pool/entry.ts'
 import type { Pool } from '../pool/pool.ts'
+import {
+  GOSSIP_BATCH_INTERVAL_MS,
+  GOSSIP_BATCH_TRANSACTION_MS,
+  MAX_GOSSIP_BATCH_BYTES,
+  MAX_GOSSIP_BATCH_TRANSACTIONS,
+  MAX_REPUBLISHED_TRANSACTIONS,
+  MIN_REPUBLISHED_TRANSACTIONS,
+  REPUBLISH_AFTER_MS,
+  REPUBLISH_PAUSE_MAX_MS,
+  SETTLED_PER_REPUBLISHED,
+} from './limits.ts'
 import type { Publish } from './publish.ts'
 
 export interface OwnTransactionsDependencies {
@@ -105,7 +115,12 @@ export class OwnTransactions {
     this.#dependencies.publish('transactions', encodeTransactionBatch(withCopies(batch, copies)))
   }
 
-  /** Resends transactions that are not final after a while, because gossip may have lost them. Under overload nothing is lost, and resending would only add load. So while transactions become final, this resends only those that a later one has overtaken. Their number is limited, the pause doubles each time, and the least recently sent come first. */
+  /**
+   * Resends transactions that are not final after a while, because gossip may have lost them. Under overload
+   * nothing is lost, and resending would only add load. So while transactions become final, this resends only
+   * those that a later one has overtaken. Their number is limited, the pause doubles each time, and the least
+   * recently sent come first.
+   */
   #repeat(): void {
     const { clock, pool } = this.#dependencies
     const now = clock.monotonic()

@@ -28,7 +28,6 @@ import type { ValidatorSets } from '../agreement/validator-sets.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { CommonParts } from '../chain/chain.ts'
 import { type Diagnostics, reportForPeers } from '../diagnostics.ts'
-import { MAX_BLOCKS_ANSWER_BYTES } from './limits.ts'
 import type { Pool } from '../pool/pool.ts'
 import { Submissions } from '../pool/submissions.ts'
 import { mayTellHeight } from '../repair/recovery.ts'
@@ -37,6 +36,7 @@ import { accepted, serveAnswers } from './answers.ts'
 import { createArchiveAnswers } from './archive-answer.ts'
 import { leftOutAnswer } from './left-out-answer.ts'
 import { lightAnswer } from './light-answer.ts'
+import { MAX_BLOCKS_ANSWER_BYTES } from './limits.ts'
 import { offeredAnswer } from './offered-answer.ts'
 
 export interface ResponderDependencies extends Omit<CommonParts, 'logger' | 'onFailure'> {
@@ -113,7 +113,9 @@ async function actHeights(store: ChainStore, subject: string, from: number): Pro
   return [...new Set(heights)].filter((height) => height >= from)
 }
 
-/** Yields the ids of a request until it is cancelled. Later reads would escape the limit on running requests. */
+/**
+ * Yields the ids of a request until it is cancelled. Later reads would escape the limit on running requests.
+ */
 function* wantedIds(request: Uint8Array, signal: AbortSignal): Generator<Uint8Array> {
   for (const id of accepted(decodeIds(request))) {
     if (signal.aborted) return
@@ -132,7 +134,8 @@ function serveNode(dependencies: ResponderDependencies): void {
     const signed = agreement.latestVote(accepted(decodeStatementRequest(request)).validator)
     if (signed !== undefined) yield encodeSigned(signed)
   })
-  // A restored validator asks this (`repair/recovery.ts`). Answer only as a validator whose chain has caught up with the others and with its own last signature.
+  // A restored validator asks this (`repair/recovery.ts`). Answer only as a validator whose chain has caught
+  // up with the others and with its own last signature.
   transport.handle('reached', async function* (_from, request) {
     const { nonce } = accepted(decodeReachedRequest(request))
     const { networkId, head } = chain.state()

@@ -6,7 +6,9 @@ import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
 
 const peersAt = remembered((addresses: readonly string[]) => usableAddresses(addresses).map(peerAt))
 
-/** Whether this is the peer that nodes dial for the validator. Further peer ids in its addresses are ignored. */
+/**
+ * Whether this is the peer that nodes dial for the validator. Further peer ids in its addresses are ignored.
+ */
 export function isPeerOf({ addresses }: Pick<GenesisValidator, 'addresses'>, peer: PeerName): boolean {
   return peersAt(addresses).includes(peer)
 }

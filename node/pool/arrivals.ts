@@ -1,7 +1,11 @@
 /**
- * Counts the space of transactions that are being verified. The sending peer is charged for it, because the author that an unverified transaction names may be forged. A peer may use as much of the free space as a share may (`shares.ts`).
+ * Counts the space of transactions that are being verified. The sending peer is charged for it, because the
+ * author that an unverified transaction names may be forged. A peer may use as much of the free space as a
+ * share may (`shares.ts`).
  *
- * If that space is full, a transaction can still use the guaranteed minimum of its group (`space.ts`). Forgeries can use up this minimum, so each sender has a minimum, too. Peer ids cost nothing, so the senders' minimums have a common limit.
+ * If that space is full, a transaction can still use the guaranteed minimum of its group (`space.ts`).
+ * Forgeries can use up this minimum, so each sender has a minimum, too. Peer ids cost nothing, so the
+ * senders' minimums have a common limit.
  */
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { MAX_VERIFYING_BYTES } from './limits.ts'
@@ -38,7 +42,10 @@ export class Arrivals {
     return isBelow(this.#bySender.of(from), minimum) && isBelow(this.#bySender, SENDERS_MINIMUMS)
   }
 
-  /** Counts a transaction whose verification begins (1) or ends (-1). `minimumOf` is its group if it uses a minimum. */
+  /**
+   * Counts a transaction whose verification begins (1) or ends (-1). `minimumOf` is its group if it uses a
+   * minimum.
+   */
   note(from: Sender, minimumOf: string | undefined, size: number, change: 1 | -1): void {
     this.#all.note(from, size, change)
     if (minimumOf === undefined) return

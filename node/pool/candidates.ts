@@ -42,7 +42,9 @@ export function candidatesOf(
   return chosen.concat(spares.slice(0, maxTransactions - chosen.length))
 }
 
-/** Divides the block's budget of curve points among the shares, one transaction at a time. Ballots use none. */
+/**
+ * Divides the block's budget of curve points among the shares, one transaction at a time. Ballots use none.
+ */
 function dividePoints(
   { shares, waiting }: PoolSpace,
   state: State,

@@ -36,7 +36,11 @@ export interface PoolEntry extends Decoded {
   readonly isRepeat?: true
 }
 
-/** Returns an unchecked accelerator if its length fits the ballot, and the ballot has the form of a known election. The length is at most twice the ballot's, so each limit on transactions' bytes also bounds accelerators. */
+/**
+ * Returns an unchecked accelerator if its length fits the ballot, and the ballot has the form of a known
+ * election. The length is at most twice the ballot's, so each limit on transactions' bytes also bounds
+ * accelerators.
+ */
 export function fitting(
   transaction: Transaction,
   accelerator: Uint8Array | undefined,
@@ -46,7 +50,11 @@ export function fitting(
   return ballot instanceof EncodedBallot && ballot.choiceEighths(accelerator) ? accelerator : undefined
 }
 
-/** Whether these entries can stay views into their message, which saves copying them. They must fill half of the message, and be ballots of different voters in one election, so that they leave the pool at about the same time. */
+/**
+ * Whether these entries can stay views into their message, which saves copying them. They must fill half of
+ * the message, and be ballots of different voters in one election, so that they leave the pool at about the
+ * same time.
+ */
 export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
   const first = entries[0]?.transaction
   if (first?.kind !== 'ballot') return false
@@ -59,7 +67,10 @@ export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
   return areDifferent && entries.every(({ bytes }) => bytes.buffer.byteLength <= 2 * used)
 }
 
-/** Returns the entry of a voter's first ballot with this accelerator. Copies it unless it came with the ballot. */
+/**
+ * Returns the entry of a voter's first ballot with this accelerator. Copies it unless it came with the
+ * ballot.
+ */
 export function withAccelerator(entry: PoolEntry, beside: Uint8Array | undefined): PoolEntry {
   if (beside === entry.accelerator) return entry
   const { transaction, bytes, hash, id, isOurs, slot } = entry
@@ -113,7 +124,12 @@ export function isAboutValidators(transaction: Transaction): boolean {
   return 'validator' in transaction
 }
 
-/** Returns the key of a transaction's slot. Only a few transactions may wait in a slot, because only one will count. Slots exist for a voter's ballots, a trustee's transactions for one duty, evidence against one validator, and one validator's motions, approvals and acceptances. Rolls and strikes have no slot because they have many chunks, and drafts have none because they need an administrator. */
+/**
+ * Returns the key of a transaction's slot. Only a few transactions may wait in a slot, because only one will
+ * count. Slots exist for a voter's ballots, a trustee's transactions for one duty, evidence against one
+ * validator, and one validator's motions, approvals and acceptances. Rolls and strikes have no slot because
+ * they have many chunks, and drafts have none because they need an administrator.
+ */
 export function slotOf(transaction: Transaction, state: State): Slot | undefined {
   switch (transaction.kind) {
     case 'ballot':

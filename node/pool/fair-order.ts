@@ -1,8 +1,15 @@
-/** Merges lines so that each gets the same part of a resource, whatever the sizes of its values (fair queueing: Demers, Keshav and Shenker, 1989). The next value comes from the line whose total cost, including that value, is lowest. */
+/**
+ * Merges lines so that each gets the same part of a resource, whatever the sizes of its values (fair
+ * queueing: Demers, Keshav and Shenker, 1989). The next value comes from the line whose total cost, including
+ * that value, is lowest.
+ */
 
 export interface Fairness<T> {
   costOf(value: T): number
-  /** A value that goes first at any cost, if it heads its line. Otherwise a large value might never get a turn. */
+  /**
+   * A value that goes first at any cost, if it heads its line. Otherwise a large value might never get a
+   * turn.
+   */
   readonly lead: T | undefined
 }
 
@@ -14,7 +21,10 @@ interface Turn<T> {
   readonly rank: number
 }
 
-/** Returns the values of all lines. Lines with equal costs keep their order. Reads one value ahead in each line. */
+/**
+ * Returns the values of all lines. Lines with equal costs keep their order. Reads one value ahead in each
+ * line.
+ */
 export function inFairOrder<T>(lines: readonly Generator<T>[], fairness: Fairness<T>): Generator<T> {
   return lines.length === 1 ? lines[0]! : merged(lines, fairness)
 }

@@ -6,7 +6,10 @@ import type { Link } from './line.ts'
 /** A transaction that is being verified or waits for a block. For a moment it can do both. */
 export interface Held {
   entry: PoolEntry
-  /** The copy that blocks get during the verification. It is made once, because a block can name a transaction thousands of times. */
+  /**
+   * The copy that blocks get during the verification. It is made once, because a block can name a transaction
+   * thousands of times.
+   */
   copy?: PoolEntry | undefined
   /** The head's height when the ledger's cheap checks passed. */
   readonly height: number
@@ -34,7 +37,10 @@ export const BUSY: PoolOutcome = {
   detail: 'the pool, or the share of this election or sender, is full',
 }
 export const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
-/** The code is not `malformed`, because a relay that is over its budget may forward such a batch if it contains a good transaction. */
+/**
+ * The code is not `malformed`, because a relay that is over its budget may forward such a batch if it
+ * contains a good transaction.
+ */
 export const UNREAD: PoolOutcome = { code: 'busy', detail: 'not read, because many before it were malformed' }
 export const OVER_BUDGET: PoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
 

@@ -77,7 +77,10 @@ export class Holdings {
     }
   }
 
-  /** Makes this node responsible for gossiping a transaction that a peer sent first. Other nodes may lack it, because gossip does not forward a message with an invalid part. */
+  /**
+   * Makes this node responsible for gossiping a transaction that a peer sent first. Other nodes may lack it,
+   * because gossip does not forward a message with an invalid part.
+   */
   adopt(one: Held): void {
     if (one.isAdopted || one.entry.isOurs) return
     one.isAdopted = true
@@ -88,7 +91,10 @@ export class Holdings {
     return admissionOf(decoded, this.#chain.state(), this.#clock.now())
   }
 
-  /** Whether a ballot must stay out of the next block. A block takes only a voter's oldest ballot, because it sorts ballots by id and could refuse the newest as one too many. */
+  /**
+   * Whether a ballot must stay out of the next block. A block takes only a voter's oldest ballot, because it
+   * sorts ballots by id and could refuse the newest as one too many.
+   */
   #isDeferred(entry: PoolEntry): boolean {
     if (entry.isRepeat && this.space.slots.of(entry.slot)[0] !== entry) return true
     return this.#early.has(entry.id) && this.admission(entry) === EARLY
@@ -105,7 +111,9 @@ export class Holdings {
     return this.#early.countOf(this.space.shares.groupOf(transaction)) < this.space.limits.maxEarly
   }
 
-  /** Returns the outcome for a valid transaction. Its slot or share may have filled during the verification. */
+  /**
+   * Returns the outcome for a valid transaction. Its slot or share may have filled during the verification.
+   */
   placed(entry: PoolEntry, admission: PoolOutcome): PoolOutcome {
     if (!this.space.mayWait(entry)) return BUSY
     return this.crowding(entry, admission) ?? admission

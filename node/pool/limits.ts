@@ -3,9 +3,15 @@ import { MIB } from '../limits.ts'
 
 /** Maximum transactions in the pool: one minute of load at the rate that the design requires. */
 export const MAX_POOL_TRANSACTIONS = 30_000
-/** Maximum bytes of the pool: a full pool of ordinary ballots (2 kB), or a few hundred of the largest ones. */
+/**
+ * Maximum bytes of the pool: a full pool of ordinary ballots (2 kB), or a few hundred of the largest ones.
+ */
 export const MAX_POOL_BYTES: number = 64 * MIB
-/** Clients' ballots are accepted until this many times the largest recent block wait. So blocks can grow, and under overload the pool holds only a few seconds of work, which all validators verify before a proposal names it. */
+/**
+ * Clients' ballots are accepted until this many times the largest recent block wait. So blocks can grow, and
+ * under overload the pool holds only a few seconds of work, which all validators verify before a proposal
+ * names it.
+ */
 export const WAITING_BLOCKS = 3
 /** Number of recent blocks that `WAITING_BLOCKS` considers. */
 export const WAITING_BLOCKS_MEMORY = 4
@@ -18,7 +24,9 @@ export const MIN_WAITING_TRANSACTIONS = 1024
 export const SUBMISSION_PATIENCE_MS = 20_000
 /** How often a node looks for places while clients wait for them: several times in a block interval. */
 export const SUBMISSION_LOOK_MS = 50
-/** Maximum transactions taken from one request while others wait. Verifying them takes a millisecond or two. */
+/**
+ * Maximum transactions taken from one request while others wait. Verifying them takes a millisecond or two.
+ */
 export const SUBMISSION_TURN = 32
 /**
  * An election, an institution or a sender may use this many times the free space of the pool. A single busy
@@ -30,7 +38,10 @@ export const ROOM_SHARE = 8
  * rest.
  */
 export const VALIDATORS_RESERVE: number = 1 / 64
-/** Maximum waiting ballots of one credential: a voter can change their mind twice within a block (T10). The limit also applies to a trustee's transactions of one kind. */
+/**
+ * Maximum waiting ballots of one credential: a voter can change their mind twice within a block (T10). The
+ * limit also applies to a trustee's transactions of one kind.
+ */
 export const MAX_POOL_PER_SLOT = 3
 /**
  * Maximum number of ballots of one administrator's elections that wait for the next minute because their
@@ -42,19 +53,27 @@ export const MAX_POOL_EARLY = 64
 export const MAX_POOL_EVIDENCE = 1
 /** Maximum remembered ids of invalid transactions, so that a repeated one is not verified again. */
 export const MAX_REFUSED_IDS = 8192
-/** Maximum transactions a second from one peer: four times the highest measured load, because one peer may forward the load of the whole network. */
+/**
+ * Maximum transactions a second from one peer: four times the highest measured load, because one peer may
+ * forward the load of the whole network.
+ */
 export const PEER_TRANSACTIONS_PER_SECOND = 4000
 /** Maximum burst of transactions from one peer, for example after a delay: a few seconds at the full rate. */
 export const PEER_TRANSACTIONS_BURST = 16_384
-/** A wrong accelerator costs its sender as much budget as this many transactions. That is about the cost of the extra verification. */
+/**
+ * A wrong accelerator costs its sender as much budget as this many transactions. That is about the cost of
+ * the extra verification.
+ */
 export const WRONG_ACCELERATOR_TRANSACTIONS = 8
 
 /**
- * The guaranteed minimum of each group, as a part of the pool: 58 transactions or 128 KiB. Minimums are in addition to
- * the pool's limits. An administrator has three groups, and a registrar or validator has one.
+ * The guaranteed minimum of each group, as a part of the pool: 58 transactions or 128 KiB. Minimums are in
+ * addition to the pool's limits. An administrator has three groups, and a registrar or validator has one.
  */
 export const GROUP_MINIMUM: number = 1 / 512
-/** Maximum bytes of peers' transactions in verification, apart from minimums. A new ballot waits behind them. */
+/**
+ * Maximum bytes of peers' transactions in verification, apart from minimums. A new ballot waits behind them.
+ */
 export const MAX_VERIFYING_BYTES: number = 8 * 2 ** 20
 
 /** Maximum waiting transactions of a costly kind that are checked again after one block (rechecks.ts). */

@@ -1,4 +1,7 @@
-/** A doubly linked queue. Removing a value from its middle needs no lookup, which would cost a cache miss in a `Map`. */
+/**
+ * A doubly linked queue. Removing a value from its middle needs no lookup, which would cost a cache miss in a
+ * `Map`.
+ */
 
 /** The place of a value in a line. */
 export interface Link<T> {

@@ -9,9 +9,8 @@ import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/l
 import { beleniosElection, carried, decodeSparing } from '../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
-import { MAX_POOL_BYTES, MAX_POOL_EARLY, MAX_POOL_TRANSACTIONS, MAX_REFUSED_IDS, WRONG_ACCELERATOR_TRANSACTIONS } from './limits.ts'
-import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import type { Meter, QueueFill } from '../meter.ts'
+import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { EARLY } from './admission.ts'
 import type { Sender } from './arrivals.ts'
 import { candidatesOf } from './candidates.ts'
@@ -28,6 +27,13 @@ import {
 } from './entry.ts'
 import { BUSY, type Held, KNOWN, OVER_BUDGET, outcomesOf, type Received, UNREAD } from './held.ts'
 import { Holdings } from './holdings.ts'
+import {
+  MAX_POOL_BYTES,
+  MAX_POOL_EARLY,
+  MAX_POOL_TRANSACTIONS,
+  MAX_REFUSED_IDS,
+  WRONG_ACCELERATOR_TRANSACTIONS,
+} from './limits.ts'
 import { Rates } from './rates.ts'
 import type { PoolLimits, PoolSpace } from './space.ts'
 import { type Verification, type VerificationDependencies, verifyEntries } from './verification.ts'
@@ -95,7 +101,10 @@ export class Pool {
     return { group, share: shares.shareOf(form.value, isRepeat) }
   }
 
-  /** Returns how many more ballots of a share may wait, if `most` may wait in all. Early ballots and other kinds of transactions need no place. */
+  /**
+   * Returns how many more ballots of a share may wait, if `most` may wait in all. Early ballots and other
+   * kinds of transactions need no place.
+   */
   placesOf({ group, share }: Claim, most: number): number {
     if (share === undefined) return Number.POSITIVE_INFINITY
     return this.#space.shares.placesOf(share, group, most) + this.#holdings.earlyIn(share)
@@ -119,7 +128,10 @@ export class Pool {
     this.#holdings.onAdded(listener)
   }
 
-  /** Calls `listener` once for each waiting transaction that came by gossip, and then from a client or this node. */
+  /**
+   * Calls `listener` once for each waiting transaction that came by gossip, and then from a client or this
+   * node.
+   */
   onAdopted(listener: (entry: PoolEntry) => void): void {
     this.#holdings.onAdopted(listener)
   }
@@ -162,7 +174,10 @@ export class Pool {
     return outcome
   }
 
-  /** Offers encoded transactions, and returns the outcomes in order. They are charged to the budget of the peer `from`, which is undefined for this node's own transactions. */
+  /**
+   * Offers encoded transactions, and returns the outcomes in order. They are charged to the budget of the
+   * peer `from`, which is undefined for this node's own transactions.
+   */
   addMany(
     all: readonly OfferedTransaction[],
     from: string | undefined,

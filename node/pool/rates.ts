@@ -1,9 +1,13 @@
-/** Limits how many transactions a peer may send. An honest peer forwards the transactions of all parties, so one party could use up the peer's budget. Therefore a peer also has a small budget for each group (`space.ts`). */
+/**
+ * Limits how many transactions a peer may send. An honest peer forwards the transactions of all parties, so
+ * one party could use up the peer's budget. Therefore a peer also has a small budget for each group
+ * (`space.ts`).
+ */
 import { Budget } from '../../core/base/index.ts'
 import type { Clock } from '../clock.ts'
 import { MAX_PEER_BUDGETS } from '../limits.ts'
-import { PEER_TRANSACTIONS_BURST, PEER_TRANSACTIONS_PER_SECOND } from './limits.ts'
 import type { Sender } from './arrivals.ts'
+import { PEER_TRANSACTIONS_BURST, PEER_TRANSACTIONS_PER_SECOND } from './limits.ts'
 
 export class Rates {
   readonly #clock: Clock

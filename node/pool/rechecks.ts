@@ -1,4 +1,8 @@
-/** Limits the checks of waiting transactions after a block. Checking a draft reads all live elections, and checking a list of tickets reads all exchanges of its election, so such transactions take turns. An invalid one may wait some blocks longer; the ledger rejects it if it becomes a candidate. */
+/**
+ * Limits the checks of waiting transactions after a block. Checking a draft reads all live elections, and
+ * checking a list of tickets reads all exchanges of its election, so such transactions take turns. An invalid
+ * one may wait some blocks longer; the ledger rejects it if it becomes a candidate.
+ */
 import type { PoolEntry } from './entry.ts'
 import { MAX_RECHECKS } from './limits.ts'
 
@@ -7,7 +11,9 @@ export class Rechecks {
   readonly #turns = new WeakMap<PoolEntry, number>()
   #turn = 0
 
-  /** Picks the entries to check after this block. Within a limited kind, the least recently checked go first. */
+  /**
+   * Picks the entries to check after this block. Within a limited kind, the least recently checked go first.
+   */
   due(entries: readonly PoolEntry[]): readonly PoolEntry[] {
     const due = entries.filter(({ transaction }) => !MAX_RECHECKS.has(transaction.kind))
     for (const [kind, most] of MAX_RECHECKS) {

@@ -1,19 +1,28 @@
 /**
- * Divides the pool's verified transactions into shares, so that no party takes all space in the pool or in blocks. Each election has a share for its ballots, and each administrator, registrar, trustee and validator has one. A transaction counts here only after its verification, because until then its author may be forged (`arrivals.ts`).
+ * Divides the pool's verified transactions into shares, so that no party takes all space in the pool or in
+ * blocks. Each election has a share for its ballots, and each administrator, registrar, trustee and validator
+ * has one. A transaction counts here only after its verification, because until then its author may be forged
+ * (`arrivals.ts`).
  *
- * An election has a second share for repeats: ballots whose voter has a waiting ballot or a recent final one (`slots.ts`). So voters who vote again and again delay only each other, not another voter's first ballot.
+ * An election has a second share for repeats: ballots whose voter has a waiting ballot or a recent final one
+ * (`slots.ts`). So voters who vote again and again delay only each other, not another voter's first ballot.
  *
- * An administrator can invent any number of elections and trustees. So the shares of its elections form one group, and the shares of their trustees another. Every other share is a group of its own.
+ * An administrator can invent any number of elections and trustees. So the shares of its elections form one
+ * group, and the shares of their trustees another. Every other share is a group of its own.
  *
- * Space: a share may use up to ROOM_SHARE times the free space (Choudhury and Hahne, "Dynamic queue length thresholds for shared-memory packet switches", 1998), and a group three times that. So a share leaves space for other shares of its group, and a group for other groups.
+ * Space: a share may use up to ROOM_SHARE times the free space (Choudhury and Hahne, "Dynamic queue length
+ * thresholds for shared-memory packet switches", 1998), and a group three times that. So a share leaves space
+ * for other shares of its group, and a group for other groups.
  *
- * Blocks: the groups get equal parts of a block, and so do the shares inside a group, the oldest transaction first. The group and the share that have waited longest begin with one transaction of any size, so that each gets a turn even if a block has no space for all.
+ * Blocks: the groups get equal parts of a block, and so do the shares inside a group, the oldest transaction
+ * first. The group and the share that have waited longest begin with one transaction of any size, so that
+ * each gets a turn even if a block has no space for all.
  */
 import { assert, toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
-import { ROOM_SHARE } from './limits.ts'
 import type { PoolEntry } from './entry.ts'
 import { inFairOrder } from './fair-order.ts'
+import { ROOM_SHARE } from './limits.ts'
 import { Line, type Link } from './line.ts'
 import type { Space } from './usage.ts'
 
@@ -32,7 +41,9 @@ export interface TurnRules {
   readonly wants?: (entry: PoolEntry) => boolean
 }
 
-/** Whether a transaction of this size fits into the free space, and into the part of a party that uses `own`. */
+/**
+ * Whether a transaction of this size fits into the free space, and into the part of a party that uses `own`.
+ */
 export function fits(
   own: Space | undefined,
   size: number,
@@ -131,7 +142,10 @@ export class PoolShares {
     if (link.value.transaction.kind === 'ballot') this.#ballotGroups--
   }
 
-  /** Returns the waiting transactions that a block may have invalidated: all but ballots of elections that still take ballots. */
+  /**
+   * Returns the waiting transactions that a block may have invalidated: all but ballots of elections that
+   * still take ballots.
+   */
   doubtful(takesBallots: (election: string) => boolean): readonly PoolEntry[] {
     const found: PoolEntry[] = []
     for (const { waiting } of this.#shares.values()) {
@@ -143,9 +157,15 @@ export class PoolShares {
   }
 
   /**
-   * Moves the shares and groups that have had their turn to the end of the order. Call it before the transactions are removed. A share has had its turn if its oldest transaction is among `ids`, and a group if its first share has. So small transactions that only filled up a block do not push back a large one that did not fit. Deferred ballots do not count, or their share could stay first forever.
+   * Moves the shares and groups that have had their turn to the end of the order. Call it before the
+   * transactions are removed. A share has had its turn if its oldest transaction is among `ids`, and a group
+   * if its first share has. So small transactions that only filled up a block do not push back a large one
+   * that did not fit. Deferred ballots do not count, or their share could stay first forever.
    *
-   * A party can give each node's pool a different oldest transaction and first share. So the shares in `named`, and their groups, have had their turn whatever this pool holds. But a named share moves its group only once while the same share is first. Otherwise a cheating proposer could keep that share waiting forever.
+   * A party can give each node's pool a different oldest transaction and first share. So the shares in
+   * `named`, and their groups, have had their turn whatever this pool holds. But a named share moves its
+   * group only once while the same share is first. Otherwise a cheating proposer could keep that share
+   * waiting forever.
    */
   served(ids: ReadonlySet<string>, named: ReadonlyMap<string, Transaction> = new Map()): void {
     const moved = new Set<Group>()

@@ -1,8 +1,11 @@
-/** Tracks the verified transactions in each slot (`slotOf`). With unverified ones, a stranger could fill a slot. */
+/**
+ * Tracks the verified transactions in each slot (`slotOf`). With unverified ones, a stranger could fill a
+ * slot.
+ */
 import { assert } from '../../core/base/index.ts'
-import { MAX_POOL_EVIDENCE, MAX_POOL_PER_SLOT } from './limits.ts'
 import { MINUTE_MS } from './admission.ts'
 import type { PoolEntry, Slot } from './entry.ts'
+import { MAX_POOL_EVIDENCE, MAX_POOL_PER_SLOT } from './limits.ts'
 
 const NONE: readonly PoolEntry[] = []
 

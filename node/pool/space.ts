@@ -1,19 +1,23 @@
 /**
  * Counts the space that the pool's transactions use, and decides whether another one fits.
  *
- * Each group (`shares.ts`) has a guaranteed minimum. While a group is below it, its next valid transaction gets through the clients' line, into the pool, and into one of the next blocks, whatever other groups send.
+ * Each group (`shares.ts`) has a guaranteed minimum. While a group is below it, its next valid transaction
+ * gets through the clients' line, into the pool, and into one of the next blocks, whatever other groups send.
  *
- * Other groups can use up every common limit. So the minimum is in addition to these limits: in the line (`submissions.ts`), a peer's budget (`rates.ts`), the verification (`arrivals.ts`, `verification.ts`) and the pool. Slots and early ballots have no common limit, and blocks give each group a turn (`candidates.ts`).
+ * Other groups can use up every common limit. So the minimum is in addition to these limits: in the line
+ * (`submissions.ts`), a peer's budget (`rates.ts`), the verification (`arrivals.ts`, `verification.ts`) and
+ * the pool. Slots and early ballots have no common limit, and blocks give each group a turn
+ * (`candidates.ts`).
  *
- * Memory stays limited, because only the network's office holders have groups. A group exceeds its minimum by at most one transaction, which may have any size.
+ * Memory stays limited, because only the network's office holders have groups. A group exceeds its minimum by
+ * at most one transaction, which may have any size.
  */
 import { assert } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
 import { MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
-import { VALIDATORS_RESERVE } from './limits.ts'
 import { Arrivals, type Sender } from './arrivals.ts'
 import { isAboutValidators, type PoolEntry } from './entry.ts'
-import { GROUP_MINIMUM, MAX_VERIFYING_BYTES } from './limits.ts'
+import { GROUP_MINIMUM, MAX_VERIFYING_BYTES, VALIDATORS_RESERVE } from './limits.ts'
 import type { Link } from './line.ts'
 import { type AdministratorOf, type IsDeferred, PoolShares } from './shares.ts'
 import { Slots } from './slots.ts'

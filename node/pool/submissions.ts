@@ -6,16 +6,25 @@
  * Requests take turns with a few transactions each, so that a voter does not wait behind thousands of ballots
  * of one client.
  *
- * Gossip bypasses this line, and can use up the common places. The line then still admits ballots of shares that are below their part of the places. While the verifier is busy, the line admits only guaranteed minimums
- * (`space.ts`). The transactions of one request keep their order. Each part goes to the pool in its client's
- * turn on the thread (`network/thread.ts`).
+ * Gossip bypasses this line, and can use up the common places. The line then still admits ballots of shares
+ * that are below their part of the places. While the verifier is busy, the line admits only guaranteed
+ * minimums (`space.ts`). The transactions of one request keep their order. Each part goes to the pool in its
+ * client's turn on the thread (`network/thread.ts`).
  */
 import type { OfferedTransaction, PeerName, Transport } from '../../network/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
-import { MIN_WAITING_TRANSACTIONS, ROOM_SHARE, SUBMISSION_LOOK_MS, SUBMISSION_PATIENCE_MS, SUBMISSION_TURN, WAITING_BLOCKS, WAITING_BLOCKS_MEMORY } from './limits.ts'
 import type { Claim, PoolOutcome } from './entry.ts'
+import {
+  MIN_WAITING_TRANSACTIONS,
+  ROOM_SHARE,
+  SUBMISSION_LOOK_MS,
+  SUBMISSION_PATIENCE_MS,
+  SUBMISSION_TURN,
+  WAITING_BLOCKS,
+  WAITING_BLOCKS_MEMORY,
+} from './limits.ts'
 import type { Pool } from './pool.ts'
 
 export interface SubmissionsDependencies {
@@ -151,7 +160,10 @@ export class Submissions {
     })
   }
 
-  /** Schedules a check for free places. The timer only wakes requests, because it runs outside the peers' turns on the thread. */
+  /**
+   * Schedules a check for free places. The timer only wakes requests, because it runs outside the peers'
+   * turns on the thread.
+   */
   #lookSoon(): void {
     const { clock } = this.#dependencies
     this.#timer ??= clock.setTimer(SUBMISSION_LOOK_MS, () => {

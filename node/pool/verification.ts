@@ -29,7 +29,10 @@ export interface Verification extends Pick<BallotOutcome, 'accelerator' | 'made'
 
 const VALID: Verification = { accelerator: 'none' }
 
-/** Before this protocol version, the ledger can drop a `REPEATABLE` transaction and then accept it a second time. */
+/**
+ * Before this protocol version, the ledger can drop a `REPEATABLE` transaction and then accept it a second
+ * time.
+ */
 const STEPS_VERSION = 4
 const REPEATABLE: ReadonlySet<TransactionKind> = new Set([
   'rollChunk',
@@ -112,7 +115,9 @@ async function verifyOther(
   return (await isRepeated(entry, from, chain)) ? { ...VALID, fault: REPEATED } : VALID
 }
 
-/** Whether a transaction was final before, on a network whose ledger would accept a stranger's replay of it. */
+/**
+ * Whether a transaction was final before, on a network whose ledger would accept a stranger's replay of it.
+ */
 async function isRepeated(
   { transaction: { kind }, hash }: PoolEntry,
   from: Sender,

@@ -75,7 +75,10 @@ export async function faultsOfChain(
   return { height, faults: [...faults], count }
 }
 
-/** Returns the message of an error that reports damaged data, or undefined for errors that a repair cannot solve. */
+/**
+ * Returns the message of an error that reports damaged data, or undefined for errors that a repair cannot
+ * solve.
+ */
 export function damageOf(error: unknown): string | undefined {
   const isDamage =
     (error instanceof StorageError && (error.code === 'damaged' || error.code === 'wrong-schema')) ||
@@ -219,7 +222,10 @@ export interface StoredSets {
   readonly rules: ImportOptions
 }
 
-/** Loads the validator sets from the stored state. The state is not trusted, so the last block of each set must announce the next set. Returns undefined otherwise. */
+/**
+ * Loads the validator sets from the stored state. The state is not trusted, so the last block of each set
+ * must announce the next set. Returns undefined otherwise.
+ */
 export async function storedSets(
   store: ChainStore,
   { genesis, networkId }: Trust,

@@ -108,7 +108,9 @@ function planBarrier(findings: Findings, { canOthersGoOn, isAlone, signedUpTo }:
   return { ok: true, steps: [{ act: 'bar', height, recorded, isSilent: recorded === barrier }] }
 }
 
-/** Returns the highest height at which this validator may have signed, or undefined if the home cannot tell. */
+/**
+ * Returns the highest height at which this validator may have signed, or undefined if the home cannot tell.
+ */
 function barrierHeight(findings: Findings, signedUpTo: number | undefined): number | undefined {
   const { journal, lastSigned } = findings
   const ofJournal =

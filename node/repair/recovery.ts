@@ -21,8 +21,8 @@
  * that height. So a statement of this key there can only come from the original home, if that still runs. It
  * stops this node (`../agreement/own-key.ts`) before the node signs anything.
  *
- * Many validators may be restored at once. If the others are then one short of a quorum, those silent heights would
- * never be finalised. Then one restored validator *goes first*, if its operator says so:
+ * Many validators may be restored at once. If the others are then one short of a quorum, those silent heights
+ * would never be finalised. Then one restored validator *goes first*, if its operator says so:
  *
  * - All other validators that were not restored must have answered. Together with this one they are exactly a
  *   quorum, so every decision needs all of them. If a block became final that no node has any more, one of
@@ -50,9 +50,9 @@ import {
   type Transport,
 } from '../../network/index.ts'
 import type { SigningSlot } from '../../storage/index.ts'
+import { PENALTY_BAD_STATEMENT } from '../agreement/limits.ts'
 import type { ValidatorSets } from '../agreement/validator-sets.ts'
 import type { Chain } from '../chain/chain.ts'
-import { PENALTY_BAD_STATEMENT } from '../agreement/limits.ts'
 import type { Logger } from '../log.ts'
 import { afterSilence, type LockedGuards, type VotingStart } from './restored-home.ts'
 import { barrierAt } from './signed-slots.ts'
@@ -65,7 +65,10 @@ export function mayTellHeight(last: SigningSlot | undefined, height: number): bo
   return (last?.height ?? 0) <= height + 1
 }
 
-/** Whether a restored validator may go first. It needs quorum - 1 others, and every earlier quorum must include one of them. */
+/**
+ * Whether a restored validator may go first. It needs quorum - 1 others, and every earlier quorum must
+ * include one of them.
+ */
 export function canGoFirst(n: number): boolean {
   return 2 * quorum(n) >= n + 2
 }
@@ -116,7 +119,9 @@ export class Recovery {
     return this.#options.validatorSets.genesis().validators
   }
 
-  /** Whether this validator goes first. In a network of two it always does, because it can ask only one other. */
+  /**
+   * Whether this validator goes first. In a network of two it always does, because it can ask only one other.
+   */
   get #goesFirst(): boolean {
     const n = this.#validators.length
     return canGoFirst(n) && (this.#dependencies.guards.goesFirst || n - 1 < quorum(n))

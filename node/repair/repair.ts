@@ -84,7 +84,10 @@ async function look(options: RepairOptions): Promise<Repair> {
   }
 }
 
-/** Returns undefined without a validator key, because there is nothing to guard. Without a sound database, it assumes the validators of the genesis file. */
+/**
+ * Returns undefined without a validator key, because there is nothing to guard. Without a sound database, it
+ * assumes the validators of the genesis file.
+ */
 function signatoryOf(
   { genesis, networkId, keys }: Home,
   sets: StoredSets | undefined,

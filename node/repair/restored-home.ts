@@ -1,4 +1,9 @@
-/** Keeps a restored home from signing. While the mark `data/restored` exists, it is unknown what the validator signed last, and its guards (the journal and the last-signed record) are locked until `recovery.ts` finds out. The mark is removed last, when both guards are on disk. So after a crash in between, the node asks the other validators again. */
+/**
+ * Keeps a restored home from signing. While the mark `data/restored` exists, it is unknown what the validator
+ * signed last, and its guards (the journal and the last-signed record) are locked until `recovery.ts` finds
+ * out. The mark is removed last, when both guards are on disk. So after a crash in between, the node asks the
+ * other validators again.
+ */
 import { rm } from 'node:fs/promises'
 import { MAX_HEIGHT, MAX_ROUND } from '../../consensus/index.ts'
 import { assert, refuse, utf8 } from '../../core/base/index.ts'
@@ -73,7 +78,10 @@ export function lockGuards(make: (start: VotingStart) => Promise<Guards>, goesFi
   }
 }
 
-/** Creates the locked guards of a restored home. When they unlock, the new record covers everything that may have been signed, and the journal begins after it. */
+/**
+ * Creates the locked guards of a restored home. When they unlock, the new record covers everything that may
+ * have been signed, and the journal begins after it.
+ */
 export async function restoredGuards(paths: DataPaths): Promise<LockedGuards> {
   return lockGuards(
     async (start) => {

@@ -31,16 +31,22 @@ export interface Signatory {
   readonly isCertain: boolean
 }
 
-/** Returns a record that forbids all signatures up to and including a height: its last slot, with an empty hash. */
+/**
+ * Returns a record that forbids all signatures up to and including a height: its last slot, with an empty
+ * hash.
+ */
 export function barrierAt(height: number): SignedSlot {
   assert(Number.isSafeInteger(height) && height >= 0, 'a barrier is at a height')
   return { slot: { height, round: MAX_ROUND, step: 3 }, hash: new Uint8Array(32) }
 }
 
 /**
- * Derives the last-signed record from a sound journal. The result is exact, because all inputs that led to a statement were durable before it was signed. So a replay requests every statement that was signed, and otherwise only those that were about to be. The validator signs nothing more below the journal's height.
+ * Derives the last-signed record from a sound journal. The result is exact, because all inputs that led to a
+ * statement were durable before it was signed. So a replay requests every statement that was signed, and
+ * otherwise only those that were about to be. The validator signs nothing more below the journal's height.
  *
- * Returns undefined if a record was not written by a runner. If the validators of that height are only assumed, and a signature shows that the assumption is wrong, everything at that height counts as signed.
+ * Returns undefined if a record was not written by a runner. If the validators of that height are only
+ * assumed, and a signature shows that the assumption is wrong, everything at that height counts as signed.
  */
 export function signedAccordingTo(
   journal: { readonly height: number; readonly records: readonly Uint8Array[] },

@@ -4,9 +4,19 @@
  * come first. Each range goes to one peer, and each peer has one range at a time.
  *
  * The next height to import has a request slot of its own, so that neither slow peers nor a full buffer can
- * block it. If it does not arrive in time, a second peer gets the same range. That happens sooner if this node has nearly caught up, because the others may need its vote.
+ * block it. If it does not arrive in time, a second peer gets the same range. That happens sooner if this
+ * node has nearly caught up, because the others may need its vote.
  */
-import { SYNC_BATCH_BLOCKS, SYNC_BUFFER_BYTES, SYNC_GRACE_MS, SYNC_HEDGE_MS, SYNC_NEAR_BLOCKS, SYNC_RANGE_BYTES, SYNC_RANGES, SYNC_WINDOW_BLOCKS } from './limits.ts'
+import {
+  SYNC_BATCH_BLOCKS,
+  SYNC_BUFFER_BYTES,
+  SYNC_GRACE_MS,
+  SYNC_HEDGE_MS,
+  SYNC_NEAR_BLOCKS,
+  SYNC_RANGE_BYTES,
+  SYNC_RANGES,
+  SYNC_WINDOW_BLOCKS,
+} from './limits.ts'
 
 /** A range of heights for one peer: from `from` up to, but not including, `to`. */
 export interface FetchRange {

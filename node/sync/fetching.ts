@@ -6,7 +6,8 @@
  *
  * A peer that sends a wrong block is disconnected. If a peer sends nothing, or less than it claims, the node
  * lowers the height that it assumes for the peer. If another peer delivers a peer's range first, the slow
- * peer is not asked for a while. In all cases another peer gets the range. The node stops reading an answer after BLOCKS_TIMEOUT_MS, so that a slow peer cannot keep its range.
+ * peer is not asked for a while. In all cases another peer gets the range. The node stops reading an answer
+ * after BLOCKS_TIMEOUT_MS, so that a slow peer cannot keep its range.
  */
 import { type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -19,9 +20,18 @@ import {
 import { commitProven, type ImportOptions, type ProvenBlock, proveBlock } from '../chain/block-import.ts'
 import type { CommonParts } from '../chain/chain.ts'
 import { sleep, type Timer } from '../clock.ts'
-import { BLOCKS_TIMEOUT_MS, PENALTY_BAD_BLOCK, SYNC_AVOID_MS, SYNC_GRACE_MS, SYNC_HEDGE_MS, SYNC_PATIENCE_MS, SYNC_PROGRESS_MS, SYNC_RANGE_BYTES } from './limits.ts'
 import { linkedTo } from '../linked.ts'
 import { type FetchRange, planFetches } from './fetch-plan.ts'
+import {
+  BLOCKS_TIMEOUT_MS,
+  PENALTY_BAD_BLOCK,
+  SYNC_AVOID_MS,
+  SYNC_GRACE_MS,
+  SYNC_HEDGE_MS,
+  SYNC_PATIENCE_MS,
+  SYNC_PROGRESS_MS,
+  SYNC_RANGE_BYTES,
+} from './limits.ts'
 import type { Standings } from './standings.ts'
 
 export interface FetchingDependencies extends Omit<CommonParts, 'onFailure'> {
@@ -44,7 +54,9 @@ export class Fetching {
   readonly #arrived = new Map<number, ProvenBlock>()
   #heldBytes = 0
   #highestProven = 0
-  /** When the node started, or a fetched block last showed that it is behind. Peers' claims never change it. */
+  /**
+   * When the node started, or a fetched block last showed that it is behind. Peers' claims never change it.
+   */
   #behindAt = 0
   #isBehind = false
   /**
@@ -75,7 +87,10 @@ export class Fetching {
     return this.#dependencies.clock.monotonic() - this.#behindAt < BLOCKS_TIMEOUT_MS
   }
 
-  /** Whether certificates have proved that this node lacks blocks, until all proven blocks are here. Claims and block times never prolong this, because a faulty validator can choose both. */
+  /**
+   * Whether certificates have proved that this node lacks blocks, until all proven blocks are here. Claims
+   * and block times never prolong this, because a faulty validator can choose both.
+   */
   get isBehind(): boolean {
     if (this.#hasAllProven()) this.#isBehind = false
     return this.#isBehind
@@ -131,7 +146,10 @@ export class Fetching {
     return clock.now() - chain.state().head.time >= BLOCKS_TIMEOUT_MS
   }
 
-  /** Notes whether an imported block shows that this node is behind. A gap of one recent block does not count. Otherwise a peer could keep a node from voting by relaying each new block. */
+  /**
+   * Notes whether an imported block shows that this node is behind. A gap of one recent block does not count.
+   * Otherwise a peer could keep a node from voting by relaying each new block.
+   */
   #noteProgress(): void {
     const { chain, clock } = this.#dependencies
     const isBehind = this.#highestProven > chain.height() + 1

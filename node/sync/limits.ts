@@ -1,7 +1,7 @@
 /** Limits and delays of catching up with the chain. */
 import { assert } from '../../core/base/index.ts'
-import { MAX_BLOCKS_ANSWER_BYTES } from '../peers/limits.ts'
 import { MIB } from '../limits.ts'
+import { MAX_BLOCKS_ANSWER_BYTES } from '../peers/limits.ts'
 
 /** How often peers are asked for their height. A block that gossip lost is noticed after this time. */
 export const STATUS_INTERVAL_MS = 2000
@@ -21,9 +21,15 @@ export const BLOCKS_TIMEOUT_MS = 10_000
 export const SYNC_GRACE_MS = 300
 /** Maximum blocks in one request, within the network's limit. */
 export const SYNC_BATCH_BLOCKS = 64
-/** Maximum bytes accepted in one answer: as many as a peer sends (`MAX_BLOCKS_ANSWER_BYTES`). The node requests the rest again, from any peer. */
+/**
+ * Maximum bytes accepted in one answer: as many as a peer sends (`MAX_BLOCKS_ANSWER_BYTES`). The node
+ * requests the rest again, from any peer.
+ */
 export const SYNC_RANGE_BYTES: number = 16 * MIB
-/** Maximum ranges of blocks fetched at once, each from a different peer. One more is allowed for the next height, because all others wait for it. */
+/**
+ * Maximum ranges of blocks fetched at once, each from a different peer. One more is allowed for the next
+ * height, because all others wait for it.
+ */
 export const SYNC_RANGES = 4
 /** Maximum bytes of blocks that wait for earlier blocks: room for all requested ranges. */
 export const SYNC_BUFFER_BYTES: number = SYNC_RANGES * SYNC_RANGE_BYTES
@@ -32,7 +38,10 @@ export const SYNC_BUFFER_BYTES: number = SYNC_RANGES * SYNC_RANGE_BYTES
  * blocks are small.
  */
 export const SYNC_WINDOW_BLOCKS: number = 2 * SYNC_RANGES * SYNC_BATCH_BLOCKS
-/** How long the node waits for the next range before it asks a second peer, so that one slow peer does not delay the rest. */
+/**
+ * How long the node waits for the next range before it asks a second peer, so that one slow peer does not
+ * delay the rest.
+ */
 export const SYNC_HEDGE_MS = 3000
 /** A node that lacks at most this many blocks waits only SYNC_GRACE_MS, because a round may need its vote. */
 export const SYNC_NEAR_BLOCKS = 4
@@ -49,7 +58,10 @@ export const SYNC_PATIENCE_MS = 2000
 /** Maximum peers whose heights are remembered. */
 export const MAX_KNOWN_PEERS = 1024
 
-/** Penalty points for a block with an invalid certificate. An honest node checks certificates before it forwards a block, so one offence disconnects the peer. */
+/**
+ * Penalty points for a block with an invalid certificate. An honest node checks certificates before it
+ * forwards a block, so one offence disconnects the peer.
+ */
 export const PENALTY_BAD_BLOCK = 100
 
 assert(START_STATUS_INTERVAL_MS < START_WAIT_MS, 'a starting validator asks before it gives up')

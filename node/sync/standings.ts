@@ -1,6 +1,7 @@
 /**
- * Remembers the height of each peer, and which peers not to ask for a while. The height is the peer's last claim. It is lowered if the peer does not deliver the blocks, so that the node does not wait
- * for a peer because of its claim alone.
+ * Remembers the height of each peer, and which peers not to ask for a while. The height is the peer's last
+ * claim. It is lowered if the peer does not deliver the blocks, so that the node does not wait for a peer
+ * because of its claim alone.
  */
 import { RecentMap } from '../../core/base/index.ts'
 import type { PeerName, Transport } from '../../network/index.ts'
@@ -11,13 +12,20 @@ interface Standing {
   readonly height: number
   /** The peer is not asked for blocks before this time. All times here are of the monotonic clock. */
   readonly avoidedUntil: number
-  /** When the peer was last asked for blocks, or else first seen. The peer that has waited longest is next. */
+  /**
+   * When the peer was last asked for blocks, or else first seen. The peer that has waited longest is next.
+   */
   readonly askedAt: number
   /** Whether the peer delivered all blocks of its last request in time. Such peers are preferred. */
   readonly hasServed: boolean
-  /** The minimum lead of the peer's clock over ours at its last status; negative if it is behind. 0 if the duration of the request explains the difference. */
+  /**
+   * The minimum lead of the peer's clock over ours at its last status; negative if it is behind. 0 if the
+   * duration of the request explains the difference.
+   */
   readonly clockLeadMs?: number
-  /** The times of the first and last answer in the peer's current run of answers. Absent after a missed one. */
+  /**
+   * The times of the first and last answer in the peer's current run of answers. Absent after a missed one.
+   */
   readonly answers?: { readonly since: number; readonly last: number } | undefined
   /**
    * A peer that never answered is not asked for its status before this time. Most such peers are clients,
@@ -112,7 +120,11 @@ export class Standings {
     this.#change(peer, { avoidedUntil: Math.max(until, this.#of(peer).avoidedUntil), hasServed: false })
   }
 
-  /** Lists the connected peers above a height that may be asked for blocks. Kept peers come first, because strangers can claim a height with any number of peer ids. Next are peers that delivered their last request, then the peers that have waited longest. */
+  /**
+   * Lists the connected peers above a height that may be asked for blocks. Kept peers come first, because
+   * strangers can claim a height with any number of peer ids. Next are peers that delivered their last
+   * request, then the peers that have waited longest.
+   */
   above(height: number): readonly { readonly peer: PeerName; readonly height: number }[] {
     const now = this.#clock.monotonic()
     return this.#connected()

@@ -9,7 +9,9 @@
  * and the last-signed record are what prevents the validator from equivocating.
  *
  * Status requests and fetching run in separate loops, so that neither waits for the other's peers. A round of
- * status requests lasts at most STATUS_TIMEOUT_MS. Peers' claims delay the start only while `Fetching.mayBeBehind` is true. A faulty validator can prolong that by supplying old blocks. So from BLOCKS_TIMEOUT_MS after its start on, a validator votes whenever it has all proven blocks, even if it still
+ * status requests lasts at most STATUS_TIMEOUT_MS. Peers' claims delay the start only while
+ * `Fetching.mayBeBehind` is true. A faulty validator can prolong that by supplying old blocks. So from
+ * BLOCKS_TIMEOUT_MS after its start on, a validator votes whenever it has all proven blocks, even if it still
  * counts as catching up.
  */
 import { setMaxListeners } from 'node:events'
@@ -20,9 +22,20 @@ import type { AgreementOptions } from '../agreement/validator-sets.ts'
 import type { CommonParts } from '../chain/chain.ts'
 import { sleep, type Timer } from '../clock.ts'
 import { NodeError } from '../error.ts'
-import { BLOCKS_TIMEOUT_MS, MAX_STATUS_PEERS, OVERDUE_STATUS_INTERVAL_MS, OVERDUE_STATUS_PEERS, PENALTY_BAD_BLOCK, START_STATUS_INTERVAL_MS, START_WAIT_MS, STATUS_INTERVAL_MS, STATUS_TIMEOUT_MS, SYNC_GRACE_MS } from './limits.ts'
 import { linkedTo } from '../linked.ts'
 import { Fetching } from './fetching.ts'
+import {
+  BLOCKS_TIMEOUT_MS,
+  MAX_STATUS_PEERS,
+  OVERDUE_STATUS_INTERVAL_MS,
+  OVERDUE_STATUS_PEERS,
+  PENALTY_BAD_BLOCK,
+  START_STATUS_INTERVAL_MS,
+  START_WAIT_MS,
+  STATUS_INTERVAL_MS,
+  STATUS_TIMEOUT_MS,
+  SYNC_GRACE_MS,
+} from './limits.ts'
 import { Standings } from './standings.ts'
 
 /** The parts of the node that sync drives. */
@@ -116,7 +129,10 @@ export class Sync {
     return this.#standings.heightOf(peer)
   }
 
-  /** Returns since when a peer has answered all status requests, by the monotonic clock, or undefined if it missed the last one. */
+  /**
+   * Returns since when a peer has answered all status requests, by the monotonic clock, or undefined if it
+   * missed the last one.
+   */
   answersSince(peer: PeerName): number | undefined {
     return this.#standings.answersSince(peer)
   }
@@ -125,7 +141,10 @@ export class Sync {
     return this.#standings.clockLeadMs(peer)
   }
 
-  /** Records that a peer named a height as final. A single missing block is requested only if gossip does not bring it soon. */
+  /**
+   * Records that a peer named a height as final. A single missing block is requested only if gossip does not
+   * bring it soon.
+   */
   noteHeight(peer: PeerName, height: number): void {
     const { chain, clock } = this.#dependencies
     if (height <= chain.height() || !this.#standings.claims(peer, height)) return
@@ -142,7 +161,10 @@ export class Sync {
     this.#wake()
   }
 
-  /** Polls a few nodes for their heights until the next block is final here. Other validators may already have the block and so no longer vote at this height, and a faulty proposer does not announce it. */
+  /**
+   * Polls a few nodes for their heights until the next block is final here. Other validators may already have
+   * the block and so no longer vote at this height, and a faulty proposer does not announce it.
+   */
   expectBlock(turn = 0): void {
     const { clock, transport } = this.#dependencies
     this.#overdueTimer?.cancel()

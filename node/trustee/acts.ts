@@ -56,7 +56,10 @@ export interface Actor {
   readonly transaction: (id: Uint8Array) => Promise<Transaction | undefined>
 }
 
-/** The transaction, or why it cannot be created. `later`: try again. `other-seed`: an operator must act. `refused`: the trustee must not create it. */
+/**
+ * The transaction, or why it cannot be created. `later`: try again. `other-seed`: an operator must act.
+ * `refused`: the trustee must not create it.
+ */
 export type Act = Result<Transaction, ActRefusal>
 export type ActRefusal = Refusal<'later' | 'other-seed' | 'refused'>
 
@@ -102,7 +105,9 @@ interface BadShare {
   readonly dealt: TransactionOf<'ceremonyDealing'>
 }
 
-/** Creates one trustee's transactions for an attempt at an election's key ceremony, and for its decryption. */
+/**
+ * Creates one trustee's transactions for an attempt at an election's key ceremony, and for its decryption.
+ */
 class Part {
   readonly #actor: Actor
   readonly #place: number
@@ -212,7 +217,10 @@ class Part {
     return signTransaction(this.#actor.networkId, body, trusteeSigningKey(this.#actor.seed))
   }
 
-  /** Returns this trustee's share of the key, the sum of the shares from all members, or else the first bad share. Returns undefined if a dealing is not available. */
+  /**
+   * Returns this trustee's share of the key, the sum of the shares from all members, or else the first bad
+   * share. Returns undefined if a dealing is not available.
+   */
   async #ownShare(): Promise<bigint | BadShare | undefined> {
     const { members } = this.#ceremony
     const recipient = certificateOf(members[this.#number]!)
@@ -241,7 +249,10 @@ class Part {
     return share.value
   }
 
-  /** Whether the dealer signed this dealing for these members. A quorum's certificate is not enough, because a complaint reveals a share. */
+  /**
+   * Whether the dealer signed this dealing for these members. A quorum's certificate is not enough, because a
+   * complaint reveals a share.
+   */
   #isDealers({ dealer, dealt }: BadShare): boolean {
     const { draft } = this.#record
     const { members, attempt } = this.#ceremony

@@ -8,7 +8,9 @@
  * its own clock.
  *
  * Secrets of earlier releases are not bound to the draft. The first draft that this release sees for such an
- * election counts. A dealing or complaint reveals these secrets, and the earlier release did not record its answers. So the trustee sends either only if its daemon has executed the chain, or if its operator allows it.
+ * election counts. A dealing or complaint reveals these secrets, and the earlier release did not record its
+ * answers. So the trustee sends either only if its daemon has executed the chain, or if its operator allows
+ * it.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -17,12 +19,12 @@ import type { ElectionRecord, Transaction } from '../../core/ledger/index.ts'
 import type { Clock } from '../clock.ts'
 import type { CeremonyAnswers, Decryptions } from '../home/trustee-decryptions.ts'
 import { recordNumber, trusteePublicKey } from '../keys/trustee-secrets.ts'
-import { MAX_SETTLED_ELECTIONS } from './limits.ts'
 import { type Act, type Actor, type ActRefusal, OTHER_SEED } from './acts.ts'
 import type { TrusteeBoard } from './board.ts'
 import type { Duty } from './duty.ts'
 import type { DecryptionGate } from './gate.ts'
 import { Lanes } from './lanes.ts'
+import { MAX_SETTLED_ELECTIONS } from './limits.ts'
 import { attemptSecrets } from './secrets.ts'
 import { draftHash, stepView } from './views.ts'
 

@@ -30,16 +30,25 @@ export interface OpenBatch {
   readonly election: ElectionRecord
   readonly batch: TicketBatch
   readonly exchange: ElectionWithCeremony
-  /** Whether the exchange counts for the election. Before protocol version 4, the ledger also takes tickets of other exchanges. */
+  /**
+   * Whether the exchange counts for the election. Before protocol version 4, the ledger also takes tickets of
+   * other exchanges.
+   */
   readonly isCounting: boolean
 }
 
 export interface TrusteeBoard {
   /** Returns the finalised elections in which this trustee may have a duty. */
   elections(): Promise<readonly ElectionWithCeremony[]>
-  /** Returns the trustee's other elections whose ceremony is over, as of the last call of `elections`. Not needed if `isExecuted`. */
+  /**
+   * Returns the trustee's other elections whose ceremony is over, as of the last call of `elections`. Not
+   * needed if `isExecuted`.
+   */
   resting?(): readonly ElectionRecord[]
-  /** Returns the elections that are being decrypted, for a board whose `elections` can omit them for a while. The trustee keeps its work for them, but does not act on them. */
+  /**
+   * Returns the elections that are being decrypted, for a board whose `elections` can omit them for a while.
+   * The trustee keeps its work for them, but does not act on them.
+   */
   decrypting?(): readonly ElectionWithCeremony[]
   /** Whether this machine has executed the chain, so that a quorum cannot show it a made-up state. */
   readonly isExecuted?: boolean
@@ -57,7 +66,10 @@ export interface TrusteeBoard {
   isWaiting(id: string): boolean
 }
 
-/** Creates the board of a daemon. A daemon executes the chain, so a tally is known to be right as soon as all ballots' proofs are verified. */
+/**
+ * Creates the board of a daemon. A daemon executes the chain, so a tally is known to be right as soon as all
+ * ballots' proofs are verified.
+ */
 export function createChainBoard({
   chain,
   pool,

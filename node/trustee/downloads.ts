@@ -1,4 +1,7 @@
-/** Keeps the transactions that an interrupted attempt at a duty has read, so that the next attempt reads only the rest. A duty can need a thousand transactions, and any peer can fail to send one. */
+/**
+ * Keeps the transactions that an interrupted attempt at a duty has read, so that the next attempt reads only
+ * the rest. A duty can need a thousand transactions, and any peer can fail to send one.
+ */
 import { toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
 import type { Actor } from './acts.ts'

@@ -4,7 +4,8 @@
  * 1. The election is closed according to this machine's own clock.
  * 2. This home has never decrypted another tally of the election. The decryption is recorded on disk before a
  *    partial decryption is created.
- * 3. The tally matches the valid ballots on the board: its sum, and the ciphertexts to mix, come from exactly the ballots that count. If trustees shuffle the ballots, each shuffle follows from the one before. The
+ * 3. The tally matches the valid ballots on the board: its sum, and the ciphertexts to mix, come from exactly
+ *    the ballots that count. If trustees shuffle the ballots, each shuffle follows from the one before. The
  *    {@link TrusteeBoard} checks this itself.
  * 4. At least as many voters voted as the operator's settings require, or the operator has allowed this
  *    tally. The operator must also allow it if the election closed before this home was restored from a
@@ -26,10 +27,10 @@ import type {
   TicketDecryption,
   WaitingDecryption,
 } from '../home/trustee-decryptions.ts'
-import { TRUSTEE_RETRY_MS } from './limits.ts'
 import type { Logger } from '../log.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
 import { Lanes } from './lanes.ts'
+import { TRUSTEE_RETRY_MS } from './limits.ts'
 import { TallyChecks } from './tally-checks.ts'
 
 interface Options {
@@ -52,7 +53,10 @@ export class DecryptionGate {
   readonly #dependencies: Dependencies
   readonly #checks: TallyChecks
   readonly #told = new Map<string, string>()
-  /** The decryptions that wait for the operator, by administrator: from its current pass, and its last complete one. */
+  /**
+   * The decryptions that wait for the operator, by administrator: from its current pass, and its last
+   * complete one.
+   */
   readonly #found = new Map<string, WaitingDecryption[]>()
   readonly #waiting = new Map<string, readonly WaitingDecryption[]>()
   /** One lane for each file, so that reading and rewriting a record is atomic. */
@@ -121,7 +125,10 @@ export class DecryptionGate {
     return this.#files.run('decrypted', () => this.#dependencies.decryptions.recordTickets(batch))
   }
 
-  /** Records the decryption, and returns the shuffled ballots to decrypt with the tally; empty if none are mixed. Returns undefined if the trustee must wait. */
+  /**
+   * Records the decryption, and returns the shuffled ballots to decrypt with the tally; empty if none are
+   * mixed. Returns undefined if the trustee must wait.
+   */
   async rowsToDecrypt(election: ElectionWithCeremony): Promise<MixedRows | undefined> {
     if (this.#isStopped) return undefined
     const { clock, decryptions, onChange } = this.#dependencies
@@ -256,7 +263,9 @@ export class DecryptionGate {
     return false
   }
 
-  /** Returns the mixnet's current ciphertexts if tally and shuffles are verified. Otherwise starts that check. */
+  /**
+   * Returns the mixnet's current ciphertexts if tally and shuffles are verified. Otherwise starts that check.
+   */
   checkedRows(election: ElectionWithCeremony): MixedRows | undefined {
     return this.#checks.rows(election)
   }

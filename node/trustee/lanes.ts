@@ -1,4 +1,8 @@
-/** Shares a trustee between administrators. Each administrator has a lane, whose jobs run one after the other. The lanes run in parallel, so one administrator's slow job does not delay another's. If too many lanes have work, they take turns, one job each. */
+/**
+ * Shares a trustee between administrators. Each administrator has a lane, whose jobs run one after the other.
+ * The lanes run in parallel, so one administrator's slow job does not delay another's. If too many lanes have
+ * work, they take turns, one job each.
+ */
 import { MAX_TRUSTEE_LANES } from './limits.ts'
 
 export class Lanes {

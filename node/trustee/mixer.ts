@@ -1,4 +1,7 @@
-/** Shuffles and decrypts on threads, so that the node can go on with the chain. Each thread does one job and ends, which frees the memory with its secrets: the order of the ballots, all randomness and the key. */
+/**
+ * Shuffles and decrypts on threads, so that the node can go on with the chain. Each thread does one job and
+ * ends, which frees the memory with its secrets: the order of the ballots, all randomness and the key.
+ */
 import type { CheckShuffle } from '../../client/index.ts'
 import type { MixJob } from '../../core/ledger/index.ts'
 import { startThread } from '../thread.ts'

@@ -1,6 +1,6 @@
 /**
- * Makes the shuffles and decryptions that a trustee publishes in parts. They are made in the background, in the
- * lane of their administrator, and kept only in memory. After a restart the trustee makes a new one and
+ * Makes the shuffles and decryptions that a trustee publishes in parts. They are made in the background, in
+ * the lane of their administrator, and kept only in memory. After a restart the trustee makes a new one and
  * begins with its first part, which the ledger allows.
  */
 
@@ -17,11 +17,11 @@ import {
   type Unsigned,
 } from '../../core/ledger/index.ts'
 import type { Clock } from '../clock.ts'
-import { TRUSTEE_RETRY_MS } from './limits.ts'
 import type { Logger } from '../log.ts'
 import { type Actor, type ActRefusal, decryptionKey } from './acts.ts'
 import type { Duty } from './duty.ts'
 import { Lanes } from './lanes.ts'
+import { TRUSTEE_RETRY_MS } from './limits.ts'
 import type { Mixer } from './mixer.ts'
 
 type Part = Unsigned<TransactionOf<'mixingPart'>>

@@ -30,7 +30,10 @@ export interface AttemptSecrets {
    * polynomial.
    */
   readonly secret: readonly bigint[]
-  /** Whether an earlier release made `keys` and `secret`. If so, they are not bound to the draft (`answers.ts`). */
+  /**
+   * Whether an earlier release made `keys` and `secret`. If so, they are not bound to the draft
+   * (`answers.ts`).
+   */
   readonly isEarlier: { readonly keys: boolean; readonly secret: boolean }
 }
 

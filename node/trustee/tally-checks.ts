@@ -1,13 +1,15 @@
-/** Runs the board's checks of tallies in the background, and remembers the newest verdict on each election. */
+/**
+ * Runs the board's checks of tallies in the background, and remembers the newest verdict on each election.
+ */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import type { MixedRows } from '../../core/ledger/index.ts'
 import type { Clock } from '../clock.ts'
-import { RECOUNT_PROGRESS_MS, TRUSTEE_RETRY_MS } from './limits.ts'
 import type { Logger } from '../log.ts'
 import type { TrusteeBoard } from './board.ts'
 import { Lanes } from './lanes.ts'
+import { RECOUNT_PROGRESS_MS, TRUSTEE_RETRY_MS } from './limits.ts'
 import { tallyView } from './views.ts'
 
 interface Dependencies {
@@ -60,7 +62,9 @@ export class TallyChecks {
     }
   }
 
-  /** Returns the mixnet's current ciphertexts if tally and shuffles are verified. Otherwise starts that check. */
+  /**
+   * Returns the mixnet's current ciphertexts if tally and shuffles are verified. Otherwise starts that check.
+   */
   rows(election: ElectionWithCeremony): MixedRows | undefined {
     if (this.#isStopped) return undefined
     const { uuid } = election.record.draft

@@ -117,7 +117,10 @@ export class Tasks {
     return made.ok ? await this.#answers.release(duty, election, made.value) : made
   }
 
-  /** Creates the decryption of a tally, or the next part of a shuffle or decryption. Returns undefined if the trustee has to wait. */
+  /**
+   * Creates the decryption of a tally, or the next part of a shuffle or decryption. Returns undefined if the
+   * trustee has to wait.
+   */
   async #count(
     actor: Actor,
     work: string,

@@ -1,11 +1,18 @@
 /**
- * Opens the tickets of voters who voted on paper (`core/ledger/tickets/ticket-batches.ts`). The trustee acts only under the drafts that it knows (`answers.ts`). It shuffles any batch of tickets, and decrypts one only if all of these conditions hold (T22):
+ * Opens the tickets of voters who voted on paper (`core/ledger/tickets/ticket-batches.ts`). The trustee acts
+ * only under the drafts that it knows (`answers.ts`). It shuffles any batch of tickets, and decrypts one only
+ * if all of these conditions hold (T22):
  *
- * 1. Each ticket is signed by as many registrars as must sign the election's roll, the ciphertexts are those of the tickets' own ballots, and each shuffle follows from the one before. The trustee checks this itself, from the signed transactions (`core/ledger/tickets/ticket-evidence.ts`).
- * 2. This home has opened none of the tickets in another batch, because two batches that differ in one ticket reveal that voter. The batch is recorded on disk before its decryption is created.
- * 3. If the exchange closed before this home was restored from a backup, the operator has allowed it, because batches after the backup are not on record.
+ * 1. Each ticket is signed by as many registrars as must sign the election's roll, the ciphertexts are those
+ *    of the tickets' own ballots, and each shuffle follows from the one before. The trustee checks this
+ *    itself, from the signed transactions (`core/ledger/tickets/ticket-evidence.ts`).
+ * 2. This home has opened none of the tickets in another batch, because two batches that differ in one ticket
+ *    reveal that voter. The batch is recorded on disk before its decryption is created.
+ * 3. If the exchange closed before this home was restored from a backup, the operator has allowed it, because
+ *    batches after the backup are not on record.
  *
- * Unlike a tally, a batch needs no minimum number of voters: it reveals no vote, and its voters are struck off in public.
+ * Unlike a tally, a batch needs no minimum number of voters: it reveals no vote, and its voters are struck
+ * off in public.
  */
 import {
   assert,

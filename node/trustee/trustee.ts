@@ -13,7 +13,6 @@ import { encodeTransaction, transactionId } from '../../core/ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import type { Decryptions } from '../home/trustee-decryptions.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'
-import { MAX_ACTS_PER_ADMINISTRATOR, TRUSTEE_RETRY_MS } from './limits.ts'
 import type { Logger } from '../log.ts'
 import type { Actor } from './acts.ts'
 import { Answers } from './answers.ts'
@@ -21,6 +20,7 @@ import type { TrusteeBoard } from './board.ts'
 import { Downloads } from './downloads.ts'
 import { DecryptionGate } from './gate.ts'
 import { Lanes } from './lanes.ts'
+import { MAX_ACTS_PER_ADMINISTRATOR, TRUSTEE_RETRY_MS } from './limits.ts'
 import { type Mixer, mixOnThread } from './mixer.ts'
 import { Publications } from './publications.ts'
 import { type Task, Tasks } from './tasks.ts'
@@ -110,13 +110,18 @@ export class Trustee {
     await this.#publications.stop()
   }
 
-  /** Allows or forbids the trustee to act; allowed by default. A node forbids it while its state may be outdated. */
+  /**
+   * Allows or forbids the trustee to act; allowed by default. A node forbids it while its state may be
+   * outdated.
+   */
   allow(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
     this.look()
   }
 
-  /** Reads the duties again, because something may have been finalised. Calls during a reading cause one more. */
+  /**
+   * Reads the duties again, because something may have been finalised. Calls during a reading cause one more.
+   */
   look(): void {
     if (this.#isLooking || !this.#isActive()) return
     this.#isLooking = true
@@ -182,7 +187,10 @@ export class Trustee {
     await this.#gate.end(administrator)
   }
 
-  /** Submits the transaction for a duty, unless an earlier submission may still succeed. Returns whether it did. */
+  /**
+   * Submits the transaction for a duty, unless an earlier submission may still succeed. Returns whether it
+   * did.
+   */
   async #offer({ key, fields, create }: Task): Promise<boolean> {
     const { clock, board } = this.#dependencies
     if (!this.#isActive() || !this.#present.has(key)) return false

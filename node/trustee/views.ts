@@ -1,4 +1,8 @@
-/** Hashes the data that a trustee is shown; such a hash is called a view. A faulty quorum can certify different contents for the same election, so a trustee files every answer, cache and verdict under the view that it depends on. */
+/**
+ * Hashes the data that a trustee is shown; such a hash is called a view. A faulty quorum can certify
+ * different contents for the same election, so a trustee files every answer, cache and verdict under the view
+ * that it depends on.
+ */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { concat, remembered, toHex } from '../../core/base/index.ts'
@@ -12,10 +16,16 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Duty } from './duty.ts'
 
-/** Caches the hashes of a draft by network and administrator, because drafts are large and hashed at each block. */
+/**
+ * Caches the hashes of a draft by network and administrator, because drafts are large and hashed at each
+ * block.
+ */
 const hashesOf = remembered((_: ElectionDraft) => new Map<string, Uint8Array>())
 
-/** Returns the SHA-256 of the network's id and a draft's transaction. The signature is zeros, because records lack it. */
+/**
+ * Returns the SHA-256 of the network's id and a draft's transaction. The signature is zeros, because records
+ * lack it.
+ */
 export function draftHash(
   networkId: Uint8Array,
   { draft, administrator }: Pick<ElectionRecord, 'draft' | 'administrator'>,
@@ -42,7 +52,9 @@ function plain(value: Value): unknown {
   return typeof value === 'bigint' ? String(value) : value
 }
 
-/** Returns the hash of a ceremony before each duty. It omits a step's own parts, which arrive during the step. */
+/**
+ * Returns the hash of a ceremony before each duty. It omits a step's own parts, which arrive during the step.
+ */
 const stepsOf = remembered(({ attempt, members, mandatory }: Ceremony): Record<Duty['kind'], string> => {
   const certificate = hashOf(
     attempt,
@@ -74,7 +86,10 @@ export function stepView(
   return hashOf(draftHash(networkId, record), stepsOf(ceremony)[kind])
 }
 
-/** Hashes everything that the check of a tally depends on. It omits the board's head, which decryptions change. */
+/**
+ * Hashes everything that the check of a tally depends on. It omits the board's head, which decryptions
+ * change.
+ */
 export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony): string {
   const { safeguards } = election.record
   const { electionKey, electionHash, roll, ballots, ballotsRoot, voted, votedWeight, tally, mixing } =
@@ -92,7 +107,10 @@ export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony)
   )
 }
 
-/** Hashes the inputs of a duty's work. It omits turns and steps, so that finished work stays usable when they change. */
+/**
+ * Hashes the inputs of a duty's work. It omits turns and steps, so that finished work stays usable when they
+ * change.
+ */
 export function workView(
   networkId: Uint8Array,
   { kind, place }: Duty,

@@ -6,7 +6,10 @@
 import { type AnyElection, isHomomorphic } from '../../core/election/index.ts'
 import { MAX_WORKER_ELECTIONS_BYTES } from './limits.ts'
 
-/** Memory of an election: a fixed part, and a part for each answer of a homomorphic question, whose plans are large. Measured with 1 and 50 answers. */
+/**
+ * Memory of an election: a fixed part, and a part for each answer of a homomorphic question, whose plans are
+ * large. Measured with 1 and 50 answers.
+ */
 const ELECTION_BYTES = 16 * 1024
 const ANSWER_BYTES = 8 * 1024
 

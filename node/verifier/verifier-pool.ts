@@ -2,7 +2,8 @@
  * Verifies ballots on worker threads. Ballots wait in queues by urgency and go to the threads in batches of
  * bytes, also if they are for different elections. The event loop only passes on batches and results. The
  * size of a batch follows from the time that the last ones took, so that a thread is busy for only a moment
- * and urgent ballots never wait long. Ballots with accelerators are cheap only in large batches, so their batches may be larger.
+ * and urgent ballots never wait long. Ballots with accelerators are cheap only in large batches, so their
+ * batches may be larger.
  *
  * If a waiting ballot is requested again, it is verified once, with the highest urgency requested. A thread
  * that dies is replaced, and its ballots are verified again, each alone at first, because one of them may be
@@ -13,11 +14,20 @@ import type { Worker } from 'node:worker_threads'
 import { assert, concatAll, equalBytes, ok, toHex } from '../../core/base/index.ts'
 import type { AnyElection, BallotOutcome, BallotRefusal } from '../../core/election/index.ts'
 import { NodeError } from '../error.ts'
-import { ACCELERATED_BATCH_BYTES, MAX_BALLOT_TRIES, MAX_LIFELESS_THREADS, MAX_OVERTAKING_BATCHES, MAX_VERIFIER_BATCH, MAX_VERIFIER_JOBS, VERIFIER_BATCH_MS, WORKER_BATCHES } from './limits.ts'
 import type { Logger } from '../log.ts'
 import { type Meter, NO_METER } from '../meter.ts'
 import { startThread } from '../thread.ts'
 import { KnownElections } from './known-elections.ts'
+import {
+  ACCELERATED_BATCH_BYTES,
+  MAX_BALLOT_TRIES,
+  MAX_LIFELESS_THREADS,
+  MAX_OVERTAKING_BATCHES,
+  MAX_VERIFIER_BATCH,
+  MAX_VERIFIER_JOBS,
+  VERIFIER_BATCH_MS,
+  WORKER_BATCHES,
+} from './limits.ts'
 import type { BallotJob, BallotVerifier, Urgency } from './verifier.ts'
 import type { Batch, BatchElection, Verdicts } from './verifier-worker.ts'
 
@@ -186,7 +196,10 @@ class VerifierPool implements BallotVerifier {
     }
   }
 
-  /** Takes the next batch of the most urgent ballots. A busy thread gets only a full or urgent batch, because more ballots may arrive before it is free. */
+  /**
+   * Takes the next batch of the most urgent ballots. A busy thread gets only a full or urgent batch, because
+   * more ballots may arrive before it is free.
+   */
   #nextItems(isBusy: boolean): readonly Item[] {
     const first = URGENCIES.find((one) => this.#queues[one].length > 0)
     if (first === undefined) return []
@@ -300,7 +313,11 @@ function answer(item: Item, verdict: Verdict): void {
   }
 }
 
-/** Returns the size of a queue's next batch: `inTime` ballots, or more if they have accelerators. The bytes are limited too, because `inTime` may have been measured with much smaller ballots. A ballot whose thread died goes alone. */
+/**
+ * Returns the size of a queue's next batch: `inTime` ballots, or more if they have accelerators. The bytes
+ * are limited too, because `inTime` may have been measured with much smaller ballots. A ballot whose thread
+ * died goes alone.
+ */
 function batchOf(
   queue: readonly Item[],
   inTime: number,

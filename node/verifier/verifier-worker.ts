@@ -16,9 +16,9 @@ import {
   verifyAnyBallots,
   verifySentBallots,
 } from '../../core/election/index.ts'
-import { WORKER_NICENESS } from './limits.ts'
 import { systemRandom } from '../random.ts'
 import { KnownElections } from './known-elections.ts'
+import { WORKER_NICENESS } from './limits.ts'
 
 /** An election of a batch, and how many of the batch's ballots are for it. */
 export interface BatchElection {

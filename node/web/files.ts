@@ -1,6 +1,6 @@
 /**
- * Collects all files of a site: the built pages (`scripts/build/pages.ts`), which are the same everywhere, the
- * settings of the site, and the genesis file of its network. A node serves them; `psephos pages export`
+ * Collects all files of a site: the built pages (`scripts/build/pages.ts`), which are the same everywhere,
+ * the settings of the site, and the genesis file of its network. A node serves them; `psephos pages export`
  * writes them, and `psephos pages check` compares them with what a server sends.
  */
 import { createHash } from 'node:crypto'

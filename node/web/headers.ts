@@ -1,4 +1,7 @@
-/** The security headers of the web pages, as strict as the pages allow. Every server of the pages must send them: a node, or a static site from `psephos pages export`. */
+/**
+ * The security headers of the web pages, as strict as the pages allow. Every server of the pages must send
+ * them: a node, or a static site from `psephos pages export`.
+ */
 import type { Site } from '../../client/site.ts'
 
 /** Headers by their names in lower case. */
@@ -52,7 +55,10 @@ export function cachingOf(name: string): string {
   return /-[A-Z0-9]{8}\.\w+$/.test(name) ? `public, max-age=${LONG_S}, immutable` : 'no-cache'
 }
 
-/** Returns the content security policy. It allows only this site's scripts, styles and workers, and connections only to the site, its hosts and enrolment desks. It forbids `eval`, frames and forms. */
+/**
+ * Returns the content security policy. It allows only this site's scripts, styles and workers, and
+ * connections only to the site, its hosts and enrolment desks. It forbids `eval`, frames and forms.
+ */
 function contentPolicy(hosts: readonly string[], trustedTypes: readonly string[]): string {
   const others = hosts.filter((host) => URL.canParse(host)).map((host) => new URL(host).origin)
   return [
@@ -70,7 +76,10 @@ function contentPolicy(hosts: readonly string[], trustedTypes: readonly string[]
   ].join('; ')
 }
 
-/** Whether the pages have a host of their own with TLS. Otherwise `strict-transport-security` would also affect the host's other pages. */
+/**
+ * Whether the pages have a host of their own with TLS. Otherwise `strict-transport-security` would also
+ * affect the host's other pages.
+ */
 function hasOwnHost(address: string | undefined): boolean {
   return address !== undefined && /^https:\/\/[^/]+\/?$/i.test(address)
 }

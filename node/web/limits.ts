@@ -31,7 +31,10 @@ export const READING_MS = 300_000
 export const MAX_UNREAD_BYTES: number = 256 * 1024 * 1024
 /** Maximum unread bytes of one host: about four of the longest lists of elections. */
 export const MAX_UNREAD_HOST_BYTES: number = MAX_UNREAD_BYTES / 4
-/** Answers up to this size do not count as unread, so they are never refused. A connection holds one at a time. */
+/**
+ * Answers up to this size do not count as unread, so they are never refused. A connection holds one at a
+ * time.
+ */
 export const SMALL_ANSWER_BYTES: number = 64 * 1024
 
 // ---- questions to the node ------------------------------------------------------------------------------------------
@@ -41,10 +44,17 @@ export const MAX_HELD_BYTES: number = 64 * 1024 * 1024
 export const MIN_HELD_PART_BYTES = 256
 /** Maximum held bytes of one host: thousands of ballots. */
 export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
-/** The queues of questions, sized so that each moves on within `PATIENCE_MS`. `short` questions are answered from the node's memory, and one host gets at most half of the places. `ballots` wait for their verification, many together. `long` answers take as long as the client reads. The node itself serves sixteen archives and displaces slow readers, so that queue must admit more. */
+/**
+ * The queues of questions, sized so that each moves on within `PATIENCE_MS`. `short` questions are answered
+ * from the node's memory, and one host gets at most half of the places. `ballots` wait for their
+ * verification, many together. `long` answers take as long as the client reads. The node itself serves
+ * sixteen archives and displaces slow readers, so that queue must admit more.
+ */
 export const QUESTION_LINES = {
   short: { atOnce: 8, atOncePerHost: 4, waiting: 4096, waitingPerHost: 2048 },
-  /** The server's own questions for `api/`. In the `short` queue, they would give one visitor a second share. */
+  /**
+   * The server's own questions for `api/`. In the `short` queue, they would give one visitor a second share.
+   */
   own: { atOnce: 4, atOncePerHost: 4, waiting: 2048, waitingPerHost: 2048 },
   ballots: { atOnce: 512, atOncePerHost: 256, waiting: 4096, waitingPerHost: 2048 },
   long: { atOnce: 64, atOncePerHost: 8, waiting: 256, waitingPerHost: 64 },
@@ -53,7 +63,10 @@ export const QUESTION_LINES = {
 export const PATIENCE_MS = 5000
 /** How long a refused browser should wait before it asks again. */
 export const RETRY_AFTER_S = 5
-/** How long an answer that does not depend on the voter is reused for others. Blocks are about as old when they arrive. */
+/**
+ * How long an answer that does not depend on the voter is reused for others. Blocks are about as old when
+ * they arrive.
+ */
 export const SHARED_MS = 1000
 /** Maximum bytes of shared answers in memory. */
 export const MAX_SHARED_BYTES: number = 32 * 1024 * 1024
@@ -76,5 +89,8 @@ export const RESTART_MAX_MS = 60_000
 export const FIGURES_MS = 1000
 /** How often the certificate's files are checked for changes. */
 export const CERTIFICATE_LOOK_MS = 60_000
-/** How long before a certificate expires the log warns. Let's Encrypt renews 30 days before, so by then the renewal has probably failed. */
+/**
+ * How long before a certificate expires the log warns. Let's Encrypt renews 30 days before, so by then the
+ * renewal has probably failed.
+ */
 export const CERTIFICATE_WARNING_MS: number = 14 * 24 * 3_600_000

@@ -18,7 +18,10 @@ export function parseHttpListen(text: string): HttpAddress | undefined {
   return { host, port, isLoopback }
 }
 
-/** Returns the sockets that listening on `place` occupies; none if it is absent or malformed. `localhost` has two. */
+/**
+ * Returns the sockets that listening on `place` occupies; none if it is absent or malformed. `localhost` has
+ * two.
+ */
 export function httpSockets(place: string | undefined): readonly Socket[] {
   const address = place === undefined ? undefined : parseHttpListen(place)
   if (address === undefined) return []

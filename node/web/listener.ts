@@ -1,4 +1,6 @@
-/** Creates the HTTP or HTTPS server, with limits on the number of connections and on each phase of a request. */
+/**
+ * Creates the HTTP or HTTPS server, with limits on the number of connections and on each phase of a request.
+ */
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'

@@ -1,4 +1,8 @@
-/** Answers the questions that clients ask over HTTP (`network/http/`). If many clients ask the same question at once, the node is asked only once. Short questions, ballots and long answers wait in separate queues, so that no kind delays another. */
+/**
+ * Answers the questions that clients ask over HTTP (`network/http/`). If many clients ask the same question
+ * at once, the node is asked only once. Short questions, ballots and long answers wait in separate queues, so
+ * that no kind delays another.
+ */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
@@ -31,7 +35,10 @@ export type Outcome = 'done' | 'busy' | 'invalid' | 'failed'
 
 type LineName = keyof typeof QUESTION_LINES
 
-/** The protocols whose answers are the same for all clients. `acts` is not shared, because its answer has no height: an outdated one would look as if this node had left out an act. */
+/**
+ * The protocols whose answers are the same for all clients. `acts` is not shared, because its answer has no
+ * height: an outdated one would look as if this node had left out an act.
+ */
 const SHARED: ReadonlySet<Protocol> = new Set<Protocol>([
   ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
 ])

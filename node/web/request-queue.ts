@@ -1,4 +1,8 @@
-/** The queue in which questions wait for the node. Hosts take turns, so that a host with many questions mostly delays itself. A question that cannot be answered soon is refused at once, because the browser can ask another node. */
+/**
+ * The queue in which questions wait for the node. Hosts take turns, so that a host with many questions mostly
+ * delays itself. A question that cannot be answered soon is refused at once, because the browser can ask
+ * another node.
+ */
 import { assert } from '../../core/base/index.ts'
 import { displace, type Holder } from '../../network/index.ts'
 import { PATIENCE_MS } from './limits.ts'
@@ -42,7 +46,11 @@ export class RequestQueue {
     return this.#waiting.size
   }
 
-  /** Resolves when it is this question's turn. Resolves to undefined if the wait is too long, the signal is aborted, or the queue is full and no other host has clearly more waiting. Pass `end` if the client controls how long the question takes; it is called if another host takes the place. */
+  /**
+   * Resolves when it is this question's turn. Resolves to undefined if the wait is too long, the signal is
+   * aborted, or the queue is full and no other host has clearly more waiting. Pass `end` if the client
+   * controls how long the question takes; it is called if another host takes the place.
+   */
   enter(host: string, signal?: AbortSignal, end?: () => void): Promise<Leave | undefined> {
     const { atOncePerHost, waiting, waitingPerHost } = this.#limits
     const ofHost = this.#hosts.get(host) ?? new Set<Turn>()
@@ -140,7 +148,10 @@ export class Room {
     this.#mostPerHost = mostPerHost
   }
 
-  /** Reserves more bytes for a request. If there are too few, the host with the most bytes loses its newest request. Returns false if this host would then have the most, or exceed its limit. */
+  /**
+   * Reserves more bytes for a request. If there are too few, the host with the most bytes loses its newest
+   * request. Returns false if this host would then have the most, or exceed its limit.
+   */
   take(request: Held, bytes: number): boolean {
     const share = this.#hosts.get(request.host) ?? { requests: new Map<Held, number>(), bytes: 0 }
     if (share.bytes + bytes > this.#mostPerHost) return false

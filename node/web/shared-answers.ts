@@ -1,4 +1,7 @@
-/** Gives the same answer to all clients that ask the same question within a moment, so that a thousand browsers cost as much as one. */
+/**
+ * Gives the same answer to all clients that ask the same question within a moment, so that a thousand
+ * browsers cost as much as one.
+ */
 
 interface Shared<T> {
   readonly answer: Promise<T | undefined>

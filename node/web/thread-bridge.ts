@@ -1,4 +1,8 @@
-/** Passes questions about the chain from the server's thread to the node, and answers back. The thread requests each piece of an answer only when it can send it on, so that a slow reader costs the node nothing. Bytes are copied into their own buffers, because passing a view would pass its whole buffer. */
+/**
+ * Passes questions about the chain from the server's thread to the node, and answers back. The thread
+ * requests each piece of an answer only when it can send it on, so that a slow reader costs the node nothing.
+ * Bytes are copied into their own buffers, because passing a view would pass its whole buffer.
+ */
 import { assert, concatAll } from '../../core/base/index.ts'
 import { type Answerer, NetworkError, type Protocol } from '../../network/index.ts'
 import { CROSSING_BYTES } from './limits.ts'
@@ -21,7 +25,10 @@ export interface Piece {
   readonly id: number
   readonly bytes: Uint8Array
   readonly lengths: readonly number[]
-  /** Missing if more pieces follow. `refused` has a sentence for the client. `failed` is the node's own fault, whose details the client does not get. */
+  /**
+   * Missing if more pieces follow. `refused` has a sentence for the client. `failed` is the node's own fault,
+   * whose details the client does not get.
+   */
   readonly end?: 'done' | 'failed' | { readonly refused: string }
 }
 

@@ -1,4 +1,7 @@
-/** Serves translations of elections' texts from `translations/` in the node's home. Their names are their hashes, so no other file can be read there. */
+/**
+ * Serves translations of elections' texts from `translations/` in the node's home. Their names are their
+ * hashes, so no other file can be read there.
+ */
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { readTranslations, TRANSLATIONS_BYTES_MAX } from '../../client/index.ts'
@@ -11,7 +14,10 @@ export const TRANSLATIONS = 'translations'
 /** The files whose hashes were checked, so that a visitor cannot have them hashed again and again. */
 const verified = new Map<string, Uint8Array>()
 
-/** Returns the translation at a path of the site, or undefined if there is none or its hash differs from its name. */
+/**
+ * Returns the translation at a path of the site, or undefined if there is none or its hash differs from its
+ * name.
+ */
 export async function translationsAt(
   home: string,
   path: string,

@@ -1,4 +1,8 @@
-/** The thread that serves the web pages: TLS, HTTP, compression and files, so that browsers do not slow down agreement. It has no key of the node, and asks the node only questions about the chain (`thread-bridge.ts`). */
+/**
+ * The thread that serves the web pages: TLS, HTTP, compression and files, so that browsers do not slow down
+ * agreement. It has no key of the node, and asks the node only questions about the chain
+ * (`thread-bridge.ts`).
+ */
 import { randomBytes } from 'node:crypto'
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'

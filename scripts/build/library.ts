@@ -38,7 +38,10 @@ const BUILTINS: Plugin = {
   },
 }
 
-/** Adds the kernel to the browser entries for verification, whose functions are synchronous and cannot wait for it. Other pages load it on demand (`core/crypto/kernel/start-in-pages.ts`). */
+/**
+ * Adds the kernel to the browser entries for verification, whose functions are synchronous and cannot wait
+ * for it. Other pages load it on demand (`core/crypto/kernel/start-in-pages.ts`).
+ */
 const WITH_KERNEL: Plugin = {
   name: 'with-kernel',
   setup: ({ onResolve, onLoad }) => {

@@ -28,7 +28,10 @@ const OPTIONS = [
   `-I${join(ROOT, 'node_modules/node-api-headers/include')}`,
 ]
 
-/** Compiles the addon to `file`. The portable variant is for tests: it is slow, but runs on every processor. `more` are further options of the compiler. */
+/**
+ * Compiles the addon to `file`. The portable variant is for tests: it is slow, but runs on every processor.
+ * `more` are further options of the compiler.
+ */
 export async function compileWideKernel(
   file: string,
   isPortable = false,

@@ -1,4 +1,7 @@
-/** Downloads Node.js for a system, and keeps the file, so that the next run needs no network. A person can also put the file there, because its hash is checked in each run. */
+/**
+ * Downloads Node.js for a system, and keeps the file, so that the next run needs no network. A person can
+ * also put the file there, because its hash is checked in each run.
+ */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -97,7 +100,10 @@ async function contentAt(
   }
 }
 
-/** Describes why `fetch` failed. The reason is in the error's cause, which has only a code if several addresses failed. */
+/**
+ * Describes why `fetch` failed. The reason is in the error's cause, which has only a code if several
+ * addresses failed.
+ */
 function reasonOf(error: unknown): string {
   const { message, cause } = error as Error & { cause?: NodeJS.ErrnoException }
   return cause?.message || cause?.code || message
@@ -110,7 +116,10 @@ function unpackZip(directory: string, file: string, path: string): Uint8Array {
   return content
 }
 
-/** Extracts a file with `tar`. Runs in the directory, because some versions read `C:` as the name of a remote host. */
+/**
+ * Extracts a file with `tar`. Runs in the directory, because some versions read `C:` as the name of a remote
+ * host.
+ */
 function unpackTar(directory: string, file: string, path: string): Uint8Array {
   return execFileSync('tar', ['-xzOf', file, path], { cwd: directory, maxBuffer: Number.POSITIVE_INFINITY })
 }

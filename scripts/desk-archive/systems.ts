@@ -1,11 +1,17 @@
-/** The systems for which there is an archive of the clerk's desk, and their release of Node.js. The Node.js project publishes the files' hashes in the signed list `SHASUMS256.txt`: https://github.com/nodejs/node#verifying-binaries */
+/**
+ * The systems for which there is an archive of the clerk's desk, and their release of Node.js. The Node.js
+ * project publishes the files' hashes in the signed list `SHASUMS256.txt`:
+ * https://github.com/nodejs/node#verifying-binaries
+ */
 
 export interface System {
   /** The folder with the starter and the text to read first. */
   readonly template: 'linux' | 'windows' | 'mac'
   /** The folder of the program in the archive. */
   readonly program: string
-  /** The path of the executable in the official download, below its only folder, and its name in our archive. */
+  /**
+   * The path of the executable in the official download, below its only folder, and its name in our archive.
+   */
   readonly node: { readonly path: string; readonly name: string }
   /** The name of the official download, and its SHA-256. */
   readonly file: string

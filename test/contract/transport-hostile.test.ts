@@ -232,7 +232,8 @@ describe('libp2p transport, among peers that keep to no rule', () => {
       frame(...field(2, Uint8Array.from([...author, ...field(2, Uint8Array.of(data)), ...field(4, topic)])))
     const peer = await dial(transport, node)
     assert.equal(peer, nameOf(node))
-    const streams = (node.pubsub as unknown as { streamsOutbound: Map<string, { rawStream: Stream }> }).streamsOutbound
+    const streams = (node.pubsub as unknown as { streamsOutbound: Map<string, { rawStream: Stream }> })
+      .streamsOutbound
     await eventually('the raw peer has its gossip stream', () => streams.has(transport.self))
     const stream = streams.get(transport.self)!.rawStream
     stream.send(message(1, ...field(1, new Uint8Array(1000))))

@@ -4,8 +4,17 @@
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { SYNC_BATCH_BLOCKS, SYNC_BUFFER_BYTES, SYNC_GRACE_MS, SYNC_HEDGE_MS, SYNC_NEAR_BLOCKS, SYNC_RANGE_BYTES, SYNC_RANGES, SYNC_WINDOW_BLOCKS } from '../../node/sync/limits.ts'
 import { type FetchRange, type FetchView, planFetches } from '../../node/sync/fetch-plan.ts'
+import {
+  SYNC_BATCH_BLOCKS,
+  SYNC_BUFFER_BYTES,
+  SYNC_GRACE_MS,
+  SYNC_HEDGE_MS,
+  SYNC_NEAR_BLOCKS,
+  SYNC_RANGE_BYTES,
+  SYNC_RANGES,
+  SYNC_WINDOW_BLOCKS,
+} from '../../node/sync/limits.ts'
 
 const NOW = 1_000_000
 

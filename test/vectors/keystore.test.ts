@@ -17,8 +17,8 @@ import {
   normalisePassphrase,
   type Sealed,
 } from '../../node/keys/keystore.ts'
-import { decodeBackup, encodeBackup, openBackup } from '../../node/keys/trustee-backup.ts'
 import { MIN_SCRYPT_N, SCRYPT_N } from '../../node/keys/limits.ts'
+import { decodeBackup, encodeBackup, openBackup } from '../../node/keys/trustee-backup.ts'
 import { privateKeyOf, seededRandom } from '../support/ledger/ledger-builders.ts'
 
 const FILE = new URL('./node/keystore.json', import.meta.url)

@@ -2,6 +2,7 @@
 import { present } from '../../../core/base/index.ts'
 import { NodeError } from '../../../node/error.ts'
 import { settingsPath } from '../../../node/home/home.ts'
+import { MAX_SETTINGS_CHARACTERS } from '../../../node/home/limits.ts'
 import type { CheckedSettings, SettingFault } from '../../../node/home/settings.ts'
 import {
   checkSettings,
@@ -11,7 +12,6 @@ import {
   SETTING_NAMES,
 } from '../../../node/home/settings.ts'
 import { readHttpToken } from '../../../node/keys/keys.ts'
-import { MAX_SETTINGS_CHARACTERS } from '../../../node/home/limits.ts'
 import { readCertificate } from '../../../node/web/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'

@@ -20,11 +20,11 @@ import {
   refuseBackup,
   requireGenesis,
 } from '../../../node/home/home.ts'
+import { MAX_ADDRESS_LENGTH, MAX_LISTEN_ADDRESSES } from '../../../node/home/limits.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
 import { createFile, createKeys } from '../../../node/keys/keys.ts'
 import type { Protection } from '../../../node/keys/keystore.ts'
 import { trusteePublicKey, trusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
-import { MAX_ADDRESS_LENGTH, MAX_LISTEN_ADDRESSES } from '../../../node/home/limits.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { differenceTo } from './founding.ts'
 

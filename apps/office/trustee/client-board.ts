@@ -26,8 +26,15 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { Clock } from '../../../node/clock.ts'
 import { NodeError } from '../../../node/error.ts'
-import { MAX_KNOWN_EXCHANGES, MAX_NEW_READS, MAX_OWN_READS, MAX_SETTLED_ELECTIONS, MAX_TRANSACTION_QUESTIONS, WHOLE_LIST_PASSES } from '../../../node/trustee/limits.ts'
 import type { OpenBatch, TrusteeBoard } from '../../../node/trustee/board.ts'
+import {
+  MAX_KNOWN_EXCHANGES,
+  MAX_NEW_READS,
+  MAX_OWN_READS,
+  MAX_SETTLED_ELECTIONS,
+  MAX_TRANSACTION_QUESTIONS,
+  WHOLE_LIST_PASSES,
+} from '../../../node/trustee/limits.ts'
 import { byTurns } from '../../../node/trustee/turns.ts'
 import { type Read, Reads } from './reads.ts'
 

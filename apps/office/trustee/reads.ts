@@ -3,8 +3,8 @@
  * find.
  */
 import type { Clock } from '../../../node/clock.ts'
-import { TRUSTEE_READ_WAIT_MS } from '../../../node/trustee/limits.ts'
 import { Lanes } from '../../../node/trustee/lanes.ts'
+import { TRUSTEE_READ_WAIT_MS } from '../../../node/trustee/limits.ts'
 
 export interface Read {
   readonly administrator: string

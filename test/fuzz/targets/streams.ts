@@ -1,8 +1,8 @@
 /** What arrives on a stream: frames with their prefixes, requests, answers chunk by chunk. */
 import { encode } from 'it-length-prefixed'
 import { concat } from '../../../core/base/index.ts'
-import { choiceOf } from '../../../network/requests/early-streams.ts'
 import type { ProtocolLimits } from '../../../network/protocols.ts'
+import { choiceOf } from '../../../network/requests/early-streams.ts'
 import { ask, serve } from '../../../network/requests/request-response.ts'
 import { NetworkError } from '../../../network/types.ts'
 import { incomingStream } from '../../support/fuzz/incoming-stream.ts'

@@ -1,7 +1,7 @@
 /** The vital signs of a healthy node, with the changes of a test. */
 import { quorum } from '../../../consensus/index.ts'
-import type { Presence, Vitals } from '../../../node/health/vitals.ts'
 import { LOW_DISK_BYTES } from '../../../node/health/limits.ts'
+import type { Presence, Vitals } from '../../../node/health/vitals.ts'
 
 /** What a test can change. `undefined` removes a measurement. */
 export type Ailments = { readonly [K in keyof Vitals]?: Vitals[K] | undefined } & {

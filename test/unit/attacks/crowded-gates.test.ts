@@ -13,11 +13,15 @@ import {
   MAX_BLOCK_BYTES,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import { MAX_SUBMITTED_JOBS } from '../../../node/verifier/limits.ts'
-import { MIN_WAITING_TRANSACTIONS, PEER_TRANSACTIONS_BURST, SUBMISSION_LOOK_MS } from '../../../node/pool/limits.ts'
 import { NO_METER } from '../../../node/meter.ts'
+import {
+  MIN_WAITING_TRANSACTIONS,
+  PEER_TRANSACTIONS_BURST,
+  SUBMISSION_LOOK_MS,
+} from '../../../node/pool/limits.ts'
 import { Pool, type PoolOptions } from '../../../node/pool/pool.ts'
 import { Submissions } from '../../../node/pool/submissions.ts'
+import { MAX_SUBMITTED_JOBS } from '../../../node/verifier/limits.ts'
 import type { BallotVerifier } from '../../../node/verifier/verifier.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'
 import { anAttempt, certificateBy } from '../../support/ledger/ceremony-builders.ts'

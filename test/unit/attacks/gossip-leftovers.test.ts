@@ -31,9 +31,9 @@ async function until(holds: () => boolean): Promise<void> {
 
 /** A host on the loopback address, and a guest that is connected to it. */
 async function aPair() {
-  let pubsub!: Parameters<typeof createGossip>[0]
+  let pubsub!: Parameters<typeof createGossip>[0] & Tables
   const over: typeof createGossip = (service, ...rest) => {
-    pubsub = service
+    pubsub = service as typeof pubsub
     return createGossip(service, ...rest)
   }
   const listen = ['/ip4/127.0.0.1/tcp/0']
@@ -100,7 +100,7 @@ describe('what gossip leaves behind', () => {
   })
 
   it('the tables by message keep only their newest entries', async () => {
-    const { score, seenCache } = (await aPair()).pubsub as unknown as Tables
+    const { score, seenCache } = (await aPair()).pubsub
     for (let i = 0; i <= MAX_SEEN_IDS; i++) {
       score.deliveryRecords.ensureRecord(String(i))
       seenCache.put(String(i))

@@ -3,8 +3,12 @@ import { createVerdictQueue } from '../../../network/gossip/verdict-queue.ts'
 import { MAX_CONNECTIONS, PROTOCOL_LIMITS, TOPIC_LIMITS, type Topic } from '../../../network/index.ts'
 import { createAdmission } from '../../../network/requests/admission.ts'
 import { Assembly } from '../../../node/agreement/assembly.ts'
+import {
+  ASSEMBLY_TIMEOUT_MS,
+  MAX_ASSEMBLIES,
+  MAX_ASSEMBLIES_PER_PEER,
+} from '../../../node/agreement/limits.ts'
 import { SILENT } from '../../../node/index.ts'
-import { ASSEMBLY_TIMEOUT_MS, MAX_ASSEMBLIES, MAX_ASSEMBLIES_PER_PEER } from '../../../node/agreement/limits.ts'
 import { meteredTransport } from '../../../node/metrics/events.ts'
 import { Instruments } from '../../../node/metrics/instruments.ts'
 import { Standings } from '../../../node/sync/standings.ts'

@@ -3,8 +3,8 @@
  * work.
  */
 import { strict as assert } from 'node:assert'
-import { TRUSTEE_RETRY_MS } from '../../../node/trustee/limits.ts'
 import { createChainBoard } from '../../../node/trustee/board.ts'
+import { TRUSTEE_RETRY_MS } from '../../../node/trustee/limits.ts'
 import type { Mixer } from '../../../node/trustee/mixer.ts'
 import { aGenesis, cast } from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, anAnyBallot } from '../../support/ledger/mixing-builders.ts'

@@ -8,7 +8,7 @@ import { createHost } from '../../../network/hosts/libp2p-host.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
 import { internalsOf } from '../../../network/patches/internals.ts'
 import { ROOT } from '../../../scripts/build/settings.ts'
-import { eventually } from '../../support/basics/eventually.ts'
+import { eventually } from '../../contract/transport-suite.ts'
 
 const OPTIONS = { networkId: new Uint8Array(32).fill(5), listen: [], bootstrap: [], gossip: true }
 
@@ -44,7 +44,10 @@ describe("libp2p's private members", () => {
     await assert.rejects(createHost(OPTIONS, platform), /needs gossipsub\.idontwants/)
   })
 
-  for (const [name, suffix] of [['TCP', ''], ['WebSockets', '/ws']])
+  for (const [name, suffix] of [
+    ['TCP', ''],
+    ['WebSockets', '/ws'],
+  ])
     it(`all exist in the installed version, on a connection over ${name}`, async () => {
       const listener = await createLibp2pTransport({ ...OPTIONS, listen: [`/ip4/127.0.0.1/tcp/0${suffix}`] })
       const dialler = await createLibp2pTransport(OPTIONS)

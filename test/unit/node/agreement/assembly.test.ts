@@ -4,8 +4,13 @@ import { acceleratorBytes } from '../../../../core/election/index.ts'
 import { type Decoded, identified, type ReferringBlock } from '../../../../core/ledger/index.ts'
 import { decodeIds, NetworkError } from '../../../../network/index.ts'
 import { Assembly } from '../../../../node/agreement/assembly.ts'
+import {
+  ASSEMBLY_HEDGE_MS,
+  ASSEMBLY_TIMEOUT_MS,
+  MAX_ASSEMBLIES,
+  MAX_ASSEMBLIES_PER_PEER,
+} from '../../../../node/agreement/limits.ts'
 import { SILENT } from '../../../../node/index.ts'
-import { ASSEMBLY_HEDGE_MS, ASSEMBLY_TIMEOUT_MS, MAX_ASSEMBLIES, MAX_ASSEMBLIES_PER_PEER } from '../../../../node/agreement/limits.ts'
 import { offeredAnswer } from '../../../../node/peers/offered-answer.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'

@@ -2,7 +2,11 @@ import { strict as assert } from 'node:assert'
 import type { AuthenticMessage } from '../../../../consensus/index.ts'
 import type { WholeBlock } from '../../../../core/ledger/index.ts'
 import { Inbox } from '../../../../node/agreement/inbox.ts'
-import { MAX_HEIGHTS_AHEAD, MAX_INBOX_BYTES_PER_VALIDATOR, MAX_INBOX_PER_VALIDATOR } from '../../../../node/agreement/limits.ts'
+import {
+  MAX_HEIGHTS_AHEAD,
+  MAX_INBOX_BYTES_PER_VALIDATOR,
+  MAX_INBOX_PER_VALIDATOR,
+} from '../../../../node/agreement/limits.ts'
 
 function aMessage(validator: number, height: number, round = 0): AuthenticMessage {
   const statement = { kind: 'commit', height, round, blockId: 'ab'.repeat(32) }

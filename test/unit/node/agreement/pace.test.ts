@@ -1,8 +1,12 @@
 import { strict as assert } from 'node:assert'
 import { elections, MAX_BLOCK_BYTES } from '../../../../core/ledger/index.ts'
+import {
+  BLOCK_INTERVAL_MAX_MS,
+  COMMIT_PAUSE_MS,
+  FULL_BLOCK_SHARE,
+} from '../../../../node/agreement/limits.ts'
 import { dueAt, intervalAfter, Pace } from '../../../../node/agreement/pace.ts'
 import type { ExecutedBlock } from '../../../../node/chain/chain.ts'
-import { BLOCK_INTERVAL_MAX_MS, COMMIT_PAUSE_MS, FULL_BLOCK_SHARE } from '../../../../node/agreement/limits.ts'
 import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 

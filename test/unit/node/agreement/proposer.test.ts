@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
+import { MIN_PROPOSED_TRANSACTIONS } from '../../../../node/agreement/limits.ts'
 import { Proposer } from '../../../../node/agreement/proposer.ts'
 import type { Clock } from '../../../../node/index.ts'
-import { MIN_PROPOSED_TRANSACTIONS } from '../../../../node/agreement/limits.ts'
 import { aNodeChain, ballotOn, openElectionOn } from '../../../support/node/node-chain.ts'
 
 const TIMES = { roundTimeoutMs: 1000, roundTimeoutStepMs: 500, roundTimeoutCapMs: 10_000 }

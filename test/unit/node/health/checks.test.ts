@@ -1,8 +1,15 @@
 import { strict as assert } from 'node:assert'
-import { type Check, type CheckName, checksOf, isReady } from '../../../../node/health/checks.ts'
-import { honestHeight } from '../../../../node/health/vitals.ts'
-import { HIGH_CLOCK_OFFSET_MS, HIGH_LAG_MS, LOW_DISK_BYTES, MAX_BLOCKS_BEHIND, MAX_LAG_MS, MIN_DISK_BYTES } from '../../../../node/health/limits.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../../../node/agreement/limits.ts'
+import { type Check, type CheckName, checksOf, isReady } from '../../../../node/health/checks.ts'
+import {
+  HIGH_CLOCK_OFFSET_MS,
+  HIGH_LAG_MS,
+  LOW_DISK_BYTES,
+  MAX_BLOCKS_BEHIND,
+  MAX_LAG_MS,
+  MIN_DISK_BYTES,
+} from '../../../../node/health/limits.ts'
+import { honestHeight } from '../../../../node/health/vitals.ts'
 import { MAX_SUBMITTED_JOBS } from '../../../../node/verifier/limits.ts'
 import { type Ailments, someVitals } from '../../../support/node/vitals.ts'
 

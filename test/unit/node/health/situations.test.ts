@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import type { HeightReport } from '../../../../consensus/index.ts'
 import { lateIn } from '../../../../node/health/heights.ts'
-import { type Scene, type Situation, situationsOf } from '../../../../node/health/situations.ts'
 import { SLOW_HEIGHT_MEMORY_MS } from '../../../../node/health/limits.ts'
+import { type Scene, type Situation, situationsOf } from '../../../../node/health/situations.ts'
 import { type Ailments, someVitals } from '../../../support/node/vitals.ts'
 
 const TIMING = {

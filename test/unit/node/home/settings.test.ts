@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert'
+import { MAX_NAME_LENGTH, MAX_PEER_ADDRESSES, MAX_SETTINGS_CHARACTERS } from '../../../../node/home/limits.ts'
 import {
   checkSettings,
   describeSetting,
@@ -7,7 +8,6 @@ import {
   settingsFile,
 } from '../../../../node/home/settings.ts'
 import { type NodeSettings, parseSettings } from '../../../../node/index.ts'
-import { MAX_NAME_LENGTH, MAX_PEER_ADDRESSES, MAX_SETTINGS_CHARACTERS } from '../../../../node/home/limits.ts'
 import { MAX_VERIFIER_THREADS } from '../../../../node/verifier/limits.ts'
 import { parseHttpListen } from '../../../../node/web/index.ts'
 import { failsWith } from '../../../support/basics/failures.ts'

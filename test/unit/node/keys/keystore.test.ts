@@ -9,7 +9,13 @@ import {
   type Keystore,
   normalisePassphrase,
 } from '../../../../node/keys/keystore.ts'
-import { MAX_KEY_FILE_BYTES, MAX_PASSPHRASE_LENGTH, MAX_SCRYPT_N, MIN_PASSPHRASE_LENGTH, MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
+import {
+  MAX_KEY_FILE_BYTES,
+  MAX_PASSPHRASE_LENGTH,
+  MAX_SCRYPT_N,
+  MIN_PASSPHRASE_LENGTH,
+  MIN_SCRYPT_N,
+} from '../../../../node/keys/limits.ts'
 import { privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 
 const PASSPHRASE = 'correct horse battery staple'

@@ -1,7 +1,17 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { decodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
-import { GOSSIP_BATCH_INTERVAL_MS, GOSSIP_BATCH_TRANSACTION_MS, MAX_GOSSIP_BATCH_BYTES, MAX_GOSSIP_BATCH_TRANSACTIONS, MAX_REPUBLISHED_TRANSACTIONS, MIN_REPUBLISHED_TRANSACTIONS, REPUBLISH_AFTER_MS, REPUBLISH_PAUSE_MAX_MS, SETTLED_PER_REPUBLISHED } from '../../../../node/peers/limits.ts'
+import {
+  GOSSIP_BATCH_INTERVAL_MS,
+  GOSSIP_BATCH_TRANSACTION_MS,
+  MAX_GOSSIP_BATCH_BYTES,
+  MAX_GOSSIP_BATCH_TRANSACTIONS,
+  MAX_REPUBLISHED_TRANSACTIONS,
+  MIN_REPUBLISHED_TRANSACTIONS,
+  REPUBLISH_AFTER_MS,
+  REPUBLISH_PAUSE_MAX_MS,
+  SETTLED_PER_REPUBLISHED,
+} from '../../../../node/peers/limits.ts'
 import { OwnTransactions } from '../../../../node/peers/own-transactions.ts'
 import type { PoolEntry } from '../../../../node/pool/entry.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'

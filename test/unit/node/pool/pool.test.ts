@@ -5,9 +5,13 @@ import {
   encodeTransaction,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
-import { MAX_POOL_PER_SLOT, PEER_TRANSACTIONS_BURST, WRONG_ACCELERATOR_TRANSACTIONS } from '../../../../node/pool/limits.ts'
 import { NO_METER } from '../../../../node/meter.ts'
 import { isNeverValid } from '../../../../node/pool/entry.ts'
+import {
+  MAX_POOL_PER_SLOT,
+  PEER_TRANSACTIONS_BURST,
+  WRONG_ACCELERATOR_TRANSACTIONS,
+} from '../../../../node/pool/limits.ts'
 import {
   aCeremonyRun,
   anAttempt,

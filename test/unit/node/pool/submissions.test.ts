@@ -1,8 +1,15 @@
 import { strict as assert } from 'node:assert'
 import type { OfferedTransaction } from '../../../../network/index.ts'
 import type { Committed } from '../../../../node/chain/chain.ts'
-import { MIN_WAITING_TRANSACTIONS, SUBMISSION_LOOK_MS, SUBMISSION_PATIENCE_MS, SUBMISSION_TURN, WAITING_BLOCKS, WAITING_BLOCKS_MEMORY } from '../../../../node/pool/limits.ts'
 import type { PoolOutcome } from '../../../../node/pool/entry.ts'
+import {
+  MIN_WAITING_TRANSACTIONS,
+  SUBMISSION_LOOK_MS,
+  SUBMISSION_PATIENCE_MS,
+  SUBMISSION_TURN,
+  WAITING_BLOCKS,
+  WAITING_BLOCKS_MEMORY,
+} from '../../../../node/pool/limits.ts'
 import { Submissions } from '../../../../node/pool/submissions.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 

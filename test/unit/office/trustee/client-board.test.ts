@@ -14,8 +14,8 @@ import {
   type Transaction,
   transactionId,
 } from '../../../../core/ledger/index.ts'
-import { MAX_NEW_READS, MAX_OWN_READS } from '../../../../node/trustee/limits.ts'
 import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
+import { MAX_NEW_READS, MAX_OWN_READS } from '../../../../node/trustee/limits.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import {
   aCopy,

@@ -281,7 +281,8 @@ describe('libp2p transport, among peers that keep to no rule', () => {
       isDenied: () => false,
       gossip: gossipService(NETWORK_ID, 0, () => 0),
     })
-    const lengths = [32, 33, 1 << 20].map((bytes) => pubsub!.msgIdToStrFn(new Uint8Array(bytes)).length)
+    const inside = pubsub as unknown as { msgIdToStrFn(id: Uint8Array): string }
+    const lengths = [32, 33, 1 << 20].map((bytes) => inside.msgIdToStrFn(new Uint8Array(bytes)).length)
     assert.deepEqual(lengths, [64, 0, 0])
   })
 

@@ -1,0 +1,191 @@
+/** The types of `psephos/client` for credentials, ballots and receipts. */
+import type { Phase } from './elections.ts'
+import type { ReadAt } from './light-client.ts'
+
+/** A voter's credential and answers for one election. */
+export interface Choice {
+  /** The id (UUID) of the election. */
+  readonly election: string
+  /**
+   * The private credential from the voter's letter, as typed. Spaces, dashes and full-width letters do not
+   * matter. It never leaves this device.
+   */
+  readonly credential: string
+  /**
+   * For each question, a list of numbers, one for each of its `answers`:
+   *
+   * - an ordinary question: 1 for each chosen answer, 0 for the others. If the question allows a blank vote,
+   *   its entry comes first.
+   * - `kind: 'lists'`: 1 for the chosen list and for each chosen candidate of it, 0 for all others. Exactly
+   *   one list and at least one candidate are chosen.
+   * - `kind: 'numbers'`: a number from 0 to 255 for each answer, as the counting method wants it. For a
+   *   ranking: 1 for the first place, 2 for the second, and 0 for answers without a place. For grades: 1 for
+   *   the best grade, 2 for the next. For points: the points. A ballot of zeros is blank.
+   */
+  readonly answers: readonly (readonly number[])[]
+}
+
+/**
+ * What happens while a ballot is cast, to show to the voter. Without trouble, the steps are `sent`,
+ * `accepted` for each peer that accepts the ballot, and `final`.
+ */
+export type CastProgress =
+  /**
+   * The ballot goes to several peers. From now on it may become final, even if `cast` fails. `attempt` counts
+   * from 1.
+   */
+  | { readonly step: 'sent'; readonly attempt: number; readonly tracker: string }
+  /** A peer says that it accepted the ballot. `peers` is the number of peers that have said so. */
+  | { readonly step: 'accepted'; readonly peer: string; readonly peers: number }
+  /**
+   * A peer did not accept the ballot. Others may still accept it. `detail` is the peer's reason, in a
+   * sentence.
+   */
+  | { readonly step: 'refused'; readonly peer: string; readonly code: string; readonly detail: string }
+  /**
+   * An earlier ballot of this credential is not final yet. It goes first, because otherwise it could override
+   * the new one.
+   */
+  | { readonly step: 'earlier'; readonly tracker: string }
+  /** The earlier ballot is final. The new one is next. */
+  | { readonly step: 'earlier-final'; readonly tracker: string; readonly height: number }
+  /** The ballot is final. This is the last step. */
+  | { readonly step: 'final'; readonly height: number }
+
+/** Options for casting a ballot. */
+export interface CastOptions {
+  /** Receives each step of the casting. */
+  readonly onProgress?: ((progress: CastProgress) => void) | undefined
+  /**
+   * Casts this ballot even if an earlier ballot of the same credential is not final yet. The earlier ballot
+   * may then become final after this one and count in its place. Set this only if the voter accepts that.
+   */
+  readonly ignoreEarlier?: boolean
+}
+
+/** A choice to encrypt and cast in one step. */
+export interface Order extends Choice, CastOptions {
+  /** How long to wait, in milliseconds, until the ballot is final. Default: one minute. */
+  readonly timeoutMs?: number
+}
+
+/**
+ * A ballot that is encrypted, but not signed or sent. Either cast it, or challenge it to check this device.
+ * Asking for both throws.
+ */
+export interface PreparedBallot {
+  /**
+   * The commitment to the encrypted ballot, in base64. Show it to the voter, who writes it down before
+   * choosing between casting and challenging.
+   */
+  readonly commitment: string
+  /**
+   * Signs the ballot, sends it to several peers and waits until it is final. After a failure, call it again:
+   * it sends the same ballot.
+   */
+  cast(timeoutMs?: number, options?: CastOptions): Promise<CastBallot>
+  /**
+   * Returns the text of a file that reveals what was encrypted. `psephos challenge check` verifies it on
+   * another device. Throws and reveals nothing if no peer showed the changes of validators that it needs.
+   */
+  challenge(): string
+}
+
+/** A credential that this device generated for a voter. */
+export interface Enrolment {
+  /**
+   * The private credential. The voter keeps it and casts with it. Nobody else has a copy, and nobody can
+   * replace it.
+   */
+  readonly credential: string
+  /**
+   * The public part: a line of JSON for the registrar, who builds the roll from all these lines with
+   * `psephos credentials collect`.
+   */
+  readonly entry: string
+}
+
+/** A new credential in exchange for a letter, not handed in yet. */
+export interface PreparedExchange {
+  /**
+   * The id (UUID) of the exchange that takes the letter now: the one that it names, or the one in reserve.
+   */
+  readonly exchange: string
+  /** The id (UUID) of the election in which the voter votes with the credential. */
+  readonly election: string
+  /**
+   * The private credential. Nobody else has a copy. Store it before you call `cast`: the letter is worth
+   * nothing afterwards.
+   */
+  readonly credential: string
+  /** Until when the letter can be exchanged, in milliseconds since 1970. */
+  readonly closesAt: number
+  /**
+   * Whether somebody has exchanged this letter before. If it was not the voter: exchange it now, because the
+   * last one counts, and tell the registrars.
+   */
+  readonly wasExchanged: boolean
+  /** Hands the credential in, encrypted, and waits until that is final. After a failure, call it again. */
+  cast(timeoutMs?: number, options?: CastOptions): Promise<CastBallot>
+}
+
+/** A ballot that is final. */
+export interface CastBallot {
+  /** The tracker, with which anybody can find the ballot on the board. */
+  readonly tracker: string
+  /**
+   * The text of the receipt. It proves offline, to anyone who has the genesis file, that the ballot is on the
+   * board.
+   */
+  readonly receipt: string
+  /** Height of the block at which the receipt proves it. */
+  readonly height: number
+}
+
+/** What a receipt proves: this ballot was on the board of this election. */
+export interface ReceiptContent extends ReadAt {
+  /** The id (UUID) of the election. */
+  readonly election: string
+  readonly tracker: string
+  /**
+   * Whether this ballot counted for its credential at that height. A later ballot may have replaced it since.
+   */
+  readonly counts: boolean
+}
+
+/** The status of a ballot at a certified head. */
+export interface Standing extends ReadAt {
+  /** The id (UUID) of the election. */
+  readonly election: string
+  readonly tracker: string
+  readonly phase: Phase
+  readonly isOnBoard: boolean
+  /** Whether this is the ballot that counts for its credential. */
+  readonly counts: boolean
+  /**
+   * Whether the voter was struck off the roll after voting on paper. No ballot of this credential counts
+   * then.
+   */
+  readonly isStruckOff: boolean
+  /**
+   * The tracker of the ballot that counts instead. It was cast with the same credential, perhaps by somebody
+   * else who has it.
+   */
+  readonly replacedBy?: string
+}
+
+/** The status of a credential at a certified head. */
+export interface VoterStatus extends ReadAt {
+  /** The id (UUID) of the election. */
+  readonly election: string
+  readonly phase: Phase
+  /** Whether the credential is on the accepted roll. False as long as no roll is accepted. */
+  readonly isOnRoll: boolean
+  /**
+   * Whether the voter was struck off the roll after voting on paper. No ballot of this credential counts
+   * then.
+   */
+  readonly isStruckOff: boolean
+  /** The tracker of the ballot that counts for this credential. Missing if none does. */
+  readonly tracker?: string
+}

@@ -1,0 +1,116 @@
+/** The types of `psephos/client` for elections, polls and their results. */
+import type { ReadAt } from './light-client.ts'
+
+/** A question on the ballot. */
+export interface Question {
+  readonly question: string
+  readonly answers: readonly string[]
+  /** Whether the voter may vote blank instead of choosing answers. */
+  readonly blank: boolean
+  /** The voter chooses at least this many answers. */
+  readonly min: number
+  /** The voter chooses at most this many answers. */
+  readonly max: number
+  /**
+   * How voters answer; absent for an ordinary choice. `lists`: they choose one list, and at least one
+   * candidate of it. `numbers`: they give each answer a number, such as a rank or a grade.
+   */
+  readonly kind?: 'lists' | 'numbers'
+  /** With `lists`: how many of the answers belong to each list. The first one of each is its name. */
+  readonly lists?: readonly number[]
+  /** With `numbers`: the counting method, as JSON that Belenios defines. */
+  readonly extra?: string
+}
+
+/** The phases of an election, in order. An election can become `abandoned` at any time before `open`. */
+export type Phase = 'draft' | 'frozen' | 'open' | 'sorting' | 'decrypting' | 'tallied' | 'abandoned'
+
+/** An entry in the certified list of all elections. */
+export interface ListedElection {
+  readonly uuid: string
+  readonly name: string
+  readonly phase: string
+  /** The id of the poll to which the election seems to belong. `Voter.poll` verifies it. */
+  readonly poll?: string
+  /**
+   * The id of the election for whose roll it seems to exchange credentials. `Voter.exchanges` verifies it.
+   */
+  readonly exchangeFor?: string
+}
+
+/** Votes for each answer of each question. If a question allows a blank vote, the blank votes come first. */
+export type Votes = readonly (readonly number[])[]
+
+/** The count of the paper ballots, on which enough registrars agree. The network does not verify it. */
+export interface PaperCount {
+  /** Number of ballots in the box, including invalid ones. */
+  readonly ballots: number
+  readonly votes: Votes
+}
+
+/** An election, certified by a quorum of the validators. */
+export interface Election extends ReadAt {
+  readonly uuid: string
+  readonly name: string
+  readonly description: string
+  readonly phase: Phase
+  /** Why the election was abandoned. */
+  readonly reason?: string
+  readonly questions: readonly Question[]
+  /** When voting begins, in milliseconds since 1970. */
+  readonly opensAt: number
+  /** When voting ends, in milliseconds since 1970. */
+  readonly closesAt: number
+  /** Number of voters on the roll; 0 until the roll is complete. */
+  readonly voters: number
+  /** Number of voters who have a ballot that counts. */
+  readonly voted: number
+  /** Number of ballots on the board, including replaced ones. */
+  readonly ballots: number
+  /**
+   * The result of the electronic ballots, once the election is tallied. Questions of kind `numbers` have an
+   * empty row.
+   */
+  readonly result?: Votes
+  /**
+   * For each question of kind `numbers`, the numbers of each ballot as voters gave them, in random order; an
+   * empty row for other questions. There once the election is tallied, if it has such a question.
+   */
+  readonly numbers?: readonly Votes[]
+  /** Number of voters struck off the roll after voting on paper. */
+  readonly struckOff: number
+  /**
+   * The count of the paper ballots, as soon as enough registrars agree on it. Add its votes to those of
+   * `result`.
+   */
+  readonly paper?: PaperCount
+  /** The id of the poll to which the election seems to belong. `Voter.poll` verifies it. */
+  readonly poll?: string
+  /** The id of the election for whose roll it exchanges credentials. Nobody votes in an exchange. */
+  readonly exchangeFor?: string
+}
+
+/** One electorate of a poll: an election with its own voters and its own result. */
+export interface Electorate {
+  readonly name: string
+  readonly election: Election
+}
+
+/** A poll over several electorates, which answer the same questions. It is proved that none is missing. */
+export interface Poll {
+  readonly id: string
+  readonly name: string
+  /** They are read one by one, so their heights may differ. */
+  readonly electorates: readonly Electorate[]
+  /** The sum of the results so far, without paper ballots. */
+  readonly result?: Votes
+  /** The sum of the counts of paper ballots so far. */
+  readonly paper?: PaperCount
+  /** Names the electorates whose description or translations differ from those of the first. */
+  readonly otherDescriptions?: readonly string[]
+  /**
+   * Whether both sums are complete: each electorate has a result, and a count of paper ballots if voters were
+   * struck off.
+   */
+  readonly isComplete: boolean
+}

@@ -1,0 +1,91 @@
+/** The types of `psephos/client` for opening a client and following the chain. */
+
+/** How the client finds the network, and what it trusts. */
+export interface OpenOptions {
+  /** The bytes of the genesis file, exactly as published. All trust starts from this file. */
+  readonly genesis: Uint8Array
+  /**
+   * The expected network id: 64 hexadecimal digits, as psephos prints them. A genesis file of another network
+   * is refused. Take the id from a source that the server of the genesis file does not control, such as print
+   * or another site.
+   */
+  readonly network?: string
+  /**
+   * Addresses of peers: the web addresses of nodes that serve pages, such as `https://vote.example.org/`, or
+   * multiaddrs, such as `/dns4/vote.example.org/tcp/443/wss/p2p/PEER`. Name several, because any of them may
+   * lie. Default: the validators' addresses in the genesis file. Addresses that this platform cannot dial are
+   * ignored; of the multiaddrs, web pages can dial only WebSockets.
+   */
+  readonly peers?: readonly string[]
+  /**
+   * Where the client stores its trusted heads, and ballots until they are final: the name of an IndexedDB
+   * database in a web page, the directory of a LevelDB database in Node.js. Several tabs can share a store,
+   * but only one Node.js program can have it open at a time. Without a store, each client starts again from
+   * the genesis file.
+   */
+  readonly store?: string
+  /**
+   * How long, in milliseconds, the client may continue from a trusted head. Default: no limit, because trust
+   * begins with the genesis file.
+   */
+  readonly trustingPeriodMs?: number
+  /** Receives a sentence about each peer that lied, or that did not answer while others did. */
+  readonly onWarning?: (warning: string) => void
+  /**
+   * Sends the requests to web addresses, for example through a proxy. Default: the platform's own `fetch`.
+   */
+  readonly fetch?: (address: string, request: RequestInit) => Promise<Response>
+}
+
+/** Opens a client. `open` rejects with a `PsephosError`. */
+export interface Opener<T> {
+  readonly open: (options: OpenOptions) => Promise<T>
+}
+
+/** The block that certifies what was read. */
+export interface ReadAt {
+  readonly height: number
+  /** Milliseconds since 1970, by the clock of the validator that proposed the block. */
+  readonly time: number
+}
+
+/** The header of a trusted block. */
+export interface Head extends ReadAt {
+  /** The block id, 64 hexadecimal digits. */
+  readonly block: string
+  /**
+   * Public keys of the validators of the next height, in hexadecimal and in the order of the validator set.
+   */
+  readonly validators: readonly string[]
+}
+
+/** The outcome of {@link LightClient.sync}. */
+export interface Followed {
+  readonly head: Head
+  /** The height of the trusted head before the call. */
+  readonly from: number
+  /** Ids of the peers that showed a head of this chain. */
+  readonly peers: readonly string[]
+}
+
+/**
+ * A light client. From the genesis file on, it trusts only headers that a quorum of the validators signed,
+ * and it follows every change of the validator set. Its methods fail with a `PsephosError`.
+ */
+export interface LightClient {
+  /** The network id, 64 hexadecimal digits: the hash of the genesis file. */
+  readonly network: string
+  /**
+   * The newest trusted head. It may come from the store; a new client starts with the genesis at height 0.
+   */
+  head(): Head
+  /**
+   * Follows the chain to the newest head that the peers show, and stores it. At least two peers are asked.
+   * Fails with `fork` if there are two certified blocks at one height. More than a third of the validators
+   * are faulty then, and the client answers no further question. If the signal is aborted, the promise
+   * rejects.
+   */
+  sync(options?: { readonly signal?: AbortSignal }): Promise<Followed>
+  /** Disconnects from all peers and closes the store. */
+  close(): Promise<void>
+}

@@ -1,0 +1,107 @@
+/** The voter's client of `psephos/client`. */
+import type { Custody } from '../custody/types.ts'
+import type { LogInVoter } from '../enrolment/types.ts'
+import type {
+  CastBallot,
+  CastOptions,
+  Choice,
+  Enrolment,
+  Order,
+  PreparedBallot,
+  PreparedExchange,
+  ReceiptContent,
+  Standing,
+  VoterStatus,
+} from './ballots.ts'
+import type { Election, ListedElection, Poll, Votes } from './elections.ts'
+import type { LightClient } from './light-client.ts'
+
+/** A voter's client. Its methods fail with a `PsephosError`, and none of them waits for ever. */
+export interface Voter extends LogInVoter {
+  /** The network id, 64 hexadecimal digits: the hash of the genesis file. */
+  readonly network: string
+  /** The light client that certifies all answers. */
+  readonly light: LightClient
+  /**
+   * Lists all elections of the network, certified to be complete. Above 12,288, only the live and the newest
+   * ones.
+   */
+  elections(): Promise<readonly ListedElection[]>
+  /** Reads an election as certified by a quorum. Asks two peers and returns the newer answer. */
+  election(uuid: string): Promise<Election>
+  /** Reads the exchanges that count for an election, certified. None if its roll is made without one. */
+  exchanges(uuid: string): Promise<readonly Election[]>
+  /**
+   * Generates a credential for a voter, offline, in elections whose voters make their own. `name` is the
+   * voter's name or number in the registrar's list. Store the credential before you hand in the entry.
+   */
+  enrol(voter: { readonly election: string; readonly name: string }): Enrolment
+  /**
+   * Prepares to exchange a letter for a new credential, so that not even those who printed the letter learn
+   * who votes. `election` and `credential` are those of the letter. Fails with `not-open` if letters cannot
+   * be exchanged now; the message says what is possible.
+   */
+  prepareExchange(letter: {
+    readonly election: string
+    readonly credential: string
+  }): Promise<PreparedExchange>
+  /**
+   * Whether a credential is on the accepted roll. False as long as no roll is accepted. Check this before the
+   * election opens.
+   */
+  isOnRoll(voter: { readonly election: string; readonly credential: string }): Promise<boolean>
+  /**
+   * Encrypts the choices on this device, sends the ballot to several peers and waits until it is final. A
+   * voter can cast again: the new ballot replaces the old one.
+   *
+   * If the ballot is not final in time, `cast` fails with `not-final-in-time`, and the message names the
+   * peers that accepted it. Cast again through other peers. The store keeps the ballot, and the next `cast`
+   * with this credential first gets it final. Otherwise a peer could hold the old ballot back and publish it
+   * after the new one. If the old ballot does not become final in time, `cast` fails with `earlier-not-final`
+   * and does not cast the new one.
+   */
+  cast(order: Order): Promise<CastBallot>
+  /** Encrypts the choices but sends nothing yet. The voter can then challenge this device before casting. */
+  prepare(choice: Choice): Promise<PreparedBallot>
+  /**
+   * Gets a ballot final that this device has sent, although the program was closed meanwhile. It needs
+   * neither the credential nor the choices. Returns undefined if the store does not have the ballot with this
+   * tracker.
+   */
+  resume(
+    ballot: { readonly election: string; readonly tracker: string; readonly timeoutMs?: number } & Pick<
+      CastOptions,
+      'onProgress'
+    >,
+  ): Promise<CastBallot | undefined>
+  /** Verifies a receipt, then reads the current certified status of its ballot. */
+  check(receipt: string): Promise<Standing>
+  /**
+   * Reads the current certified status of a credential, and which ballot counts for it. The voter needs
+   * neither a receipt nor a tracker.
+   */
+  ballotOf(voter: { readonly election: string; readonly credential: string }): Promise<VoterStatus>
+  /**
+   * Reads the current certified status of the ballot with this tracker. Anybody can ask, without a receipt or
+   * a credential.
+   */
+  find(ballot: { readonly election: string; readonly tracker: string }): Promise<Standing>
+  /**
+   * Recomputes the result on this device from the certified partial decryptions. Fails with `not-tallied` if
+   * the election has no result yet.
+   */
+  result(uuid: string): Promise<Votes>
+  /**
+   * Reads a poll with all its electorates, and recomputes their results on this device. Fails with
+   * `unknown-election` if an electorate is missing.
+   */
+  poll(id: string): Promise<Poll>
+  /**
+   * Reads who can decrypt an election. It compares keys with those of the network's trustees, never names.
+   */
+  custody(uuid: string): Promise<Custody>
+  /** Verifies a receipt offline and returns what it proves. */
+  verify(receipt: string): ReceiptContent
+  /** Disconnects from all peers and closes the store. */
+  close(): Promise<void>
+}

@@ -1,6 +1,5 @@
 /**
- * Reads finalised blocks, for clients that follow the chain without keeping its state. How long the chain is,
- * is one peer's word. The content of a block is certified by a quorum: the certificate signs the header, and
+ * Reads finalised blocks, for clients that follow the chain without keeping its state. The length of the chain is only one peer's claim. The content of a block is certified by a quorum: the certificate signs the header, and
  * the header has the root of the transactions.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse } from '../core/base/index.ts'

@@ -14,7 +14,7 @@ type Method<F> = F extends (reader: VotingReader, ...rest: infer A) => Promise<i
 
 /** The client's interface. Every wait ends, after `timeoutMs` or at the network's own limits. */
 export type Client = { readonly [K in keyof typeof methods]: Method<(typeof methods)[K]> } & {
-  /** Verifies heads. Every certified answer rests on it. */
+  /** The light client, which verifies the head of every certified answer. */
   readonly light: LightClient
   /** Encrypts a ballot, to cast or challenge it. */
   prepare(
@@ -30,7 +30,7 @@ export type Client = { readonly [K in keyof typeof methods]: Method<(typeof meth
  */
 export interface PreparedBallot extends Omit<api.PreparedBallot, 'cast'> {
   /**
-   * Gets this ballot final, after earlier ones that the device still keeps. After a failure, call it again:
+   * Sends this ballot and waits until it is final. Earlier ballots that the device still keeps go first. After a failure, call it again:
    * it sends the same ballot.
    */
   cast(timeoutMs?: number, options?: api.CastOptions): Promise<Result<api.CastBallot, ClientError>>
@@ -52,7 +52,7 @@ export function clientOf(reader: VotingReader): Client {
   return { ...Object.fromEntries(bound), light: reader.light, prepare } as Client
 }
 
-/** Returns the error of a question as a value. */
+/** Awaits an answer, and returns a `PsephosError` as a value instead of throwing it. */
 async function settled<T>(answer: Promise<T>): Promise<Result<T, ClientError>> {
   try {
     return ok(await answer)

@@ -13,7 +13,7 @@ import { validatorAddresses } from './validator-addresses.ts'
 import type { VotingReader } from './voting/cast.ts'
 import { databaseShelf, keptBallots, memoryShelf } from './voting/kept.ts'
 
-/** What {@link connect} opens by itself. */
+/** The dependencies of {@link connect}, which opens the transport and the database itself. */
 export interface ConnectDependencies extends Omit<ClientDependencies, 'transport'> {
   /** Creates a transport that sends requests but serves none. */
   readonly createTransport: (networkId: Uint8Array, send?: Fetch) => Promise<Transport>
@@ -27,7 +27,7 @@ export interface ConnectDependencies extends Omit<ClientDependencies, 'transport
 
 /** An open connection to a network. */
 export interface Connection {
-  /** Every question of the client is a function of it. */
+  /** The first argument of every function that asks the network. */
   readonly reader: VotingReader
   readonly transport: Transport
   /** Disconnects from all peers and closes the database. */
@@ -74,7 +74,7 @@ async function openStore(database: Database, { trust }: ClientOptions): ReturnTy
   return store.ok || store.error.code !== 'store-damaged' ? store : openLightStore(trust, database)
 }
 
-/** Creates what the questions of a client need, on a transport that its caller starts and stops. */
+/** Creates a reader on a transport. The caller starts and stops the transport. */
 export function createReader(options: ClientOptions, dependencies: ClientDependencies): VotingReader {
   const { trust, canDial, rotates } = options
   const { transport, shelf = memoryShelf(), onWarning, now, setTimer } = dependencies

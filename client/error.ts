@@ -1,4 +1,4 @@
-/** The client's only error class, and the values that become it. */
+/** The client's only error class, and its codes. */
 import type { Refusal, Result } from '../core/base/index.ts'
 
 /** Machine-readable cause of a {@link PsephosError}; `message` has the explanation for people. */

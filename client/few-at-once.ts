@@ -1,12 +1,6 @@
-/**
- * Limits the requests of a client that run at once. A peer refuses further ones, so a program that asks a
- * hundred questions together would read that no peer answers. Here the others wait for their turn.
- */
+/** Limits how many requests of a client run at once; the others wait for their turn. A peer refuses requests above its limit, so a program that asks a hundred questions together would otherwise fail with `no-peer`. */
 
-/**
- * Calls `work` as soon as fewer than `most` with the same key are under way, in the order of the calls.
- * Rejects with the signal's reason if that comes first.
- */
+/** Calls `work` as soon as fewer than `most` calls with the same key are running, in the order of the calls. Rejects with the signal's reason if the signal aborts first. */
 export type FewAtOnce = <T>(
   key: string,
   most: number,
@@ -16,7 +10,7 @@ export type FewAtOnce = <T>(
 
 interface Line {
   underWay: number
-  /** Each call lets one of those that wait begin. */
+  /** One function for each waiting call, which starts that call. */
   readonly waiting: Set<() => void>
 }
 

@@ -13,8 +13,7 @@ export interface ClientOptions {
   /** Web addresses or multiaddrs of peers. The client asks them in this order. */
   readonly peers: readonly string[]
   /**
-   * Whether each question begins with the next peer. Otherwise the same two, which may conceal something,
-   * answer a client for months.
+   * Whether each question begins with the next peer. Otherwise a client could ask the same two peers for months, and they could conceal something.
    */
   readonly rotates?: boolean | undefined
   /**
@@ -33,7 +32,7 @@ export interface ClientOptions {
   readonly overlap?: Overlap | undefined
 }
 
-/** What a client can get from its caller. */
+/** The dependencies of a client. All but the transport have a default. */
 export interface ClientDependencies {
   /** The caller starts and stops it. */
   readonly transport: Transport
@@ -49,10 +48,7 @@ export interface ClientDependencies {
    * time.
    */
   readonly wallClock?: (() => number) | undefined
-  /**
-   * Stands in for `wallClock`, but only to tell whether a head is fresh. `connect` uses the system's by
-   * default.
-   */
+  /** Replaces a missing `wallClock`, but only to tell whether a head is fresh. `connect` passes the system's clock by default. */
   readonly timeOfDay?: (() => number) | undefined
   /** Stores trusted heads. Default: in memory, starting from the genesis. */
   readonly store?: LightStore | undefined

@@ -2,9 +2,7 @@
  * The peers of a client. The client dials them when it needs them, asks several at once, and never again asks
  * a peer that has lied.
  *
- * Two addresses of the same peer count as one peer, because "two peers said so" must mean two. A peer that
- * does not answer comes after the others in the next question, and for a while if it has kept the client
- * waiting.
+ * Two addresses of the same peer count as one peer, because "two peers said so" must mean two. A peer that does not answer is asked last in the next question. If it kept the client waiting, it is asked last for `LATE_FOR_MS`.
  */
 import { type PeerName, PROTOCOL_LIMITS, type Transport } from '../network/index.ts'
 import type { ClientError } from './error.ts'
@@ -53,10 +51,10 @@ export interface Peers {
    * in time.
    */
   ask<T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>>
-  /** Collects the answer of one peer. It waits for its turn, so that the peer need not answer "busy". */
+  /** Collects the answer of one peer. Queues the request if the peer would otherwise answer "busy". */
   collect(peer: PeerName, question: ShortQuestion): Promise<readonly Uint8Array[]>
   /**
-   * Connects to this many peers, so that a later question to them does not wait for it. Returns at once and
+   * Connects to this many peers, so that a later question need not wait for the connections. Returns at once and
    * never fails.
    */
   greet(count: number): void
@@ -64,21 +62,19 @@ export interface Peers {
   leaveOut(peer: PeerName, detail: string): void
   /**
    * Discards this peer's answer to the current question, because the peer did not send what is needed to
-   * verify it. Returns the undo.
+   * verify it. Returns a function that withdraws the doubt.
    */
   doubt(peer: PeerName, detail: string): () => void
-  /**
-   * Waits for a short answer of one peer on behalf of another. Rejects after the grace; the request goes on.
-   */
+  /** Awaits a short answer of one peer that is needed to check another peer's. Rejects after the grace period, but does not abort the request. */
   promptly<T>(answer: Promise<T>): Promise<T>
 }
 
 interface Entry {
   readonly address: string
   name?: PeerName
-  /** Whether it did not answer the last question. It then comes after the others. */
+  /** Whether the peer did not answer the last question. It is then asked after the others. */
   isSilent?: boolean
-  /** When it last kept the client waiting in vain. */
+  /** When the peer last kept the client waiting without answering. */
   lateAt?: number
 }
 
@@ -95,7 +91,7 @@ export interface PeersOptions {
 }
 
 /**
- * What came of asking one peer. `ahead`: its certified head has an unknown protocol version. `again`: it was
+ * The outcome of asking one peer. `ahead`: its certified head has an unknown protocol version. `again`: it was
  * asked before, at another address.
  */
 type Outcome<T> =
@@ -117,7 +113,7 @@ export function createPeers(
   let turn = 0
   let hasLearned = false
   let isLearning = false
-  /** How long the answer took that settled the latest question, which shows the speed of the line. */
+  /** How long the deciding answer to the latest question took. It estimates the speed of the line. */
   let paceMs = 0
   const wasLate = ({ lateAt }: Entry): boolean => lateAt !== undefined && now() - lateAt < LATE_FOR_MS
 
@@ -196,7 +192,7 @@ export function createPeers(
     }
   }
 
-  /** Returns newly found entries. Finding them is itself a question, which uses only the known ones. */
+  /** Finds and returns new entries. The search is itself a question, which goes only to known peers. */
   const learn = async (): Promise<readonly Entry[]> => {
     if (more === undefined || hasLearned) return []
     hasLearned = true
@@ -219,7 +215,7 @@ export function createPeers(
     const found = (): Answers<T> => summary([...outcomes.values()], left, doubted)
     const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
     const askedAt = new Map<Entry, number>()
-    /** How long the answer took that settled the question. Other answers say nothing about who is late. */
+    /** How long the deciding answer took. Only this answer is the measure for calling other peers late. */
     let firstMs: number | undefined
     const late = await race({
       waiting,
@@ -298,7 +294,7 @@ function summary<T>(
   return { answers, lies, silent }
 }
 
-/** Why a question has no credible answer. */
+/** Explains why a question has no credible answer. */
 export function unanswered({ lies, silent, unknownVersion }: Answers<unknown>): ClientError {
   if (unknownVersion !== undefined) return { code: 'upgrade-needed', detail: unknownVersion }
   if (lies.length > 0)

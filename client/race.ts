@@ -1,9 +1,7 @@
 /**
  * Puts one question to several peers, so that a slow one does not hold up the answers of the others.
  *
- * A peer that is late is never the reason for failing: while no answer settles the question, it may go on,
- * and one more peer is asked beside it. Once an answer settles the question, a late peer is replaced, and is
- * no longer waited for.
+ * A question is settled once the answers so far are enough for the caller. Until then, a late peer may continue, and one more peer is asked in parallel, so lateness alone never fails a question. Afterwards, another peer replaces a late one.
  */
 import { GRACE_MS, LINGER_MS, READ_PEERS } from './limits.ts'
 
@@ -20,7 +18,7 @@ export interface Race<P> {
   run(peer: P, stop: AbortSignal, onArrival: () => void): Promise<void>
   /** How many credible answers are still missing. */
   missing(): number
-  /** Whether the caller could do with the answers so far. */
+  /** Whether the answers so far are enough for the caller. */
   isSettled(): boolean
   /** How long to wait for this peer once the question is settled. */
   graceMs(peer: P): number
@@ -95,7 +93,7 @@ export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
   isOver = true
   for (const runner of running) {
     runner.timer?.cancel()
-    // An answer that is still missing may reveal a fork, and a submission has to arrive.
+    // Let the request continue: a missing answer may reveal a fork, and a submission must arrive.
     if (rules.missing() > 0) runner.timer = setTimer(LINGER_MS, () => runner.stop.abort())
     else runner.stop.abort()
   }

@@ -39,7 +39,7 @@ import { type Answers, type Peers, type Question, unanswered } from './peers.ts'
 import type { CertifiedElection, ElectionWithCeremony, Trust } from './types.ts'
 
 /**
- * What all questions to a network need: its peers, and the light client that verifies the heads of their
+ * The context of every question to a network: its peers, and the light client that verifies the heads of their
  * answers.
  */
 export interface Reader {
@@ -115,7 +115,7 @@ export async function checkProof<P, T>(
   return value.ok ? ok({ head: head.value, value: value.value, proof: proof.value }) : value
 }
 
-/** Asks for `enough` certified answers. Slow peers are given up only for an answer with a fresh head. */
+/** Asks for `enough` certified answers. Stops waiting for slow peers only if an answer has a fresh head. */
 export function askCertified<T extends Proved<unknown>>(
   { peers, light }: Reader,
   question: Question<T>,
@@ -135,8 +135,7 @@ export async function askNewest<T extends Proved<unknown>>(
 }
 
 /**
- * Returns the answers to a question. Throws if there are none, or if a fork is known: then no earlier
- * verification counts either.
+ * Returns the answers to a question. Throws if there are none, or if a fork is known, because a fork voids all earlier verifications.
  */
 export function credible<T>({ light }: Reader, found: Answers<T>): T[] {
   const fork = light.fork()
@@ -161,10 +160,7 @@ export function existing<T extends object>(uuid: string, { head, value }: Proved
   throw new PsephosError('unknown-election', `there is no election ${uuid} at height ${height}`)
 }
 
-/**
- * How to verify the proof of an election. The election that follows from the record must have the hash that
- * the record names.
- */
+/** Returns the check for the proof of an election. The election is rebuilt from the record, and must have the hash that the record names. */
 export function electionCheck(uuid: string): ProofCheck<ElectionProof, ElectionWithCeremony | undefined> {
   return {
     decode: decodeElectionProof,
@@ -189,7 +185,7 @@ export async function readElection(reader: Reader, uuid: string): Promise<Certif
 }
 
 /**
- * Reads a transaction, finalised or waiting, by its id, which also verifies its bytes. Undefined if none of
+ * Reads a finalised or waiting transaction, and verifies its bytes against the id. Undefined if none of
  * the peers asked has it.
  */
 export async function readTransaction(reader: Reader, id: Uint8Array): Promise<Transaction | undefined> {

@@ -10,7 +10,7 @@ interface AnyQuestion<T> {
   readonly onAsk?: ((peer: PeerName) => void) | undefined
   /** Called for each credible answer as it arrives, while other peers have not answered yet. */
   readonly onAnswer?: ((peer: PeerName, value: T) => void) | undefined
-  /** Whether the caller can do with these answers if other peers are late. Default: with any one. */
+  /** Whether these answers are enough for the caller if other peers are late. Default: any one answer is. */
   readonly settles?: ((values: readonly T[]) => boolean) | undefined
   /** Peers to ask after all others, only if they are still needed. */
   readonly askedLast?: ReadonlySet<PeerName> | undefined
@@ -24,7 +24,7 @@ interface AnyQuestion<T> {
 export interface Question<T> extends AnyQuestion<T> {
   readonly chunksMax: number
   readonly bytesMax: number
-  /** Checks an answer. It may ask the same peer for the blocks between, if a head is far away. */
+  /** Checks an answer. If its head is far ahead, the check may ask the same peer for the blocks in between. */
   readonly check: (
     chunks: readonly Uint8Array[],
     peer: PeerName,
@@ -45,8 +45,7 @@ export interface LongQuestion<T> extends AnyQuestion<T> {
 }
 
 /**
- * Collects all chunks of an answer. Rejects if the peer does not answer, too slowly, or at too great a
- * length.
+ * Collects all chunks of an answer. Rejects if the answer is missing, too slow or too long.
  */
 export async function collect(
   transport: Pick<Transport, 'request'>,
@@ -89,7 +88,7 @@ export function within(timeoutMs: number | undefined, signal?: AbortSignal): Abo
   return timeoutMs === undefined ? signal : either(AbortSignal.timeout(timeoutMs), signal)
 }
 
-/** `AbortSignal.any`, which is missing in Safari before 17.4 and Chrome before 116. */
+/** Replaces `AbortSignal.any`, which is missing in Safari before 17.4 and Chrome before 116. */
 export function either(first: AbortSignal, second: AbortSignal | undefined): AbortSignal {
   if (second === undefined) return first
   const both = new AbortController()

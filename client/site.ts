@@ -1,5 +1,5 @@
 /**
- * What a page knows of the place that serves it: the file `site.json` beside it. All other files of the pages
+ * Reads `site.json`, the settings of the server that serves the pages. All other files of the pages
  * are the same on every server, so that anybody can compare them with a release.
  */
 

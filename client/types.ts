@@ -15,7 +15,7 @@ import type {
 import type { PeerName, SubmitOutcome } from '../network/index.ts'
 import type * as api from './api.ts'
 
-/** What a client trusts from the start: only the genesis file. */
+/** The root of a client's trust: the genesis file and its hash. */
 export interface Trust {
   readonly genesis: Genesis
   readonly networkId: Uint8Array
@@ -25,7 +25,7 @@ export interface Trust {
 export interface ElectionWithCeremony {
   readonly record: ElectionRecord
   readonly ceremony: Ceremony
-  /** Only while the count waits for tickets: the exchanges whose trustees open them. */
+  /** The exchanges whose trustees open the tickets. Present only while the count waits for tickets. */
   readonly exchanges?: readonly ExchangeCeremony[]
 }
 
@@ -79,7 +79,7 @@ export interface BoardMark {
   readonly height: number
 }
 
-/** What is certified about a public credential. */
+/** The certified status of a public credential. */
 export type VoterStanding = api.VoterStatus &
   (
     | { readonly isOnRoll: false }
@@ -112,15 +112,15 @@ export interface CertifiedGovernance extends api.ReadAt {
 export interface CertifiedGenesis extends api.ReadAt {
   /** The amended genesis at the height of the next block. */
   readonly next: Genesis
-  /** The amended genesis at a height. For a future height, it includes only what is already decided. */
+  /** Returns the amended genesis at a height. For a future height, it includes only what is already decided. */
   at(height: number): Genesis
   /**
-   * All holders of an office at the next height and before. An election keeps the parties that its draft
+   * Lists all holders of an office at the next height and before. An election keeps the parties that its draft
    * named, even after they leave office.
    */
   everyone(office: Office): readonly Party[]
   /**
-   * The name under which a key holds an office at a height, or last held it before. `height` defaults to that
+   * Returns the name under which a key holds an office at a height, or last held it before. `height` defaults to that
    * of the next block.
    */
   nameOf(office: Office, key: Uint8Array, height?: number): string | undefined

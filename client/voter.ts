@@ -38,19 +38,16 @@ import { resumeBallot } from './voting/cast.ts'
 import { credentialOf, prepareBallot } from './voting/prepare.ts'
 import { verifyReceipt } from './voting/receipt.ts'
 
-/** What differs between Node.js and web pages. */
+/** The parts that differ between Node.js and web pages. */
 export interface Platform
   extends Pick<ConnectDependencies, 'createTransport' | 'now' | 'sleep' | 'setTimer'> {
   /** Opens the database of this name. */
   readonly openDatabase: (name: string) => Promise<Database>
   /** Whether this platform can dial an address. */
   readonly canDial: (address: string) => boolean
-  /**
-   * Loads what makes computing with a credential fast, if it is not there already; and what encrypting
-   * rankings or grades needs, if there are some. Never rejects, and takes a second at most.
-   */
+  /** Loads the kernel for computing with a credential and, with `hasNumbers`, the kernel for encrypting rankings or grades. Never rejects, and takes a second at most. */
   readonly loadSecrets?: (hasNumbers?: boolean) => Promise<unknown>
-  /** The kinds of addresses that it can dial, for error messages. */
+  /** The kinds of addresses that this platform can dial, for error messages. */
   readonly dials: string
 }
 
@@ -169,7 +166,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
   }
 }
 
-/** What only voters need who enrol with a log-in. */
+/** Loads the code for log-ins and exchanges, which most voters do not need. */
 function logIns(): Promise<typeof import('./enrolment/log-ins.ts')> {
   return loaded(import('./enrolment/log-ins.ts'))
 }
@@ -191,7 +188,7 @@ function votesOf(counts: Counts): Votes {
   return counts.map((row) => row.map(Number))
 }
 
-/** The numbers of each ballot, for each question. */
+/** Returns the numbers of each ballot, for each question. */
 function numbersIn(record: ElectionRecord): readonly Votes[] {
   return (resultOf(record) ?? []).map((row) => row.filter((one) => typeof one !== 'bigint'))
 }
@@ -233,7 +230,7 @@ function electionOf({ record, height, time }: CertifiedElection): Election {
   }
 }
 
-/** What `LightClient` and `Voter` share. */
+/** The connection on which `LightClient` and `Voter` are built. */
 type Session = Awaited<ReturnType<typeof openSession>>
 
 /** Connects to the network of the options. */
@@ -305,7 +302,7 @@ export function parseNetworkId(text: string): Uint8Array | undefined {
   return fromHex(digits.startsWith('0x') ? digits.slice(2) : digits, 32)
 }
 
-/** Converts an error of the database; others pass. */
+/** Throws an error of the database as a `PsephosError`, and any other error unchanged. */
 function rethrown(error: unknown): never {
   if (!(error instanceof Error) || error.name !== 'StorageError' || !('code' in error)) throw error
   const codes = { locked: 'store-in-use', damaged: 'store-damaged' } as const

@@ -26,7 +26,7 @@ export interface Choice {
 }
 
 /**
- * What happens while a ballot is cast, to show to the voter. Without trouble, the steps are `sent`,
+ * A step of casting a ballot, to show to the voter. Without trouble, the steps are `sent`,
  * `accepted` for each peer that accepts the ballot, and `final`.
  */
 export type CastProgress =
@@ -142,7 +142,7 @@ export interface CastBallot {
   readonly height: number
 }
 
-/** What a receipt proves: this ballot was on the board of this election. */
+/** The statement that a receipt proves: this ballot was on the board of this election. */
 export interface ReceiptContent extends ReadAt {
   /** The id (UUID) of the election. */
   readonly election: string

@@ -32,9 +32,7 @@ export interface ListedElection {
   readonly phase: string
   /** The id of the poll to which the election seems to belong. `Voter.poll` verifies it. */
   readonly poll?: string
-  /**
-   * The id of the election for whose roll it seems to exchange credentials. `Voter.exchanges` verifies it.
-   */
+  /** If this entry seems to be an exchange of credentials, the id of the election that it serves. `Voter.exchanges` verifies it. */
   readonly exchangeFor?: string
 }
 
@@ -74,7 +72,7 @@ export interface Election extends ReadAt {
   readonly result?: Votes
   /**
    * For each question of kind `numbers`, the numbers of each ballot as voters gave them, in random order; an
-   * empty row for other questions. There once the election is tallied, if it has such a question.
+   * empty row for other questions. Present once the election is tallied, if it has such a question.
    */
   readonly numbers?: readonly Votes[]
   /** Number of voters struck off the roll after voting on paper. */
@@ -86,7 +84,7 @@ export interface Election extends ReadAt {
   readonly paper?: PaperCount
   /** The id of the poll to which the election seems to belong. `Voter.poll` verifies it. */
   readonly poll?: string
-  /** The id of the election for whose roll it exchanges credentials. Nobody votes in an exchange. */
+  /** If this is an exchange of credentials, the id of the election that it serves. Nobody votes in an exchange. */
   readonly exchangeFor?: string
 }
 
@@ -100,7 +98,7 @@ export interface Electorate {
 export interface Poll {
   readonly id: string
   readonly name: string
-  /** They are read one by one, so their heights may differ. */
+  /** The electorates are read one by one, so their heights may differ. */
   readonly electorates: readonly Electorate[]
   /** The sum of the results so far, without paper ballots. */
   readonly result?: Votes

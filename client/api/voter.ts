@@ -37,8 +37,7 @@ export interface Voter extends LogInVoter {
    */
   enrol(voter: { readonly election: string; readonly name: string }): Enrolment
   /**
-   * Prepares to exchange a letter for a new credential, so that not even those who printed the letter learn
-   * who votes. `election` and `credential` are those of the letter. Fails with `not-open` if letters cannot
+   * Prepares to exchange a letter for a new credential, so that not even the printers of the letter learn who votes. `election` and `credential` are those of the letter. Fails with `not-open` if letters cannot
    * be exchanged now; the message says what is possible.
    */
   prepareExchange(letter: {
@@ -56,7 +55,7 @@ export interface Voter extends LogInVoter {
    *
    * If the ballot is not final in time, `cast` fails with `not-final-in-time`, and the message names the
    * peers that accepted it. Cast again through other peers. The store keeps the ballot, and the next `cast`
-   * with this credential first gets it final. Otherwise a peer could hold the old ballot back and publish it
+   * with this credential first makes it final. Otherwise a peer could hold the old ballot back and publish it
    * after the new one. If the old ballot does not become final in time, `cast` fails with `earlier-not-final`
    * and does not cast the new one.
    */
@@ -64,7 +63,7 @@ export interface Voter extends LogInVoter {
   /** Encrypts the choices but sends nothing yet. The voter can then challenge this device before casting. */
   prepare(choice: Choice): Promise<PreparedBallot>
   /**
-   * Gets a ballot final that this device has sent, although the program was closed meanwhile. It needs
+   * Resends a ballot until it is final, for example after the program was closed while casting it. It needs
    * neither the credential nor the choices. Returns undefined if the store does not have the ballot with this
    * tracker.
    */

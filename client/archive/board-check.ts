@@ -39,10 +39,7 @@ export interface BoardCheck {
  * of data files. They must be as nodes write them, or audits and comparisons would blame the validators.
  */
 export function createBoardCheck(certified: BoardHead, timestamp?: number): BoardCheck {
-  /**
-   * Hashes of the data that the next event has to name. The text is kept if the data can be a payload that
-   * names other data.
-   */
+  /** The hashes of the data files that the next event must name. A short file's text is kept, because it may be a payload that names other files. */
   const waiting = new Map<string, string | undefined>()
   let head: BoardHead | undefined
   const takeEvent = (content: Uint8Array): Result<void, Fault> => {
@@ -90,7 +87,7 @@ export function createBoardCheck(certified: BoardHead, timestamp?: number): Boar
   }
 }
 
-/** Hashes of the data that an event names, in order: the data that its payload names, then the payload. */
+/** Lists the hashes of the data that an event names, in order: the data that its payload names, then the payload. */
 function namedBy(
   type: EventType,
   payload: Uint8Array | undefined,
@@ -98,7 +95,7 @@ function namedBy(
 ): readonly string[] {
   if (payload === undefined) return []
   const hash = toHex(payload)
-  // The payloads of these two can be long, and name no other data.
+  // The payloads of ballots and results can be long, and name no other data.
   const text = type === 'Ballot' || type === 'Result' ? undefined : data.get(hash)
   const values = valuesOf(text ?? '{}').map(String)
   return [...values.filter((value) => fromHex(value, 32) !== undefined), hash]

@@ -52,7 +52,7 @@ interface BallotToVerify {
   readonly id: string
 }
 
-/** Verifies ballots, also in other threads. `busy` if it has stopped. */
+/** Verifies ballots, possibly on other threads. Returns `busy` after the verifier has stopped. */
 export interface CountVerifier {
   verify(
     ballots: readonly BallotToVerify[],
@@ -60,7 +60,7 @@ export interface CountVerifier {
   ): Promise<readonly { readonly verdict: Result<void, Refusal<string>> }[] | 'busy'>
 }
 
-/** Verifies a shuffle, given as JSON, and returns its compact form. It is empty if the shuffle is false. */
+/** Verifies a shuffle, given as JSON, and returns its compact form, or no bytes if the shuffle is false. */
 export type CheckShuffle = (
   election: AnyElection,
   before: MixedRows,
@@ -82,7 +82,7 @@ interface Weighed {
   readonly weight: bigint
 }
 
-/** Highest number of data files before the event that names them. */
+/** Maximum number of data files before the event that names them. */
 const UNNAMED_FILES = 4
 
 export class Count {
@@ -166,7 +166,7 @@ export class Count {
   fault(): string | undefined {
     const { draft, mixing, tally, voted, votedWeight } = this.#record
     if (this.#fault !== undefined) return this.#fault
-    // Those who shuffled must be able to decrypt together. Otherwise fewer trustees could link votes to
+    // The trustees who shuffled must be able to decrypt together. Otherwise fewer trustees could link votes to
     // voters.
     const decryptions = [...this.#shufflers].map((owner) => ({ owner }))
     if (mixing?.turn === 0 && neededOwners({ draft, decryptions }, this.#ceremony).length > 0)

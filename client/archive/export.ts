@@ -102,7 +102,7 @@ export async function exportArchiveTo(
   const { signal } = options
   signal?.throwIfAborted()
   signal?.addEventListener('abort', () => stop.abort(signal.reason), { once: true, signal: stop.signal })
-  /** How many peers were left for being slow. After two, or all, the line is taken to be the reason. */
+  /** Number of peers dropped for being slow. After two, or after all, the client assumes that its own line is slow. */
   let slow = 0
   let mayRetry = true
   const speed: Speed = {
@@ -138,16 +138,16 @@ export async function exportArchiveTo(
 }
 
 interface Speed {
-  /** Bytes in a millisecond that the next peer must send. */
+  /** Returns the minimum speed of the next peer, in bytes per millisecond. */
   readonly least: () => number
   readonly onSlow: () => void
 }
 
-/** How the refusal of a busy peer begins. */
+/** Matches the refusal of a busy peer. */
 const BUSY = /(?:^|: )busy\b/
 const OLDER = /has an older board than others/
 
-/** Whether a peer has not answered for this reason. */
+/** Whether any peer failed to answer for this reason. */
 function says({ silent, unknownVersion }: Answers<unknown>, reason: RegExp): boolean {
   return unknownVersion === undefined && silent.some(({ detail }) => reason.test(detail))
 }

@@ -1,6 +1,5 @@
 /**
- * Limits how much one peer may send as an archive, and how slowly. Only the end of an archive proves its
- * beginning, so the limits follow from the certified record.
+ * Limits how much one peer may send as an archive, and how slowly. An archive is verified only once it has ended, so the limits must come from the certified record.
  */
 import { arrivingParts, choiceCount } from '../../core/election/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
@@ -14,10 +13,7 @@ interface Pace {
   readonly onSlow?: () => void
 }
 
-/**
- * Returns upper bounds for the largest file and for the whole of the archive that ends in this record's
- * board.
- */
+/** Returns the maximum bytes of one file and of the whole archive, according to the certified record. */
 export function archiveBounds(record: ElectionRecord): { readonly file: number; readonly whole: number } {
   const { draft, roll, board, ballots, paper, mixing } = record
   const { setup, voter, choice, event } = ARCHIVE_PART_BYTES

@@ -1,4 +1,4 @@
-/** The factor proofs of a certified record, which belong beside its archive. */
+/** Extracts the factor proofs from a certified record. They are saved beside the archive. */
 import { encodeProofsFile, type FactorProofs } from '../../core/election/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
 

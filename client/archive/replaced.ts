@@ -13,8 +13,7 @@ interface Source {
 }
 
 /**
- * Returns the ballots in the order of their ids, or undefined if no peer shows one of them. Asks `peer` for
- * all at once, and any peer for each that is still missing.
+ * Returns the ballots in the order of their ids, or undefined if no peer shows one of them. First asks `peer` for all ballots at once, then any peer for each missing ballot.
  */
 export async function fetchReplaced(
   { transport, client }: Source,

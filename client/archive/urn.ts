@@ -1,8 +1,8 @@
 /**
  * Verifies that the archive of a closed election and the ballots of struck-off voters together are all
- * ballots that were ever cast. The archive has the first part, and peers show the second one. The certified
+ * ballots that were ever cast. Peers send the ballots of struck-off voters. The certified
  * record has the number of all ballots and the root of their list. The registrars' signed lists say who was
- * struck off, and their signatures are verified here. So are the tickets that trustees have opened
+ * struck off, and their signatures are verified here. The tickets that trustees have opened are verified, too
  * (`records/opened.ts`). This proves that no ballot was left out for any other reason, and that the archive
  * has no ballot of a struck-off voter.
  */
@@ -86,9 +86,7 @@ async function readStruckOff(reader: Reader, acts: readonly Act[], threshold: nu
 
 const ID_BYTES = 32
 
-/**
- * Returns the ids of a verified archive's ballots in a row. Of more than were cast, it keeps one too many.
- */
+/** Returns the concatenated ids of a verified archive's ballots. Keeps at most `cast + 1` ids, which is enough to show a surplus. */
 function archivedIds(
   archive: Uint8Array | ByteSource,
   cast: number,
@@ -125,12 +123,10 @@ interface LeftOutBallot {
   readonly credential: string
 }
 
-/** The ballots that the board has lost, by their position in the list of all ballots. */
+/** The ballots that were left out of the board, by their position in the list of all ballots. */
 type LeftOut = ReadonlyMap<number, LeftOutBallot>
 
-/**
- * Only the whole list can be verified, so one peer has to show all of it. If it lies, the next one is asked.
- */
+/** Reads the ballots that were left out. One peer must send all of them, because only the whole list can be verified. If that peer lies, the next one is asked. */
 async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uint8Array): Promise<LeftOut> {
   const { draft, paper, ballots } = record
   const { uuid } = draft

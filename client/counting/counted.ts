@@ -10,7 +10,7 @@ import {
 /** For each ballot, the numbers that it gave to the answers. */
 export type Numbers = readonly (readonly number[])[]
 
-/** Ballots for one question, counted. */
+/** The outcome of counting the ballots for one question. */
 export interface Counted {
   readonly answers: readonly string[]
   readonly method: Method
@@ -29,7 +29,7 @@ export function countNumbers(question: NumbersQuestion, ballots: Numbers): Count
   return { answers: question.answers, method, settings, grades, outcome }
 }
 
-/** How many ballots gave no answer a number. */
+/** Counts the blank ballots, which give no answer a number. */
 export function blankIn(ballots: Numbers): number {
   return ballots.filter((numbers) => numbers.every((number) => number === 0)).length
 }

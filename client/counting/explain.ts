@@ -16,7 +16,7 @@ import { gradesParts, pairsParts, pointsParts } from './rankings.ts'
 import { roundsParts } from './rounds.ts'
 import type { CountWords } from './texts.ts'
 
-/** Explains a count. Invalid ballots are only counted, because an unusual one can mark its voter. */
+/** Explains a count. Invalid ballots are only counted, because an unusual one can identify its voter. */
 export function explainCount(original: Counted, words: CountWords): readonly CountPart[] {
   const { texts, number, name } = words
   const { method, outcome, answers, grades } = original
@@ -55,9 +55,7 @@ export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords
 }
 
 /**
- * Explains the ballots for a question by the method that it states. Without a known one, shows how many
- * ballots gave each answer which number. So it does with `hasPaper`, because rounds, places and winners of a
- * part of the ballots mislead.
+ * Explains the ballots for a question by the method that it states. If the method is unknown, only shows how often each answer got each number. It does the same with `hasPaper`, because winners computed from only a part of the ballots would mislead.
  */
 export function explainNumbers(
   question: NumbersQuestion,
@@ -123,7 +121,7 @@ function tieText(
   return texts.ties[about](namesOf(tied), namesOf(chosen), rule)
 }
 
-/** Higher numbers share a column, because a voter who gives an unusual one marks the ballot. */
+/** Highest number with a column of its own, unless the question has more answers. Higher numbers share a column, because an unusual number can identify a voter. */
 const COLUMNS_MAX = 10
 
 function givenNumbers(

@@ -1,6 +1,5 @@
 /**
- * The parts of an explanation, in the order in which people read them. Terminals, reports and pages each have
- * their own look for them.
+ * The parts of an explanation, in the order in which people read them. Terminals, reports and pages each draw them in their own way.
  */
 import { decimalText, type Fraction, type RankedOutcome } from '../../core/election/counting/index.ts'
 import type { CountWords } from './texts.ts'
@@ -11,7 +10,7 @@ export interface TextPart {
   readonly kind: 'text'
   /** Sentences that stand on a line of their own. */
   readonly lines: readonly string[]
-  /** Whether this says who wins. */
+  /** Whether these lines name the winners. */
   readonly isResult?: boolean
 }
 
@@ -44,7 +43,7 @@ export function textPart(...lines: readonly string[]): readonly TextPart[] {
 /** Decimal places in tables of votes that are not whole. */
 const PLACES = 2
 
-/** How many decimal places a table of these numbers needs. */
+/** Returns how many decimal places a table of these numbers needs. */
 export function placesFor(fractions: readonly (Fraction | undefined)[]): number {
   return fractions.every((one) => one === undefined || one.numerator % one.denominator === 0n) ? 0 : PLACES
 }
@@ -58,7 +57,7 @@ export function votesText(
   return number(Number(decimalText(votes, places)), places)
 }
 
-/** Lists the answers of a ranking with their places. After two first ones comes a third. */
+/** Lists the answers of a ranking with their places. Two answers in first place are followed by the third place. */
 export function placesIn(
   ranking: RankedOutcome['ranking'],
 ): readonly { readonly place: number; readonly answer: number }[] {

@@ -1,5 +1,5 @@
 /**
- * A count as JSON, for programs. Answers that win, tie or drop out stand there by name; lists of numbers have
+ * Writes a count as JSON, for programs. Answers that win, tie or drop out are given by name; lists of numbers have
  * the order of `answers`.
  */
 import { exchangeIn, type NumbersQuestion } from '../../core/election/any/index.ts'
@@ -25,8 +25,7 @@ export function countView({ answers, method, outcome, grades }: Counted): object
 }
 
 /**
- * The ballots for a question, counted by the method that it states. Without a known one, and in an exchange,
- * there is only their number. With `hasPaper`, `lacksPaperBallots` says that `winners` are not those of the
+ * Counts the ballots for a question by its stated method, and returns the JSON. For an unknown method or an exchange, it has only the number of ballots. With `hasPaper`, `lacksPaperBallots` says that `winners` are not those of the
  * election.
  */
 export function numbersView(question: NumbersQuestion, ballots: Numbers, hasPaper = false): object {

@@ -5,10 +5,7 @@ import type { LogInOptions } from './types.ts'
 
 const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\//
 
-/**
- * The address of a desk in one spelling. Throws unless it is encrypted or on this machine: a log-in is as
- * good as a password until the entry is stored.
- */
+/** Normalises the address of an enrolment desk. Throws unless it uses HTTPS or is on this machine, because a log-in is as valuable as a password until the entry is stored. */
 export function deskAddress(address: string): string {
   const found = webAddress(address.trim())
   if (found !== undefined && (found.startsWith('https://') || LOOPBACK.test(found))) return found
@@ -18,7 +15,7 @@ export function deskAddress(address: string): string {
   )
 }
 
-/** The address where a voter logs in. `returnTo` is where the voter comes back to. */
+/** Returns the address where a voter logs in. Afterwards the voter is redirected to `returnTo`. */
 export function logInAddress(
   desk: string,
   nonce: string,

@@ -5,9 +5,7 @@ import type { EnrolledAs } from './types.ts'
 type Fields = Readonly<Record<string, unknown>>
 type Types<T> = { readonly [K in keyof T]-?: 'string' | 'number' }
 
-/**
- * Numbers are versions and times. A calendar cannot write each negative time, and JSON cannot store infinity.
- */
+/** Whether a value has this type. Numbers are versions or times, so they must be finite and not negative: calendars cannot write every negative time, and JSON cannot store infinity. */
 function hasType(value: unknown, type: 'string' | 'number'): boolean {
   return typeof value === type && (typeof value !== 'number' || (Number.isFinite(value) && value >= 0))
 }
@@ -21,7 +19,7 @@ function fieldsIn<T>(value: unknown, types: Types<T>): T | undefined {
 }
 
 /**
- * Maximum length of a desk's text, as in its settings. A longer one could push our own words off a screen.
+ * Maximum length of a desk's text, as in its settings. A longer one could push the page's own text off the screen.
  */
 const TEXT_LENGTH_MAX = 300
 
@@ -29,7 +27,7 @@ function shortLine(text: string): string {
   return text.slice(0, TEXT_LENGTH_MAX).replace(/[\s\p{Cc}\u2800\u3164\u115f\u1160\uffa0]+/gu, ' ')
 }
 
-/** Makes one short line of each text in these fields. */
+/** Shortens each text in these fields to a single line. */
 function withShortTexts<T extends object>(fields: T): T {
   const short = (value: unknown): unknown => (typeof value === 'string' ? shortLine(value) : value)
   return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, short(value)])) as T
@@ -55,13 +53,13 @@ export function parseReceipt(json: unknown): EntryReceipt | undefined {
 
 type SignedPerson = EnrolledAs & { readonly signature: string }
 
-/** Reads the person beside a receipt. Older desks name none. */
+/** Reads the person that a desk names in its answer to an entry. Older desks name none. */
 export function parsePerson(json: unknown): SignedPerson | undefined {
   const { person } = (json ?? {}) as Fields
   return fieldsIn<SignedPerson>(person, { name: 'string', votes: 'string', signature: 'string' })
 }
 
-/** Its version can be a newer one. */
+/** Parses a desk's notice. The caller checks the version, which may be newer than this release knows. */
 export function parseNotice(json: unknown): DeskNotice | undefined {
   const fields = fieldsIn<Omit<DeskNotice, 'key' | 'desks' | 'contact'>>(json, {
     version: 'number',

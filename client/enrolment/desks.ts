@@ -1,6 +1,4 @@
-/**
- * What a voter's device asks enrolment desks over HTTPS. No request has cookies, or the address of the page.
- */
+/** Sends the requests of a voter's device to enrolment desks, over HTTPS and without cookies or a referrer. */
 import { reasonOf } from '../../core/base/index.ts'
 import { webAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
@@ -14,14 +12,14 @@ import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from './types
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** The answer of a desk: JSON, or undefined if it is none. */
+/** The answer of a desk. `json` is undefined if the body is not JSON. */
 interface Answer {
   readonly isOk: boolean
   readonly status: number
   readonly json: unknown
 }
 
-/** Asks a desk what it is for. `network` is the id of this network, in hexadecimal. */
+/** Reads a desk's notice. `network` is the id of this network, in hexadecimal. */
 export async function readDesk(address: string, network: string): Promise<DeskNotice> {
   const desk = deskAddress(address)
   const { json, status, isOk } = await ask(desk, 'enrolment.json')
@@ -35,7 +33,7 @@ export async function readDesk(address: string, network: string): Promise<DeskNo
   return notice
 }
 
-/** Asks a desk whether an entry stands in the name of the person who has logged in. */
+/** Asks a desk whether it has an entry in the name of the person who has logged in. */
 export async function askStanding({
   desk: address,
   ...entry
@@ -100,7 +98,7 @@ async function handInAtOne(
   }
 }
 
-/** The entry with its log-in, as it is sent. */
+/** Returns the JSON that is sent to desks: the entry with the log-in's token. */
 function entryText({ entry, token }: LoggedIn): string {
   let parts: unknown
   try {
@@ -113,10 +111,7 @@ function entryText({ entry, token }: LoggedIn): string {
   throw new PsephosError('answers-invalid', 'this is not an entry that prepareLogIn has made')
 }
 
-/**
- * Sends a request, with a body as POST. The type of the body is text, so that a browser need not ask first
- * whether it may send it.
- */
+/** Sends a GET request, or a POST if there is a body. The body is sent as plain text, so that browsers need no CORS preflight. */
 async function ask(desk: string, path: string, body?: string): Promise<Answer> {
   try {
     const response = await fetch(new URL(path, desk), {

@@ -1,8 +1,8 @@
 /**
- * In whose name an entry was stored. The desk of the log-in can give a device the token of another person,
- * and the device cannot tell that from the token. So each desk signs whose token it is.
+ * Verifies in whose name an entry was stored. The desk of the log-in can give a device the token of another person,
+ * and the device cannot tell that from the token. So each desk signs a statement that names the token's owner.
  *
- * The statement is apart from the receipt, because devices store receipts and must not store names. It is
+ * The statement is separate from the receipt, because devices store receipts and must not store names. It is
  * signed, because a desk can pass on the receipts of other desks as its own answer.
  */
 import { utf8 } from '../../core/base/index.ts'
@@ -19,7 +19,7 @@ export interface NamedReceipt extends DeskReceipt {
   readonly person: EnrolledAs | undefined
 }
 
-/** What a desk signs to say whose token it has got for these tickets. */
+/** Returns the bytes that a desk signs to name the owner of the token that came with these tickets. */
 export function personBytes(
   { network, election, tickets, token }: TokenFacts,
   { name, votes }: EnrolledAs,
@@ -36,11 +36,7 @@ export function signedPerson(json: unknown, deskKey: string, facts: TokenFacts):
   return isSigned(personBytes(facts, person), signature, deskKey) ? person : undefined
 }
 
-/**
- * Returns the person that `needed` registrars name, so that one desk of several cannot show a text of its
- * own. Answers without a name are no sign of older desks: a desk can pass on other desks' receipts without
- * it.
- */
+/** Returns the person that at least `needed` registrars name, so that a single desk cannot choose the name. An answer without a name does not prove an older desk, because a desk can pass on other desks' receipts and drop the name. */
 export function agreedPerson(receipts: readonly NamedReceipt[], needed: number): EnrolledAs | 'unconfirmed' {
   const people = receipts.flatMap(({ person }) => person ?? [])
   const isAgreed = ({ name, votes }: EnrolledAs): boolean =>

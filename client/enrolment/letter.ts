@@ -1,6 +1,6 @@
 /**
  * Letters as log-ins: a letter has the private part of a ticket, and the voter's device exchanges it for a
- * credential of its own. So not even those who printed the letter learn who votes. The same letter is valid
+ * credential of its own. So not even the printers of the letter learn who votes. The same letter is valid
  * for the exchange in reserve, if the first one is abandoned.
  */
 
@@ -18,7 +18,7 @@ import { castBallot, type SignedBallot, type VotingReader } from '../voting/cast
 import { credentialOf } from '../voting/prepare.ts'
 
 /**
- * Makes a credential for the election behind an exchange, and the ballot that exchanges a letter's ticket for
+ * Makes a credential for the election that an exchange serves, and the ballot that exchanges a letter's ticket for
  * it. `typed` is the letter's code.
  */
 export async function prepareExchange(
@@ -64,7 +64,7 @@ export async function prepareExchange(
 }
 
 /**
- * Reads the exchange, or its reserve if it was abandoned, and the election for which it is. Throws if letters
+ * Reads the exchange, or its reserve if it was abandoned, and the election that it serves. Throws if letters
  * cannot be exchanged now.
  */
 async function openExchange(

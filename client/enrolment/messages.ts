@@ -1,14 +1,11 @@
 /**
- * What voters' devices and enrolment desks tell each other, as JSON over HTTPS. A desk is a service of a
+ * The messages between voters' devices and enrolment desks, as JSON over HTTPS. A desk is a service of a
  * registrar. `docs/log-in.md` has its addresses.
  *
  * All bytes are in hexadecimal, and all times are milliseconds since 1970.
  */
 
-/**
- * What a desk says about itself at `enrolment.json`. A device trusts nothing of it but where to log in and
- * until when.
- */
+/** A desk's description of itself, at `enrolment.json`. A device relies on it only for where to log in, and until when. */
 export interface DeskNotice {
   readonly version: 1
   readonly network: string
@@ -18,9 +15,9 @@ export interface DeskNotice {
   readonly closesAt: number
   /** The addresses of all desks of the election. Each entry goes to all of them. */
   readonly desks: readonly string[]
-  /** The registrar that runs this desk, in the words of the genesis file. */
+  /** The registrar that runs this desk, by its name in the genesis file. */
   readonly registrar: string
-  /** What voters know the identity provider as. */
+  /** The name under which voters know the identity provider. */
   readonly provider: string
   /** Whom to ask for help: a telephone number, an address. */
   readonly contact?: string
@@ -49,7 +46,7 @@ export interface HandedTicket {
   readonly ballot?: string
 }
 
-/** What a device hands in to each desk after a log-in: `POST entries`. */
+/** The entry that a device hands in to each desk after a log-in: `POST entries`. */
 export interface Entry {
   readonly network: string
   readonly tickets: readonly HandedTicket[]
@@ -72,9 +69,9 @@ export type DeskRefusalCode =
   | 'malformed'
   /** Enrolment has not begun, or is over. */
   | 'not-open'
-  /** It is for another network, election or exchange. */
+  /** The entry is for another network, election or exchange. */
   | 'other-election'
-  /** The token is not signed by the provider, for another desk, nonce or issuer, or too old. */
+  /** The token lacks the provider's signature, is too old, or has the wrong desk, nonce or issuer. */
   | 'token-invalid'
   /** The voter did not finish the log-in. */
   | 'not-logged-in'
@@ -82,9 +79,9 @@ export type DeskRefusalCode =
   | 'ticket-invalid'
   /** Nobody on the list of voters fits this log-in. */
   | 'not-on-list'
-  /** Several people on the list of voters fit it. */
+  /** Several people on the list of voters fit this log-in. */
   | 'several-on-list'
-  /** An entry with a later log-in of the same person stands. */
+  /** The desk has an entry from a later log-in of the same person. */
   | 'newer-entry'
   /** Another entry came from the same log-in, and it may count. The voter logs in again. */
   | 'log-in-used'

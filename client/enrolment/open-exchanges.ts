@@ -1,4 +1,4 @@
-/** Which exchanges of an election take credentials now, as a quorum of the validators certified them. */
+/** Finds the exchanges of an election that accept credentials now, according to certified state. */
 import { equalBytes } from '../../core/base/index.ts'
 import { type Exchange, exchangeUuid } from '../../core/election/any/index.ts'
 import type { AnyElection } from '../../core/election/index.ts'
@@ -8,7 +8,7 @@ import { type CertifiedExchange, readExchanges, readIfThere } from '../questions
 import { type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 
-/** An exchange whose key is made and whose roll is not. */
+/** An exchange that has its key, but no roll yet. */
 export interface ReadyExchange extends Exchange {
   /** The exchange as a Belenios election, with its key. */
   readonly belenios: AnyElection
@@ -34,10 +34,7 @@ export async function openExchanges(reader: Reader, uuid: string): Promise<reado
   return exchanges.filter(({ read }) => read.record.phase !== 'abandoned').map(ready)
 }
 
-/**
- * An exchange of another administrator is ignored, because anybody in this office could draft one. A wrong
- * one of the same administrator is refused.
- */
+/** Throws if the election's administrator drafted an invalid exchange for it. Ignores an exchange by another administrator, because any administrator could draft one. */
 async function requireNoFalseExchange(reader: Reader, election: CertifiedElection): Promise<void> {
   const uuid = exchangeUuid(election.record.draft.uuid, 0)
   const found = await readIfThere(reader, uuid)
@@ -51,7 +48,7 @@ async function requireNoFalseExchange(reader: Reader, election: CertifiedElectio
   )
 }
 
-/** For each weight, each group needs an exchange that is not abandoned. */
+/** Throws unless each group of each weight has an exchange that is not abandoned. */
 function requireComplete(uuid: string, exchanges: readonly CertifiedExchange[]): void {
   for (const weight of new Set(exchanges.map((one) => one.weight))) {
     const own = exchanges.filter((one) => one.weight === weight)

@@ -1,7 +1,7 @@
 /**
  * Makes a credential on a voter's device, and the tickets with which it gets onto the roll after a log-in.
  *
- * If the election has exchanges, the credential is encrypted in a ballot of each one that may take it, and
+ * If the election has exchanges, the credential is encrypted in a ballot for each exchange that may accept it, and
  * signed with a new ticket. The device does not know the voter's weight, so it makes a ticket for each
  * weight. All keys come from certified records. A desk that could name a key of its own would see the
  * credential.
@@ -62,7 +62,7 @@ export async function prepareLogIn(
   return { credential, nonce, entry: JSON.stringify(entry), hidesWhoVotes }
 }
 
-/** For each weight, the exchange and the reserve of one group: that of the earlier entry, or a random one. */
+/** Chooses one group for each weight, and returns its exchange and its reserve. Keeps the group of the earlier entry; otherwise picks one at random. */
 function chosenExchanges(
   exchanges: readonly ReadyExchange[],
   earlierEntry: string,
@@ -97,7 +97,7 @@ function exchangeTicket(exchange: ReadyExchange, credential: Uint8Array, random:
 }
 
 /**
- * Draws private codes until the ticket of one belongs to the group. Many at once are faster than one by one.
+ * Draws private codes until one's ticket belongs to the group. Draws them in batches, which is faster.
  */
 function drawTicket({ uuid }: AnyElection, group: number, groups: number, random: Random): string {
   for (let tries = 0; tries < TRIES_MAX; tries++) {
@@ -112,5 +112,5 @@ function drawTicket({ uuid }: AnyElection, group: number, groups: number, random
   assert(false, 'a thousand draws for each group contain a ticket of each')
 }
 
-/** Two of three rounds find a ticket. */
+/** Maximum batches of codes to draw. About two of three batches contain a suitable ticket. */
 const TRIES_MAX = 1000

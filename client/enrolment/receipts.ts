@@ -1,5 +1,5 @@
 /**
- * What enrolment desks and registrars sign, in one form for desks and devices.
+ * The bytes that enrolment desks and registrars sign. Desks and voters' devices share this code.
  *
  * A registrar signs the key of its desk for one election and until a date. With this key, the desk signs a
  * receipt for each entry that it stores. A voter who is missing on the roll shows the receipt.
@@ -12,7 +12,7 @@ import type { DeskKey, EntryReceipt, HandedTicket } from './messages.ts'
 import type { DeskFailure, DeskReceipt, HandedIn } from './types.ts'
 
 /**
- * What a registrar signs for the key of its desk. `network` is the network id in hexadecimal, `election` the
+ * Returns the bytes that a registrar signs for the key of its desk. `network` is the network id in hexadecimal, `election` the
  * id (UUID) of the election whose roll is being made.
  */
 export function deskKeyBytes(
@@ -23,7 +23,7 @@ export function deskKeyBytes(
   return utf8(['psephos/enrolment-desk/1', network, election, publicKey, registrar, until].join('|'))
 }
 
-/** The hash of the tickets of an entry, in hexadecimal. Proofs and ballots have no line breaks. */
+/** Returns the hash of an entry's tickets, in hexadecimal. Proofs and ballots have no line breaks. */
 export function ticketsHash(tickets: readonly HandedTicket[]): string {
   const lines = tickets.map(({ election, credential, proof = '', ballot = '' }) =>
     [election, credential, proof, ballot].join('|'),
@@ -31,7 +31,7 @@ export function ticketsHash(tickets: readonly HandedTicket[]): string {
   return sha256Hex(['psephos/tickets/1', ...lines].join('\n'))
 }
 
-/** What a desk signs when it has stored an entry. */
+/** Returns the bytes that a desk signs when it has stored an entry. */
 export function receiptBytes(
   network: string,
   election: string,
@@ -40,7 +40,7 @@ export function receiptBytes(
   return utf8(['psephos/enrolment-receipt/1', network, election, tickets, time].join('|'))
 }
 
-/** The entry of a receipt, and who may run desks for its election. */
+/** The facts that a receipt is checked against. */
 export interface ReceiptFacts {
   readonly network: string
   readonly election: string
@@ -69,14 +69,7 @@ export function registrarsIn(receipts: readonly DeskReceipt[]): number {
   return new Set(receipts.map(({ receipt }) => receipt.key.registrar)).size
 }
 
-/**
- * Returns the refusals that leave an entry with a majority in doubt after a log-in at `desk`. That desk can
- * have got a second log-in for an entry of its own, and can be "most desks" together with a desk that refused
- * the voter's entry. So refusals matter if the majority depends on the receipt of that desk. It also matters
- * if that desk says that it holds another entry of the person: one from an earlier log-in at a cheating desk
- * can arrive just before the voter's. If some addresses came from a desk, give the voter's own as `named`:
- * only these count as other desks, because a desk can name itself under a second address.
- */
+/** Returns the refusals that cast doubt on an entry although it has a majority of receipts. `desk` is where the voter logged in. That desk may have obtained a second log-in for an entry of its own, and could form a majority with a desk that refused the voter's entry. So refusals matter if the majority depends on the receipt of `desk`. A refusal also matters if `desk` says that it holds another entry of the person, because an entry from an earlier log-in at a cheating desk can arrive just before the voter's. If a desk supplied some addresses, pass those that the voter gave as `named`. Only they count as other desks, because a desk can list itself under a second address. */
 export function doubtsIn(
   { receipts, refusals, needed }: HandedIn,
   desk: string,
@@ -91,7 +84,7 @@ export function doubtsIn(
 /** Refusals of a desk that holds another entry of the person. */
 const OTHER_ENTRY: ReadonlySet<DeskFailure['code']> = new Set(['log-in-used', 'newer-entry'])
 
-/** Verifies a signature that is in hexadecimal, as is the key. False if one of them has another form. */
+/** Verifies a signature. Signature and key are in hexadecimal; returns false if either is malformed. */
 export function isSigned(message: Uint8Array, signature: string, publicKey: string): boolean {
   const [signed, key] = [fromHex(signature, SIGNATURE_BYTES), fromHex(publicKey, PUBLIC_KEY_BYTES)]
   return signed !== undefined && key !== undefined && verifySignature(message, signed, key)

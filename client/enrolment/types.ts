@@ -1,17 +1,17 @@
 /** The part of `psephos/client` for elections whose voters enrol with a log-in. */
 import type { DeskNotice, DeskRefusalCode, EntryReceipt } from './messages.ts'
 
-/** A new credential, and what to hand in for it after a log-in. */
+/** A new credential, and the entry to hand in for it after a log-in. */
 export interface PreparedLogIn {
   /**
    * The private credential, with which the voter votes. Nobody else has a copy. Store it before the voter
    * leaves for the log-in.
    */
   readonly credential: string
-  /** What the identity provider signs, so that the log-in is valid for this entry only. */
+  /** The value that the identity provider signs, so that the log-in is valid for this entry only. */
   readonly nonce: string
   /**
-   * What to hand in, as JSON, still without the log-in. It contains no secret. Store it, too: the voter
+   * The entry to hand in, as JSON, still without the log-in. It contains no secret. Store it, too: the voter
    * leaves the page to log in.
    */
   readonly entry: string
@@ -33,10 +33,7 @@ export interface LogInOptions {
 export interface LoggedIn {
   /** `entry` of {@link PreparedLogIn}. */
   readonly entry: string
-  /**
-   * The token that the desk has added to the address of the way back, after `#log-in=`, or that of
-   * {@link LogInVoter.takeToken}.
-   */
+  /** The log-in's token: the text after `#log-in=` in the return address, or the result of {@link LogInVoter.takeToken}. */
   readonly token: string
 }
 
@@ -54,22 +51,19 @@ export interface DeskReceipt {
 /** A desk that has not stored the entry. */
 export interface DeskFailure {
   readonly desk: string
-  /**
-   * Why. `unreachable`: there was no answer in time, or it was not that of a desk. `receipt-invalid`: the
-   * receipt proves nothing.
-   */
+  /** The reason. `unreachable`: no answer came in time, or it was not a desk's. `receipt-invalid`: the receipt proves nothing. */
   readonly code: DeskRefusalCode | 'unreachable' | 'receipt-invalid'
   readonly message: string
 }
 
-/** A person as the list of voters has them. */
+/** A person on the list of voters. */
 export interface EnrolledAs {
   readonly name: string
   /** The number of votes, in decimal digits. */
   readonly votes: string
 }
 
-/** What the desks answered to an entry. */
+/** The desks' answers to an entry. */
 export interface HandedIn {
   readonly receipts: readonly DeskReceipt[]
   readonly refusals: readonly DeskFailure[]
@@ -79,19 +73,18 @@ export interface HandedIn {
    */
   readonly needed: number
   /**
-   * Whether that many have. If not, the entry may count or not: keep its credential, and enrol with a new one
+   * Whether `needed` registrars gave a receipt. If not, it is uncertain whether the entry counts: keep its credential, and enrol with a new one
    * through another desk.
    */
   readonly hasMajority: boolean
   /**
-   * In whose name most desks have stored the entry; `unconfirmed` if too few say the same, as older desks do.
-   * Missing without a majority. Show it to the voter, because the desk of the log-in can have given the
-   * device another person's token. Do not store it with the credential.
+   * The person in whose name most desks stored the entry; `unconfirmed` if too few desks name the same person. Older desks name nobody.
+   * Missing without a majority. Show it to the voter, because the desk of the log-in may have given the device another person's token. Do not store it with the credential.
    */
   readonly enrolledAs?: EnrolledAs | 'unconfirmed'
 }
 
-/** What a desk has about the person who has logged in. */
+/** A desk's record of the person who has logged in. */
 export interface EnrolmentStanding {
   /** Whether there is an entry in this person's name. */
   readonly enrolled: boolean
@@ -123,7 +116,7 @@ export interface LogInVoter {
    */
   readDesk(address: string): Promise<DeskNotice>
   /**
-   * The address where the voter logs in. The identity provider sends the voter back to `returnTo`, a page
+   * Returns the address where the voter logs in. The identity provider sends the voter back to `returnTo`, a page
    * that the desk's configuration names, with `#log-in=TOKEN` or `#log-in-refused=CODE` behind it.
    */
   logInAddress(desk: string, nonce: string, returnTo: string, options?: LogInOptions): string
@@ -137,6 +130,6 @@ export interface LogInVoter {
    * entry can be handed in again.
    */
   handIn(entry: LoggedIn & { readonly desks: readonly string[] }): Promise<HandedIn>
-  /** Asks a desk whether an entry stands in the name of the person who has logged in. */
+  /** Asks a desk whether it has an entry in the name of the person who has logged in. */
   askStanding(entry: LoggedIn & { readonly desk: string }): Promise<EnrolmentStanding>
 }

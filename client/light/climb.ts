@@ -23,7 +23,7 @@ import { type LightRefusal, type Overlap, type Timing, verifyStep } from './veri
 /** Asks the peer. Rejects if it does not answer. */
 export type AskLight = (request: LightRequest) => Promise<readonly Uint8Array[]>
 
-/** Returns a request as a question without a check. */
+/** Wraps a request for light blocks as a question. The caller adds the check. */
 export function lightQuestion(
   request: LightRequest,
   signal?: AbortSignal,
@@ -83,7 +83,7 @@ export async function climb(
   const goals: LightBlock[] = []
   let from = trusted
   let seen = 0
-  /** Goes on to a block if it follows in one step. False if the step has too little trust. */
+  /** Advances to a block if it follows in one step. False if the step has too little trust. */
   const advance = (block: LightBlock): Result<boolean, LightRefusal> => {
     const step = verifyStep(from, block, timing, overlap)
     if (!step.ok) return step.error.code === 'not-enough-trust' ? ok(false) : step

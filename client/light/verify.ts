@@ -28,8 +28,7 @@ import { MAX_DRIFT_MS } from '../limits.ts'
 import { isSetOf, type Keys, type LightHead, type SignedHeader } from './block.ts'
 
 /**
- * Why a header is not believed. Only after `not-enough-trust` may the header still be valid; the client must
- * then verify a block in between.
+ * Why a header is refused. With `not-enough-trust`, the header may still be valid, and the client must verify a block in between.
  */
 export type LightRefusal = Refusal<
   | 'malformed'
@@ -82,7 +81,7 @@ export function verifyStep(
   return follows.ok ? verifyVersion(next) : follows
 }
 
-/** L7. It comes last, so that only the network's validators can announce a new version. */
+/** Checks L7. This comes last, so that only the network's validators can announce a new version. */
 function verifyVersion({ header: { height, version = 1 } }: SignedHeader): Result<void, LightRefusal> {
   const newest = newestOf(RELEASE)
   return version <= newest
@@ -93,7 +92,7 @@ function verifyVersion({ header: { height, version = 1 } }: SignedHeader): Resul
       )
 }
 
-/** L1 and L6: the rules that need no other header. */
+/** Checks L1 and L6, the rules that need no other header. */
 export function verifyOwn(
   { header, id, certificate, validators }: SignedHeader,
   networkId: Uint8Array,
@@ -109,7 +108,7 @@ export function verifyOwn(
   return signed.ok ? signed : refuse('no-quorum', `certificate: ${signed.error.detail}`)
 }
 
-/** L2, and the part of L3 about clocks. */
+/** Checks L2, and the part of L3 about clocks. */
 function verifyTiming(
   trusted: LightHead,
   { header }: SignedHeader,
@@ -134,7 +133,7 @@ export function isExpired({ time }: LightHead, { now, trustingPeriodMs }: Timing
   return trustingPeriodMs !== undefined && time + trustingPeriodMs <= now
 }
 
-/** L4. */
+/** Checks L4. */
 function verifyAdjacent(
   trusted: LightHead,
   { header, validators }: SignedHeader,
@@ -146,7 +145,7 @@ function verifyAdjacent(
     : refuse('wrong-validators', `height ${header.height} has other validators than were announced`)
 }
 
-/** L5. */
+/** Checks L5. */
 function verifyOverlap(trusted: LightHead, next: SignedHeader, overlap: Overlap): Result<void, LightRefusal> {
   const waiting = new Set(trusted.validators.map(toHex))
   const all = waiting.size

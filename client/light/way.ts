@@ -74,10 +74,7 @@ export function verifyWay(
   return step.ok ? signed : step
 }
 
-/**
- * Encodes a head with exactly a quorum of its signatures, because more of them prove nothing more. Only
- * possible if its validators were announced.
- */
+/** Encodes a head with exactly a quorum of its signatures, since further ones prove nothing. Keeps all signatures if the head's validators were not announced. */
 export function withQuorum(head: SignedHead, { path, validators }: Way, trust: Trust): CertifiedHead {
   if (validators.length > 0) return certifiedHead(head)
   const last = path.at(-1)

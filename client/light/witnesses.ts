@@ -18,7 +18,7 @@ import type { LightStore } from './store.ts'
 export interface Witnesses {
   /**
    * Compares a verified head with those of other peers, and stores a fork. A refusal means that this peer
-   * lies. Rejects if it is silent. Unless `asks`, compares only heads at the same height, and asks no peer.
+   * lies. Rejects if it is silent. If `asks` is false, compares only heads at the same height, and asks no peer.
    */
   hold(head: SignedHeader, peer: PeerName, asks?: boolean): Promise<Result<void, Refusal>>
   /** Asks a peer for its block at the height of a verified header, and compares the two. */
@@ -82,7 +82,7 @@ export function createWitnesses(
   const expected = new Map<string, Promise<unknown>>()
   const compare = async (known: SignedHeader, peer: PeerName): Promise<Result<void, Refusal>> => {
     const name = `${peer} ${known.id}`
-    // If that failed, the peer is asked again: it may not have had the block yet.
+    // If the early comparison failed, ask again: the peer may not have had the block yet.
     await expected.get(name)
     if (shown.has(name)) return ok(undefined)
     const answer = await show(peer, known)
@@ -95,7 +95,7 @@ export function createWitnesses(
     return ok(undefined)
   }
 
-  /** The highest head that another peer has shown. */
+  /** Returns the highest head that another peer has shown. */
   const highestOfOthers = (peer: PeerName): Seen | undefined =>
     [...newest]
       .filter(([name]) => name !== peer)
@@ -121,8 +121,7 @@ export function createWitnesses(
     try {
       const same = await peers.promptly(comparison).catch(async (error: unknown) => {
         if (isFresh) throw error
-        // An old head gives no right to hurry the other peer. Its answers may be forged, so they wait until
-        // it replies.
+        // An old head must not make the other peer look late. But the other peer's answers may be forged, so they do not count until it replies.
         const undo = peers.doubt(other.peer, detail)
         const late = await comparison
         undo()

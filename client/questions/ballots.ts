@@ -56,8 +56,7 @@ export function ballotIdOf(tracker: string): Uint8Array {
 }
 
 /**
- * Reads the status of a ballot. If `given` is missing, reads the public credential from the ballot itself,
- * which peers store.
+ * Reads the status of a ballot. `given` is its public credential; without it, the client fetches the ballot from peers to find the credential.
  */
 export async function readStanding(
   reader: Reader,

@@ -1,4 +1,4 @@
-/** What an answer says, in words: the choices of `Choice.answers` as people read them. */
+/** Writes the choices of `Choice.answers` in words. */
 import type { Question } from '../api.ts'
 import { methodOf } from './method.ts'
 

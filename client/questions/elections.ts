@@ -17,7 +17,7 @@ import { askForList } from './list.ts'
 export interface ElectionList extends ReadAt {
   /** In the order in which they were drafted. */
   readonly elections: readonly ElectionSummary[]
-  /** The key of each one's administrator, in hexadecimal. */
+  /** The key of each election's administrator, in hexadecimal. */
   readonly administrators: readonly string[]
   /** Number of elections of the network. */
   readonly total: number
@@ -31,7 +31,7 @@ export interface ElectionList extends ReadAt {
 }
 
 /**
- * Lists the elections of the network, from a place in the list on. Height and time are those of the last
+ * Lists the elections of the network, starting at position `from`. Height and time are those of the last
  * piece.
  */
 export async function listElections(reader: Reader, from = 0): Promise<ElectionList> {
@@ -82,10 +82,7 @@ export async function waitFor(
   }
 }
 
-/**
- * The pause before the next question: a twentieth of the time until now, because a step takes seconds, and a
- * vote hours. `leftMs` remain.
- */
+/** Returns the pause before the next check: a twentieth of the time waited so far, because a step takes seconds and a vote takes hours. `leftMs` is the time until the deadline. */
 function pauseAfter(waitedMs: number, leftMs: number): number {
   const pause = Math.max(POLL_INTERVAL_MS, Math.min(POLL_INTERVAL_MAX_MS, Math.round(waitedMs / 20)))
   return Math.min(pause, leftMs)

@@ -1,5 +1,5 @@
 /**
- * Finds the exchanges of an election: certified, complete, and only those that count
+ * Reads the certified and complete list of the exchanges that count for an election
  * (`core/ledger/elections/exchange.ts`).
  */
 import { type Exchange, exchangeIn, exchangeUuid } from '../../core/election/any/index.ts'
@@ -9,7 +9,7 @@ import { ELECTORATES_AT_ONCE, EXCHANGES_MAX } from '../limits.ts'
 import { type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 
-/** An exchange, and what its question states. */
+/** A certified exchange, with the parameters that its question states. */
 export interface CertifiedExchange extends Exchange {
   readonly read: CertifiedElection
 }
@@ -26,16 +26,14 @@ export async function readExchanges(
   }))
 }
 
-/**
- * Reads the elections with the uuids of an election's exchanges, up to the first that is missing or too late.
- */
+/** Reads an election's exchanges by number, until one is missing or was drafted too late. */
 async function readNumbered(
   reader: Reader,
   { record }: CertifiedElection,
 ): Promise<readonly CertifiedElection[]> {
   const { uuid } = record.draft
   const found: CertifiedElection[] = []
-  // Most elections have no exchange, and these need only one question.
+  // Ask for one first, because most elections have no exchange.
   for (let from = 0, count = 1; from < EXCHANGES_MAX; from += count, count = ELECTORATES_AT_ONCE) {
     const numbers = Array.from({ length: count }, (_, i) => from + i)
     const reads = await Promise.all(numbers.map((number) => readIfThere(reader, exchangeUuid(uuid, number))))

@@ -2,7 +2,7 @@
  * Reads the list of elections in pieces. A list of up to `WHOLE_LIST_MAX` elections is read whole, and is
  * certified to be complete. Of a longer one the client keeps the live elections and the newest ones.
  *
- * No proof says that an answer has all live elections, so the client joins the answers of two peers. Peers of
+ * No proof shows that an answer has all live elections, so the client joins the answers of two peers. Peers of
  * earlier releases refuse that question. Then the client reads the whole list once, and later only the pieces
  * that it needs.
  */
@@ -32,7 +32,7 @@ interface Piece {
   readonly length: number
 }
 
-/** What a connection has learned about a long list. */
+/** A connection's cached knowledge of a long list. */
 interface LongList {
   length: number
   /** All elections before this place have ended, except those at the places in `live`. */
@@ -42,7 +42,7 @@ interface LongList {
 
 const longLists = new WeakMap<Peers, LongList>()
 
-/** Reads the list from a place on. The head is that of the last piece. */
+/** Reads the list, starting at position `from`. The head is that of the last piece. */
 export async function askForList(reader: Reader, from: number): Promise<Proved<Piece>> {
   const long = longLists.get(reader.peers) ?? { length: 0, scanned: 0, live: [] }
   if (long.length - from <= WHOLE_LIST_MAX) {
@@ -69,7 +69,7 @@ async function readToEnd(reader: Reader, from: number): Promise<Proved<Piece>> {
   }
 }
 
-/** The live elections that peers name. Undefined if peers refuse the question, so that too few answer it. */
+/** Asks peers for the live elections. Undefined if too few peers answer, because the others refuse the question. */
 async function askForLive(reader: Reader, long: LongList): Promise<readonly Entry[] | undefined> {
   const found = new Map<number, Entry>()
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
@@ -150,7 +150,7 @@ function verifyPiece(
     : refuse('bad-proof', `lists ${entries.length} elections and leaves out the rest of ${length}`)
 }
 
-/** The place after the last election of a piece. */
+/** Returns the position after the last election of a piece. */
 function endOf({ entries }: Piece): number {
   return (entries.at(-1)?.place ?? -1) + 1
 }

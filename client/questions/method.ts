@@ -6,7 +6,7 @@ import { shownQuestion } from './shown.ts'
 
 export interface QuestionMethod extends StatedMethod {
   /**
-   * What the numbers are. In a `ranking`, 1 is the first place and 0 is none. With `grades`, 1 is the best
+   * The meaning of the numbers. In a `ranking`, 1 is the first place and 0 is none. With `grades`, 1 is the best
    * grade, and every answer needs one. With `points`, more are better.
    */
   readonly numbers: 'ranking' | 'grades' | 'points'

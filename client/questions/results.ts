@@ -93,7 +93,7 @@ async function requireNoEarlierElection(reader: Reader, id: string): Promise<voi
   if (first === undefined || isIdTaken(election, [first])) throw idTaken(id)
 }
 
-/** Throws if an election keeps the id of this poll. */
+/** Throws if an election took this poll's id first. */
 async function requireOwnId(reader: Reader, id: string, electorates: number): Promise<void> {
   const election = await placeOf(reader, id)
   if (election === undefined) return
@@ -116,10 +116,7 @@ async function placeOf(reader: Reader, uuid: string): Promise<number | undefined
   return value && proof.record?.index
 }
 
-/**
- * Reads elections by number, several at a time, up to the end of the poll or to the first number that is
- * proved to have none that can belong to it. Any administrator can draft large elections with these numbers.
- */
+/** Reads a poll's electorates by number, several at a time. Stops at the end of the poll, or at the first number whose election is missing or cannot belong to the poll, because any administrator can draft large elections under these numbers. */
 async function readAll(reader: Reader, id: string): Promise<readonly CertifiedElection[]> {
   const reads: CertifiedElection[] = []
   while (reads.length < MAX_ELECTORATES) {

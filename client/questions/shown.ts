@@ -2,7 +2,7 @@
 import { type AnyQuestion, isLists, isNumbers } from '../../core/election/index.ts'
 import type { Question } from '../api.ts'
 
-/** Programs that know only ordinary questions see one that nobody can answer: min is above max. */
+/** Makes `min` greater than `max`, so that programs that know only ordinary questions cannot answer this one. */
 const UNKNOWN = { blank: false, min: 1, max: 0 } as const
 
 export function shownQuestion(question: AnyQuestion): Question {

@@ -1,7 +1,7 @@
 /**
  * Translations of an election's texts. The last line of the election's description certifies their hash, so
  * pages can refuse any other file. The file itself lies beside the web pages, as `translations/HASH.json`.
- * Pages always show the original, too, because it alone was decided.
+ * Pages always show the original, too, because only the original is binding.
  */
 import { fromUtf8, sha256Hex, utf8 } from '../../core/base/index.ts'
 
@@ -11,7 +11,7 @@ import { fromUtf8, sha256Hex, utf8 } from '../../core/base/index.ts'
  */
 export type Translations = Readonly<Record<string, Readonly<Record<string, string>>>>
 
-/** Bytes of a file with translations: a long ballot in thirty languages. */
+/** Maximum bytes of a file with translations: a long ballot in thirty languages. */
 export const TRANSLATIONS_BYTES_MAX: number = 256 * 1024
 
 const LINE = /(?:^|\n)Translations: ([0-9a-f]{64})\s*$/
@@ -38,7 +38,7 @@ export function readDescription(description: string): { readonly text: string; r
   return { text: description.slice(0, end), file: `${found[1]}.json` }
 }
 
-/** Returns the translations in a file. Undefined if it is not the one of this name, or has another form. */
+/** Returns the translations in a file. Undefined if the file's hash does not match its name, or if it is malformed. */
 export function readTranslations(file: Uint8Array, name: string): Translations | undefined {
   if (file.length > TRANSLATIONS_BYTES_MAX || `${sha256Hex(file)}.json` !== name) return undefined
   try {

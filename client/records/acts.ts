@@ -7,7 +7,7 @@ import { allTrustees, type ElectionDraft, type Transaction } from '../../core/le
 import type { CertifiedGenesis } from '../types.ts'
 import type { Act, Actor, ActTransaction } from './types.ts'
 
-/** Used to find the names of people: the holders of each office at each height, and the election's draft. */
+/** The sources of people's names: the holders of each office at each height, and the election's draft. */
 export interface Registers {
   readonly genesis: CertifiedGenesis
   readonly draft: ElectionDraft
@@ -101,7 +101,7 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
   }
 }
 
-/** Trustees have the names in the draft; all others have the names of their office at that height. */
+/** Names the author of an act: a trustee as in the draft, and anyone else as registered for the office at that height. */
 function actorOf(
   office: Actor['office'],
   key: Uint8Array,
@@ -116,7 +116,7 @@ function actorOf(
   return { office, name: name ?? publicKey.slice(0, 16), publicKey }
 }
 
-/** Returns which attempt at the key an act belongs to, as text; empty for the first attempt. */
+/** Returns a suffix such as ` (attempt 2)` for a key ceremony; empty for the first attempt. */
 export function inAttempt(attempt: number): string {
   return attempt === 1 ? '' : ` (attempt ${attempt})`
 }

@@ -1,13 +1,10 @@
-/**
- * An audit of an archive beside the record that a quorum certified, and the checks of an audit in words for
- * people who know no cryptography.
- */
+/** Compares the audit of an archive with the certified record, and explains the audit's checks to people who know no cryptography. */
 import type { AnyResult } from '../../core/election/any/index.ts'
 import type { AuditReport } from '../../core/election/audit/index.ts'
 import { type ElectionRecord, resultOf } from '../../core/ledger/index.ts'
 
 /**
- * Says in what a sound archive differs from the certified record of an election. Undefined if it does not
+ * Says how a sound archive differs from the certified record of an election. Undefined if it does not
  * differ.
  */
 export function differenceOf(record: ElectionRecord, report: AuditReport): string | undefined {
@@ -26,7 +23,7 @@ export function differenceOf(record: ElectionRecord, report: AuditReport): strin
     : "the archive's result differs from the one in the validators' state"
 }
 
-/** The result that an archive claims, in the form of `resultOf`. Undefined if it has none. */
+/** Returns the result that an archive claims, in the form of `resultOf`. Undefined if it has none. */
 export function claimedResult({ outcomes }: AuditReport): AnyResult | undefined {
   const rows = outcomes.flatMap(({ type, votes }) =>
     votes === undefined ? [] : [type === 'Lists' ? votes.flat() : votes],
@@ -34,7 +31,7 @@ export function claimedResult({ outcomes }: AuditReport): AnyResult | undefined 
   return rows.length === 0 || rows.length < outcomes.length ? undefined : rows
 }
 
-/** What each check of an audit establishes, by its number. */
+/** A plain explanation of each check of an audit, by its number. */
 export const PLAIN_WORDS: Readonly<Record<string, string>> = {
   A01: 'The file with the public record is whole and can be read.',
   A02: 'No part of the record was altered: each still has the fingerprint that it is filed under.',

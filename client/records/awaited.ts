@@ -5,7 +5,7 @@ import { PsephosError } from '../error.ts'
 import { type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '../types.ts'
 
-/** The exchanges with a batch of tickets that holds up the count. */
+/** Lists the exchanges whose open batch of tickets delays the count. */
 export function awaitedExchanges({
   draft,
   phase,
@@ -35,10 +35,7 @@ export interface TicketStep extends MissingDecryptions {
   readonly step: 'shuffle' | 'decrypt'
 }
 
-/**
- * The next step of each open batch, with trustees by place. An exchange has the trustees of its
- * election, but its ceremony can have left out others. So without that ceremony, members are only counted.
- */
+/** Returns the next step of each open batch, and the positions of the trustees that it needs. An exchange has the trustees of its election, but its ceremony may have excluded different ones. So if that ceremony is unknown, only the number of needed members is given. */
 export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremony): readonly TicketStep[] {
   const { draft, phase, tickets } = record
   const open = phase === 'sorting' ? (tickets?.open ?? []) : []
@@ -58,7 +55,7 @@ export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremon
   })
 }
 
-/** The trustees that any open batch waits for. `needed` is the most that one batch needs. */
+/** Returns the trustees that any open batch waits for. `needed` is the most that one batch needs. */
 export function missingForTickets(election: ElectionWithCeremony): MissingDecryptions {
   const all = ticketSteps(election)
   const distinct = (places: readonly number[]): readonly number[] =>

@@ -29,7 +29,7 @@ import type { Act, ActKind } from './types.ts'
 type Expect = (kind: ActKind, author: Uint8Array, name: string, of?: string | number) => void
 
 /**
- * What trustees publish in each step of a ceremony. Mandatory trustees take part only in the two middle
+ * The acts that trustees publish in each step of a ceremony. Mandatory trustees take part only in the two middle
  * steps.
  */
 const PARTS = ['ceremonyCertificate', 'ceremonyCommitment', 'ceremonyDealing', 'ceremonyKey'] as const
@@ -136,7 +136,7 @@ export function accuserOf({ kind, place, other }: CeremonyFault): number | undef
   return kind === 'false-complaint' ? place : undefined
 }
 
-/** Checks that each registrar's lists of voters who voted on paper are as many as the record says. */
+/** Describes the lists of voters on paper that the record counts but `acts` lack. */
 function strikes({ draft, paper, tickets }: ElectionRecord, acts: readonly Act[]): readonly string[] {
   const missingOf = (of: ActKind, numbers: readonly number[] = []): readonly string[] =>
     numbers.flatMap((lists, registrar) => {
@@ -149,7 +149,7 @@ function strikes({ draft, paper, tickets }: ElectionRecord, acts: readonly Act[]
   return [...missingOf('rollStrike', paper?.lists), ...missingOf('ticketStrike', tickets?.lists)]
 }
 
-/** Checks that the batches whose tickets were opened have all their tickets, and a decryption each. */
+/** Describes the tickets and decryptions of finished batches that `acts` lack. */
 function openedTickets({ tickets }: ElectionRecord, acts: readonly Act[]): readonly string[] {
   if (tickets === undefined) return []
   const isOpen = new Set(tickets.open.map(({ number }) => number))
@@ -169,7 +169,7 @@ function openedTickets({ tickets }: ElectionRecord, acts: readonly Act[]): reado
 }
 
 /**
- * Checks that each part of the accepted roll is there. Its registrar may have sent other parts under the same
+ * Describes the parts of the accepted roll that `acts` lack. Its registrar may have sent other parts under the same
  * hash before, which prove nothing.
  */
 function rollParts({ roll }: ElectionRecord, acts: readonly Act[]): readonly string[] {

@@ -1,6 +1,5 @@
 /**
- * The acts of a mixnet (`core/ledger/mixing/mixing.ts`). What a trustee publishes can need several
- * transactions, which are one act for people. The certified record says what each of them was: an accepted
+ * The acts of a mixnet (`core/ledger/mixing/mixing.ts`). A shuffle or decryption may need several transactions, which are shown as one act. The certified record says what each of them was: an accepted
  * shuffle, an accepted decryption, or work that does not count.
  */
 import { toHex } from '../../core/base/index.ts'
@@ -24,7 +23,7 @@ interface Work {
   readonly hash: string
 }
 
-/** The accepted shuffles and decryptions. */
+/** Lists the accepted shuffles and decryptions. */
 function acceptedWork({ mixing, decryptions }: ElectionRecord): readonly Work[] {
   if (mixing === undefined) return []
   return [
@@ -35,7 +34,7 @@ function acceptedWork({ mixing, decryptions }: ElectionRecord): readonly Work[] 
   ]
 }
 
-/** The number of transactions that a whole shuffle or decryption has. */
+/** Returns the number of transactions that a whole shuffle or decryption has. */
 function partCount({ draft: { questions }, voted }: ElectionRecord, what: Work['what']): number {
   const rows = questions.filter(isNumbers).length
   const sums = questions.reduce((sum, question) => sum + choiceCount(question), 0)
@@ -43,17 +42,14 @@ function partCount({ draft: { questions }, voted }: ElectionRecord, what: Work['
   return Math.max(1, Math.ceil(bytes / MAX_MIXING_PART_BYTES))
 }
 
-/** All parts of the accepted shuffles and decryptions, which must be on the chain. */
+/** Lists all parts of the accepted shuffles and decryptions, which must be on the chain. */
 export function workParts(record: ElectionRecord): readonly (Work & { readonly index: number })[] {
   return acceptedWork(record).flatMap((work) =>
     Array.from({ length: partCount(record, work.what) }, (_, index) => ({ ...work, index })),
   )
 }
 
-/**
- * The parts that a trustee published from a first part on. The trustee chooses the hash, so it proves
- * nothing.
- */
+/** The parts of one shuffle or decryption. The trustee chooses the hash, so it proves nothing. */
 interface Publication {
   readonly author: string | undefined
   readonly hash: string
@@ -76,7 +72,7 @@ function publicationsIn(acts: readonly Act[]): readonly Publication[] {
   return all
 }
 
-/** Finds the publications that the record has accepted, or whose further parts it waits for. */
+/** Finds the publications that are accepted or still incomplete, according to the record. */
 function standingsOf(
   { record, ceremony }: ElectionWithCeremony,
   all: readonly Publication[],

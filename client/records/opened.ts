@@ -1,7 +1,6 @@
 /**
  * Verifies the batches of tickets that trustees have opened to strike off voters who voted on paper
- * (`core/ledger/tickets/ticket-batches.ts`). Nothing rests on the validators: enough registrars have signed
- * for each ticket, its owner for its ballot, and the trustees for each shuffle and decryption.
+ * (`core/ledger/tickets/ticket-batches.ts`). The check does not trust the validators. It verifies the signatures of enough registrars for each ticket, of the ticket's owner for its ballot, and of the trustees for each shuffle and decryption.
  */
 import { fromHex, toHex } from '../../core/base/index.ts'
 import { groupOf, isReserveOf } from '../../core/election/any/index.ts'
@@ -20,7 +19,7 @@ import { type Reader, readTransaction } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import type { Act } from './types.ts'
 
-/** Questions to the peers at the same time. */
+/** Maximum questions that are sent to peers at once. */
 const AT_ONCE = 8
 
 /**
@@ -93,7 +92,7 @@ async function transactionsOf<K extends Transaction['kind'] & Act['kind']>(
   )
 }
 
-/** The exchange on whose roll a ticket is. Like the ledger, it skips a reserve that was not needed. */
+/** Finds the exchange whose roll contains the ticket. Like the ledger, it skips a reserve that was not needed. */
 async function exchangeOf(
   reader: Reader,
   exchanges: readonly CertifiedExchange[],

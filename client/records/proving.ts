@@ -1,4 +1,4 @@
-/** Certified blocks as proofs: that a block contained something, or that a time had come. */
+/** Finds the certified blocks that prove an act, or prove that a time was reached. */
 import { equalBytes, ok } from '../../core/base/index.ts'
 import { validatorsRoot } from '../../core/ledger/index.ts'
 import { certifiedHead, type SignedHead } from '../light/block.ts'
@@ -22,10 +22,7 @@ export function provingBlock(head: SignedHead, genesis: CertifiedGenesis): Provi
   return { height, time, blockId: head.id, signers, head: certifiedHead(head) }
 }
 
-/**
- * Finds the first block at or after `time`, by a binary search, as times only grow. The block at `above` must
- * be earlier, that at `upTo` not.
- */
+/** Finds the first block at or after `time`, by binary search. The block at `above` must be earlier than `time`, and the block at `upTo` must not be. */
 export async function firstBlockAt(
   reader: Reader,
   time: number,

@@ -1,7 +1,6 @@
 /**
  * Reads the records of an election: every act on the chain that concerns it, with the blocks that contain
- * them. Which blocks these are is only a peer's word. So the client asks two peers, and each can add what the
- * other leaves out. The content of a block is certified. The certified record of the election shows whether
+ * them. Peers cannot prove that they name all these blocks, so the client asks two peers and merges their answers. The content of a block is certified. The certified record of the election shows whether
  * an act is missing (`missing.ts`).
  */
 import { equalBytes, refuse, toHex } from '../../core/base/index.ts'
@@ -34,7 +33,7 @@ import { firstBlockAt, provingBlock } from './proving.ts'
 import { storyOf, type Turns, turnsOf } from './story.ts'
 import type { Act, ActTransaction, ElectionRecords, ProvingBlock } from './types.ts'
 
-/** An error message names this many missing acts; the others are only counted. */
+/** Maximum missing acts that an error message names. The others are only counted. */
 const NAMED = 4
 
 /**
@@ -110,8 +109,7 @@ function createCollection(registers: Registers, convictions: readonly Conviction
     /** The acts of all transactions, in order. */
     acts: (): readonly Act[] => [...taken].sort(([a], [b]) => a - b).flatMap(([, acts]) => acts),
     /**
-     * Adds a block. Returns whether it has an act of the election. Evidence alone counts only if
-     * `isMeanwhile`.
+     * Adds a block. Returns whether it has an act of the election. A block with only evidence is added only with `isMeanwhile`, which says that it falls within the election.
      */
     take: ({ height, transactions, head }: VerifiedBlock, isMeanwhile = false): boolean => {
       const acts: Act[] = []
@@ -131,8 +129,7 @@ function createCollection(registers: Registers, convictions: readonly Conviction
 }
 
 /**
- * Reads all blocks that the peers name. Does not ask a peer again that names one without an act, and skips
- * blocks that only this peer named.
+ * Reads all blocks that the peers name. If a peer names a block without an act, drops that peer and skips the blocks that only it named.
  */
 async function collect(
   reader: Reader,
@@ -207,10 +204,7 @@ export async function readHeights(
   return { named, upTo }
 }
 
-/**
- * Adds what followed from the passing of time, and the evidence against validators during the election, in
- * the right order.
- */
+/** Completes the records with the events that depend on time, and with evidence against validators during the election. */
 async function complete(
   reader: Reader,
   { read, genesis }: Pick<ElectionRecords, 'read' | 'genesis'>,

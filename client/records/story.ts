@@ -19,16 +19,13 @@ export interface Turns {
   readonly closing?: number
 }
 
-/**
- * An act and its position: after the act with this index, or before the next act if the order ends in one
- * half.
- */
+/** An act with its sort key. `order` is the index of an act; a fraction places an event between two acts. */
 interface Placed {
   readonly act: Act
   readonly order: number
 }
 
-/** Returns which of the two times the election has passed, so that the caller can find their blocks. */
+/** Returns which of opening and closing the election has passed, so that the caller can find their blocks. */
 export function turnsOf(read: CertifiedElection): readonly (keyof Turns)[] {
   const { board, phase } = read.record
   if (board !== undefined) return phase === 'open' ? ['opening'] : ['opening', 'closing']
@@ -98,8 +95,7 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
 }
 
 /**
- * The exclusion of a trustee by a complaint, or at a deadline: before the first act of the next attempt, or
- * else after the last act of this one.
+ * Places the exclusion of a trustee. It follows the complaint that caused it. After a missed deadline, it goes before the first act of the next attempt, or else after the last act of this one.
  */
 function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: CeremonyFault): Placed {
   const { attempt } = fault
@@ -117,7 +113,7 @@ function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: Cer
 }
 
 /**
- * The trustees that the mixnet went on without. A false shuffle or decryption is judged in the block of its
+ * Places an event for each trustee that the mixnet skipped. A false shuffle or decryption is judged in the block of its
  * last part. No transaction shows when the turn of a silent trustee ended.
  */
 function passedOver(

@@ -16,7 +16,7 @@ export async function readStruckOff(reader: Reader, uuid: string): Promise<Reado
   for (const { by, struck = [] } of acts.filter(({ kind }) => kind === 'rollStrike'))
     for (const credential of struck)
       strikers.set(credential, (strikers.get(credential) ?? new Set()).add(by?.publicKey ?? ''))
-  // Enough registrars have named the tickets from which these credentials came out.
+  // These credentials were decrypted from tickets that enough registrars named.
   const opened = acts.flatMap(({ kind, struck = [] }) => (kind === 'ticketDecryption' ? struck : []))
   const named = [...strikers].flatMap(([key, { size }]) => (size >= draft.registrarThreshold ? [key] : []))
   let all = new Set([...named, ...opened])

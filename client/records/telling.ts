@@ -1,10 +1,7 @@
-/** The acts of an election as people read them. */
+/** Shortens the acts of an election for people. */
 import type { Act } from './types.ts'
 
-/**
- * The longest run of roll parts or lists of struck-off voters that is shown one by one. A longer run becomes
- * one act.
- */
+/** Maximum consecutive roll parts or lists of struck-off voters that are shown one by one. More are merged into one act. */
 const PARTS_TOLD_MAX = 8
 
 /**

@@ -28,11 +28,11 @@ import { missingForTickets, type TicketStep, ticketSteps } from './awaited.ts'
 
 export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited.ts'
 
-/** Names that a sentence lists. Further names are only counted. */
+/** Maximum names that a sentence lists. Further names are only counted. */
 const NAMED = 8
 
 /**
- * A trustee's role for an election's key. `member`: one of those of whom a threshold is enough. `left-out`:
+ * A trustee's role for an election's key. `member`: one of the trustees that share a key with a threshold. `left-out`:
  * excluded from the ceremony.
  */
 export type TrusteeRole = 'mandatory' | 'member' | 'left-out'
@@ -52,7 +52,7 @@ export interface TrusteeView {
   readonly hasShuffled?: boolean
 }
 
-/** All trustees of an election, in the order of the draft. */
+/** Lists all trustees of an election, in the order of the draft. */
 export function trusteeViews(election: ElectionWithCeremony): readonly TrusteeView[] {
   const { record, ceremony } = election
   const { draft } = record
@@ -73,19 +73,19 @@ export function trusteeViews(election: ElectionWithCeremony): readonly TrusteeVi
   })
 }
 
-/** Names of the trustees that the election waits for. */
+/** Returns the names of the trustees that the election waits for. */
 export function missingNames(election: ElectionWithCeremony): readonly string[] {
   return awaitedNow(election).map((place) => nameAt(election.record.draft, place))
 }
 
-/** The places of the trustees that the election waits for. */
+/** Returns the positions of the trustees that the election waits for. */
 function awaitedNow(election: ElectionWithCeremony): readonly number[] {
   const { mandatory, members } = missingForTickets(election)
   return [...awaitedTrustees(election.record, election.ceremony), ...mandatory, ...members]
 }
 
 /**
- * The ceremony, as programs receive it. `deadline` is when members that are still missing are left out;
+ * Returns the ceremony for programs. `deadline` is when members that are still missing are left out;
  * absent if the ceremony waits for none.
  */
 export function ceremonyView({ record: { draft }, ceremony }: ElectionWithCeremony): object {
@@ -106,7 +106,7 @@ export function ceremonyView({ record: { draft }, ceremony }: ElectionWithCeremo
   }
 }
 
-/** The role of a trustee: `mandatory`, `member 2 of the ceremony`, or why it was left out. */
+/** Describes the role of a trustee: `mandatory`, `member 2 of the ceremony`, or why it was left out. */
 export function roleText(election: ElectionWithCeremony, place: number): string {
   const { record, ceremony } = election
   const role = roleOf(election, place)
@@ -118,7 +118,7 @@ export function roleText(election: ElectionWithCeremony, place: number): string 
     : `left out: ${faultText(record.draft, fault)} (attempt ${fault.attempt})`
 }
 
-/** What a trustee has published or must publish in the current phase. Empty if there is nothing to say. */
+/** Says what a trustee has published or must publish in the current phase. Empty if there is nothing to say. */
 export function partText(election: ElectionWithCeremony, place: number): string {
   const { record, ceremony } = election
   const role = roleOf(election, place)
@@ -167,7 +167,7 @@ const PARTS: Readonly<Record<CeremonyStep, string>> = {
 }
 
 /**
- * The trustees needed to decrypt: `any 3 of 4 trustees`, or `A and B with any 2 of 3 others`. Without
+ * Describes the trustees needed to decrypt: `any 3 of 4 trustees`, or `A and B with any 2 of 3 others`. Without
  * `offices`, the names are those that the draft claims.
  */
 export function thresholdText({ record, ceremony }: ElectionWithCeremony, offices?: Offices): string {
@@ -185,7 +185,7 @@ export function thresholdText({ record, ceremony }: ElectionWithCeremony, office
 }
 
 /**
- * The step of the key ceremony, the trustees that it waits for, and until when. It waits for mandatory
+ * Describes the step of the key ceremony, the trustees that it waits for, and until when. It waits for mandatory
  * trustees until the election opens.
  */
 export function ceremonyText(election: ElectionWithCeremony): string {
@@ -205,7 +205,7 @@ export function ceremonyText(election: ElectionWithCeremony): string {
   return `${which} is at ${stepText(ceremony)}, waits for ${whom.join(', and for ')}`
 }
 
-/** What an election needs from which trustees. Undefined if it does not wait for trustees. */
+/** Says what an election needs from which trustees. Undefined if it does not wait for trustees. */
 export function waitingText(election: ElectionWithCeremony): string | undefined {
   const { record, ceremony } = election
   if (record.phase === 'decrypting') return decryptingText(election)
@@ -247,7 +247,7 @@ function decryptingText(election: ElectionWithCeremony): string {
   return needed === 0 ? `waits for ${first}` : `waits for ${first}, and for ${needed} more ${of}`
 }
 
-/** The first names of these trustees, and the number of the others. */
+/** Lists up to `NAMED` of these trustees by name, and counts the others. */
 function namesText({ record }: ElectionWithCeremony, places: readonly number[]): string {
   const names = places.map((place) => nameAt(record.draft, place))
   const rest = names.length - NAMED
@@ -259,7 +259,7 @@ function roleOf({ record, ceremony }: ElectionWithCeremony, place: number): Trus
   return memberNumber(ceremony, place) === undefined ? 'left-out' : 'member'
 }
 
-/** The name of the trustee at this index. An empty string for an invalid index. */
+/** Returns the name of the trustee at this index; empty for an invalid index. */
 function nameAt(draft: ElectionDraft, place: number): string {
   return allTrustees(draft)[place]?.name ?? ''
 }

@@ -10,14 +10,11 @@ export type ActTransaction = Extract<
   { readonly uuid: string } | { readonly kind: 'draft' | 'evidence' }
 >
 
-/** What happened: a transaction of this kind, or a consequence of the ledger's rules, which nobody signs. */
+/** The kind of an act: a transaction of this kind, or a consequence of the ledger's rules, which nobody signs. */
 export type ActKind =
   | ActTransaction['kind']
   | ('leftOut' | 'keyMade' | 'rollAccepted' | 'frozen' | 'opened' | 'closed' | 'tallied' | 'abandoned')
-  /**
-   * An accepted shuffle or decryption of the ballots one by one, and a trustee that the others went on
-   * without.
-   */
+  /** The acts of a mixnet: an accepted shuffle, an accepted decryption, and a skipped trustee. */
   | ('shuffled' | 'decrypted' | 'passedOver')
 
 /** The author of an act. */
@@ -57,7 +54,7 @@ export interface Act {
   /** How many tickets a registrar named, or how many are in a batch that a trustee shuffled first. */
   readonly tickets?: number
   /**
-   * A part of what a trustee published while the ballots were mixed: the SHA-256 of the whole, in
+   * Identifies one part of a shuffle or decryption: the SHA-256 of the whole, in
    * hexadecimal, and the part's number from 0.
    */
   readonly work?: { readonly hash: string; readonly index: number }

@@ -8,7 +8,7 @@
 import { fromBase64, ok, type Refusal, type Result, refuse, toBase64 } from '../../core/base/index.ts'
 import { isUuid } from '../../core/election/index.ts'
 
-/** What identifies a ballot among all networks. */
+/** Identifies a ballot among all networks. */
 export interface BallotName {
   readonly networkId: Uint8Array
   readonly uuid: string

@@ -24,14 +24,14 @@ import type { KeptBallots } from './kept.ts'
 import { createLookout } from './lookout.ts'
 import { createReceipt } from './receipt.ts'
 
-/** What voting needs beyond reading. */
+/** A reader with the additional dependencies of voting. */
 export interface VotingReader extends Reader {
   readonly random: Random
   readonly onWarning?: ((warning: string) => void) | undefined
   readonly kept: KeptBallots
 }
 
-/** A signed ballot. Those with homomorphic answers only have an accelerator. */
+/** A signed ballot. It has an accelerator only if all its questions are ordinary. */
 export interface SignedBallot {
   readonly ballot: AnyBallot
   readonly accelerator?: Uint8Array
@@ -51,17 +51,14 @@ export interface CastOrder {
   readonly timeoutMs: number
 }
 
-/** What both the new ballot and earlier ones need to become final. */
+/** The time limit and the progress callback of one cast. Earlier ballots share them with the new one. */
 interface Attempt {
   readonly deadline: number
   readonly timeoutMs: number
   readonly onProgress: NonNullable<CastOptions['onProgress']>
 }
 
-/**
- * Gets earlier ballots of the credential final that this device still keeps, then signs this one and gets it
- * final.
- */
+/** Signs and sends a ballot, and waits until it is final. Earlier ballots of the credential that this device still keeps are made final first. */
 export async function castBallot(
   reader: VotingReader,
   { credential, earlier, sign, closesAt, time, timeoutMs }: CastOrder,
@@ -87,8 +84,7 @@ export async function castBallot(
     await finishOthers(earlier?.ballot)
     const signed = sign()
     await keeping((kept) => kept.add(signed.ballot, closesAt))
-    // Another tab may have kept a ballot in the meantime. Each tab then gets the other's ballot final, so
-    // that none can override a later one.
+    // Another tab may have kept a ballot in the meantime. Each tab then makes the other's ballot final, so that neither ballot can override a later one.
     await finishOthers(signed.ballot)
     const cast = await submitUntilFinal(reader, signed, attempt)
     await keeping((kept) => kept.remove(signed.ballot))
@@ -99,8 +95,7 @@ export async function castBallot(
 }
 
 /**
- * Gets a ballot final that this device has sent, without the credential: for a page that was closed too
- * early. Returns undefined if the device no longer keeps the ballot.
+ * Resends a kept ballot until it is final, for example after a page was closed too early. Needs no credential. Returns undefined if the device no longer keeps the ballot.
  */
 export async function resumeBallot(
   reader: VotingReader,
@@ -121,7 +116,7 @@ export async function resumeBallot(
   return cast
 }
 
-/** Gets all kept ballots of the credential final, except the one that is being cast. */
+/** Makes all kept ballots of the credential final, except the one that is being cast. */
 async function finishEarlier(
   reader: Reader,
   credential: Uint8Array,
@@ -222,8 +217,7 @@ function keepingWith({ kept, onWarning }: VotingReader): Keeping {
 }
 
 /**
- * Submits the ballot repeatedly until it is proved to be on the board or the time is over. A slow peer delays
- * nobody.
+ * Submits the ballot repeatedly until it is proved to be on the board or the time is over. A slow peer does not delay the others.
  */
 async function submitUntilFinal(
   reader: Reader,
@@ -262,10 +256,7 @@ async function submitUntilFinal(
   }
 }
 
-/**
- * The pause before the next question: short for a ballot that is final soon, and longer when many voters
- * wait. `leftMs` remain for the ballot.
- */
+/** Returns the pause before the next check. It grows with the time waited, to spare the peers when many voters wait. `leftMs` is the time until the deadline. */
 function pauseAfter(waitedMs: number, leftMs: number): number {
   const pause = Math.min(POLL_INTERVAL_MAX_MS, Math.max(POLL_INTERVAL_MS, waitedMs / 3))
   return Math.min(pause, Math.max(POLL_INTERVAL_MS, leftMs))

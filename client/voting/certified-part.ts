@@ -49,12 +49,12 @@ export const CERTIFIED_PART: { readonly [K in keyof CertifiedPart]: Shape<Certif
   proof: base64Shape(MAX_SMALL_PROOF_BYTES),
 }
 
-/** Why such a part proves nothing. Each kind of file has its own code for a malformed one. */
+/** Why a certified part proves nothing. Each kind of file has its own code for a malformed one. */
 export type CertifiedRefusal<Malformed extends string> = Refusal<
   Malformed | 'wrong-network' | 'no-quorum' | 'bad-proof' | 'upgrade-needed'
 >
 
-/** Builds the part from a verified answer and the way to its head. */
+/** Builds the part from a verified answer and the validator changes that lead to its head. */
 export function certifiedPart(
   { head, proof }: Pick<ProvedBallot, 'head' | 'proof'>,
   way: Way,

@@ -94,7 +94,7 @@ export function createChallenge({ networkId, certified, election, ballot, openin
   return `${json}\n`
 }
 
-/** What a challenge is checked against. Missing values are not checked. */
+/** The values that a challenge is compared with. Each is optional. */
 export interface ChallengeChecks {
   /** Without it, only the device vouches for the election and its key. */
   readonly trust?: Trust
@@ -112,8 +112,7 @@ export function verifyChallenge(
   json: string,
   checks: ChallengeChecks,
 ): Result<ChallengeContent, ChallengeRefusal> {
-  // A text that is too long is refused as it is. Line ends around others may have changed when they were
-  // copied.
+  // Copying may change the line ends around the text. An overlong text is refused without trimming.
   const text = json.length > CHALLENGE_CHARACTERS_MAX + 1 ? json : json.trim()
   const file = decodeJson(CHALLENGE, text, CHALLENGE_CHARACTERS_MAX)
   if (!file.ok) return refuse('challenge-malformed', `this is not a complete challenge: ${file.error.detail}`)

@@ -10,15 +10,12 @@ import { PsephosError } from '../error.ts'
 import { type ProvedBallot, type Reader, readBallot } from '../reads.ts'
 import { fateOf, isTaken, type PeerRefusal, submit } from './submit.ts'
 
-/** What the peers have answered about a ballot so far. */
+/** The peers' answers about a ballot so far. */
 export interface Delivery {
   readonly takenBy: Set<string>
   /** Number of requests that some peer has not answered yet. */
   underWay: number
-  /**
-   * Whether a peer has given a reason that certified state can confirm, and whether the client is reading it
-   * now.
-   */
+  /** Whether a peer gave a reason that certified state can confirm (`isClaimed`), and whether the client is reading that state now (`isChecking`). */
   isClaimed: boolean
   isChecking: boolean
   /** The most recent refusal by a peer, other than `busy`. */
@@ -70,10 +67,7 @@ export async function deliver(
   delivery.underWay--
 }
 
-/**
- * Reads certified state if a peer has given a reason that it can confirm, and records what it proves. Never
- * fails.
- */
+/** Checks a peer's reason for refusing against certified state, and records the outcome. Never fails. */
 export async function checkClaim(
   reader: Reader,
   question: BallotQuestion,
@@ -94,7 +88,7 @@ export async function checkClaim(
 }
 
 /**
- * Returns why a ballot can never be on the board. A state from before the opening proves nothing: it may be
+ * Returns the error if the state proves that the ballot can never be on the board. A state from before the opening proves nothing: it may be
  * old.
  */
 function provedRefusal(uuid: string, { value }: ProvedBallot): PsephosError | undefined {

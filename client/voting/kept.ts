@@ -2,7 +2,7 @@
  * Keeps signed ballots that were sent to a peer, until they are seen on the board or their election is over.
  *
  * The last ballot on the board counts. Peers could withhold a voter's first ballot and publish it after the
- * second one is final; the first one would then count. So the client first gets the kept ballot final, and
+ * second one is final; the first one would then count. So the client first makes the kept ballot final, and
  * only then signs another one.
  *
  * A kept ballot contains only what the board shows: no readable choice, and nothing of the private
@@ -36,7 +36,7 @@ export interface KeptBallots {
 
 const TIME_BYTES = 8
 
-/** The kept ballots of a network. The shelf may also hold ballots of other networks. */
+/** Returns the kept ballots of a network. The shelf may also hold ballots of other networks. */
 export function keptBallots(shelf: BallotShelf, networkId: Uint8Array): KeptBallots {
   const network = toHex(networkId).slice(0, 16)
   const placeOf = (credential: Uint8Array): string => `${network}-${toHex(credential)}-`
@@ -65,7 +65,7 @@ export function keptBallots(shelf: BallotShelf, networkId: Uint8Array): KeptBall
   }
 }
 
-/** A shelf in memory. */
+/** Creates a shelf in memory. */
 export function memoryShelf(): BallotShelf {
   const values = new Map<string, Uint8Array>()
   return {
@@ -78,7 +78,7 @@ export function memoryShelf(): BallotShelf {
 /** First byte of the shelf's keys in a light client's database. The light client itself uses 0 to 2. */
 const SHELF = 16
 
-/** A shelf in the database of a light client. */
+/** Creates a shelf in the database of a light client. */
 export function databaseShelf(database: Database): BallotShelf {
   const keyOf = (name: string): Uint8Array => concat(Uint8Array.of(SHELF), utf8(name))
   return {

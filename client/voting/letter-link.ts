@@ -8,7 +8,7 @@ import { assert, ok, type Refusal, type Result, refuse } from '../../core/base/i
 import { isCredential, isUuid, parseCredential } from '../../core/election/index.ts'
 import { withoutBlanks } from './ballot-name.ts'
 
-/** What a letter's link says. */
+/** The content of a letter's link. */
 export interface LetterLink {
   /** The uuid of the election. */
   readonly election: string
@@ -16,7 +16,7 @@ export interface LetterLink {
   readonly code: string
 }
 
-/** Names under which a browser finds its own machine, so that no network carries the page. */
+/** Host names of the browser's own machine. Plain HTTP is safe there, because no network carries the page. */
 const OWN_MACHINE: readonly string[] = ['localhost', '127.0.0.1']
 
 /**
@@ -40,7 +40,7 @@ export function parsePageAddress(text: string): Result<string, Refusal<'page-inv
   return ok(`${url.origin}${url.pathname.replace(/\/?$/, '/')}`)
 }
 
-/** Returns a URL of the web, or undefined. `URL.canParse` is missing in Safari 16. */
+/** Parses an HTTP or HTTPS URL; undefined for any other text. `URL.canParse` is missing in Safari 16. */
 function urlOf(text: string): URL | undefined {
   if (!/^\s*https?:\/\//i.test(text)) return undefined
   try {

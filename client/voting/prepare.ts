@@ -77,7 +77,7 @@ export async function prepareBallot(
   known?: CertifiedElection,
 ): Promise<PreparedBallot> {
   const { secret, credential } = credentialOf(uuid, typed)
-  // The ballot soon goes to all of them.
+  // Connect early to the peers that will get the ballot.
   reader.peers.greet(SUBMIT_PEERS_MAX)
   const { record, voter } = await readBoth(reader, uuid, credential, known)
   const isNoVote = noVoteText(record.draft)
@@ -108,7 +108,7 @@ export async function prepareBallot(
     },
     challenge: () => {
       assert(use !== 'cast', 'a ballot that was cast is never opened')
-      // Only a challenge needs this way. A receipt has the way to a later head, from any peer.
+      // Only a challenge needs the way to this head. A receipt uses a later head, from any peer.
       if (!way.ok) throw errorOf(way.error)
       use = 'challenged'
       return createChallenge({

@@ -70,7 +70,7 @@ export function verifyReceipt(
   json: string,
   trust: Trust,
 ): Result<ReceiptContent, CertifiedRefusal<'receipt-malformed'>> {
-  // A text that is too long is refused as it is.
+  // An overlong text is refused without removing its blanks first.
   const text = json.length > RECEIPT_CHARACTERS_MAX + 1 ? json : withoutBlanks(json)
   const file = decodeJson(RECEIPT, text, RECEIPT_CHARACTERS_MAX)
   if (!file.ok) return refuse('receipt-malformed', `this is not a complete receipt: ${file.error.detail}`)

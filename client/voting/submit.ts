@@ -16,7 +16,7 @@ import { type Question, unanswered } from '../peers.ts'
 import { oneChunk, type Reader } from '../reads.ts'
 import type { Submission } from '../types.ts'
 
-/** The outcomes of a peer that answered only some requests of a long submission. */
+/** The outcome for each transaction in a request that the peer did not answer, if it answered other requests. */
 const NO_ANSWER: SubmitOutcome = { code: 'busy', detail: 'the peer did not answer' }
 
 /**
@@ -48,7 +48,7 @@ export async function submit(
       },
     }
     const found = await peers.ask(question, SUBMIT_PEERS_MAX)
-    // A silent peer may answer the next time, so a liar beside it does not change the error.
+    // Report `no-peer` if any peer was silent, even if another lied: the silent one may answer next time.
     if (found.answers.length === 0)
       throw errorOf(unanswered(found.silent.length > 0 ? { ...found, lies: [] } : found))
     silent = Math.max(silent, found.silent.length)
@@ -67,10 +67,10 @@ export function isTaken(outcome: SubmitOutcome): boolean {
   return outcome.code === 'accepted' || outcome.code === 'known'
 }
 
-/** A peer's own word on why it does not take a transaction. */
+/** A peer's unproved reason for refusing a transaction. */
 export type PeerRefusal = SubmitOutcome & { readonly peer: string }
 
-/** What the peers have answered about one transaction. */
+/** The peers' answers about one transaction. */
 export interface Fate {
   readonly takenBy: readonly string[]
   /** The answers of the other peers, `busy` included. */

@@ -1,4 +1,4 @@
-/** `count`. */
+/** Defines the commands `count` and `print`. */
 import { InvalidArgumentError, Option } from 'commander'
 import { METHODS } from '../../../core/election/counting/index.ts'
 import type { Command } from '../command.ts'
@@ -108,7 +108,7 @@ function namesOf(text: string): readonly string[] {
   return names
 }
 
-/** Grades by name, or the numbers up to the one that was given. */
+/** Parses `--grades`: a list of names, or a number N for the grades 1 to N. */
 function gradesOf(text: string): readonly string[] {
   return /^\d{1,3}$/.test(text.trim())
     ? Array.from({ length: Number(text) }, (_, i) => String(i + 1))

@@ -1,6 +1,5 @@
 /**
- * The result of a ranked or graded question in a Belenios archive. It is taken as the archive states it:
- * `psephos audit` proves it.
+ * Reads the ballots of a ranked or graded question from the result in a Belenios archive. It does not verify them; `psephos audit` does.
  */
 
 import { fromUtf8, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
@@ -18,7 +17,7 @@ import { rowsOf } from './plain-lists.ts'
 import type { Rankings, RankingsRefusal } from './rankings.ts'
 
 export interface ArchivedRankings extends Rankings {
-  /** The method that the question names, as its server counts it. */
+  /** The counting method that the question states. */
   readonly method?: Method
 }
 
@@ -34,7 +33,7 @@ interface Ranked {
 }
 
 /**
- * Reads the votes for one question, by its number from 1. It need not be given if only one question is ranked
+ * Reads the votes for one question, by its number from 1. The number is optional if only one question is ranked
  * or graded.
  */
 export function readArchivedRankings(

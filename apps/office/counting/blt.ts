@@ -1,6 +1,6 @@
 /**
  * The BLT format of programs for the single transferable vote (I. Hill, B. Wichmann and D. Woodall,
- * "Algorithm 123", 1987), with what OpenSTV, OpaVote and Scotland's councils made of it: equal places
+ * "Algorithm 123", 1987), with the extensions of OpenSTV, OpaVote and Scotland's councils: equal places
  * (`2=3`), places left out (`-`), comments, and names without quotation marks.
  *
  *     4 2              4 answers, 2 seats
@@ -101,7 +101,7 @@ function without({ count, places }: CountedRanking, staying: ReadonlyMap<number,
   }
 }
 
-/** The names follow one a line or, in quotation marks, in any lines; the title is the last one. */
+/** Reads the names of the answers, and then the title. Each has its own line, or is in quotation marks. */
 function namesOf(
   lines: readonly string[],
   answers: number,

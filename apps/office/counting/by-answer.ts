@@ -1,4 +1,4 @@
-/** Rankings whose columns are the answers, with places, grades or points in their cells. */
+/** Reads sheets whose columns are the answers, with places, grades or points in their cells. */
 import { ok, refuse } from '../../../core/base/index.ts'
 import { listText } from './figures.ts'
 import { type Column, isRunning, isWritten, leftOutText, type Table } from './layout.ts'
@@ -10,7 +10,7 @@ export function byAnswer(
   answers: readonly Column[],
   copies: Column | undefined,
 ): ReadRankings {
-  // An empty column without a heading is nothing; with one, it is an answer that nobody ranked.
+  // An empty column is ignored, unless it has a heading: then it is an answer that nobody ranked.
   const used = answers.filter((column) => column.heading !== '' || isWritten(column))
   const ballots = rows.map(({ cells }) => used.map(({ at }) => reader.number(cells[at] ?? '')))
   const names = heading === undefined ? numbered(used.length) : namesIn(used.map((column) => column.heading))
@@ -35,7 +35,7 @@ export function byAnswer(
   })
 }
 
-/** Forms write the question before each answer: "Rank the candidates [Ann]". */
+/** Extracts the answers from headings such as "Rank the candidates [Ann]", which online forms write. */
 function namesIn(headings: readonly string[]): readonly string[] {
   const inner = headings.map((heading) => /\[([^\]]+)\]\s*$/.exec(heading)?.[1]?.trim())
   return inner.every((name) => name !== undefined) ? inner : headings

@@ -1,4 +1,4 @@
-/** Rankings whose columns are the places, with answers in their cells. */
+/** Reads sheets whose columns are the places, with answers in their cells. */
 import { ok, refuse } from '../../../core/base/index.ts'
 import type { Row } from '../reading/table.ts'
 import { listText } from './figures.ts'
@@ -51,12 +51,12 @@ export function byPlace(
       `${keys.length} different answers: ${listText(keys.map((one) => names.get(one)!))}`,
       ...leftOutText(columns, [copies, ...places]),
     ],
-    // A name that somebody misspelled is one more answer.
+    // A misspelled name would count as another answer.
     isDoubtful: true,
   })
 }
 
-/** Returns the words in the cells if many rows have one of them twice, as only grades are. */
+/** Returns the words in the cells if they seem to be grades: many rows repeat a word, which rankings do not. */
 function gradesIn(
   rows: readonly Row[],
   places: readonly Column[],
@@ -67,12 +67,12 @@ function gradesIn(
   return repeating > rows.length / 4 ? [...new Set(words.flat())].slice(0, GRADES_MAX) : undefined
 }
 
-/** Grades that an error names. */
+/** Maximum grades that an error message names. */
 const GRADES_MAX = 10
 
-/** How often the answers of real ballots occur on average, unless there are only a few ballots. */
+/** Minimum average number of times that an answer occurs in the sheet. Only checked above `FEW_ROWS` rows. */
 const MENTIONS_MIN = 1.5
 const FEW_ROWS = 4
 
-/** More answers than any ballot has: then the texts are something else. */
+/** Maximum different answers. A sheet with more different texts does not contain rankings. */
 const NAMES_MAX = 100

@@ -1,4 +1,4 @@
-/** Counts the rankings, grades or points in a file, after it has shown what it understood of the file. */
+/** Counts the rankings, grades or points in a file, after showing how the file was read. */
 import type { Counted } from '../../../client/counting/index.ts'
 import { type CountSettings, countBallots, type Method } from '../../../core/election/counting/index.ts'
 import { OfficeError, usageError } from '../error.ts'
@@ -13,11 +13,11 @@ export interface CountOptions extends ReadRankingsOptions {
   /** May be missing if the question in an archive names one. */
   readonly method?: Method
   readonly seats?: number
-  /** What decides ties first, for methods that count in rounds. */
+  /** The first rule for ties, for methods that count in rounds. */
   readonly ties?: 'order' | 'earlier-rounds'
   /** All answers in the order in which they win ties. */
   readonly tieOrder?: readonly string[]
-  /** The most points for an answer. */
+  /** Maximum points for an answer. */
   readonly points?: number
 }
 
@@ -25,7 +25,7 @@ export interface FileCount extends Counted {
   readonly rankings: Rankings
 }
 
-/** Counts a file. Asks the person at the desk first if parts of the file could mean something else. */
+/** Counts a file. Asks the user first if the file is ambiguous. */
 export async function countFile(file: string, options: CountOptions, prompter: Prompter): Promise<FileCount> {
   const rankings = await readBytesAs(file, ARCHIVE_BYTES_MAX, (bytes) => readRankings(bytes, options))
   const method = options.method ?? rankings.method

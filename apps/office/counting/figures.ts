@@ -2,7 +2,7 @@
 import { PLAIN_ENGLISH } from '../../../client/counting/index.ts'
 import { indent, table } from '../text.ts'
 
-/** Characters of a name in a table. Answers can be whole sentences. */
+/** Maximum characters of a name in a table. Answers can be whole sentences. */
 const NAME_WIDTH = 32
 
 /** Cuts a long name, so that a table with it fits a terminal. */
@@ -19,10 +19,10 @@ export function figuresTable(rows: readonly (readonly string[])[], textColumns =
   )
 }
 
-/** Characters beside each other in a terminal. */
+/** Maximum width of a table in a terminal, in characters. */
 const WIDTH = 100
 
-/** Divides a table that is too wide into several ones. Each of them has the columns of text. */
+/** Divides a table that is too wide into several ones. Each repeats the columns of text. */
 export function dividedTable(
   rows: readonly (readonly string[])[],
   textColumns: number,

@@ -1,4 +1,4 @@
-/** The layout of a sheet with ballots: its heading, its columns, and what stands around them. */
+/** Finds the layout of a sheet with ballots: its title, its heading and its columns. */
 import type { Row, Sheet } from '../reading/table.ts'
 import { count } from '../text.ts'
 import type { CellReader } from './places.ts'
@@ -19,7 +19,7 @@ export interface Table {
 }
 
 /**
- * Divides the column whose cells have a whole ranking, if there is one: "Ann > Bob = Cy", "Ann;Bob;", or
+ * Splits a column whose cells each contain a whole ranking, if there is one: "Ann > Bob = Cy", "Ann;Bob;", or
  * "Ann, Bob" in a list without other columns.
  */
 export function withDividedCells({ rows }: Sheet): readonly Row[] {
@@ -39,7 +39,7 @@ export function withDividedCells({ rows }: Sheet): readonly Row[] {
   return rows
 }
 
-/** Divides rankings with the number of their ballots: "12: Ann > Bob". */
+/** Splits rankings that begin with their number of ballots: "12: Ann > Bob". */
 function withCounts(rows: readonly Row[]): readonly Row[] | undefined {
   if (!rows.some(({ cells }) => cells[0]!.includes('>'))) return undefined
   const divided: Row[] = []
@@ -55,10 +55,10 @@ function withCounts(rows: readonly Row[]): readonly Row[] | undefined {
   return [{ number: 0, cells: heading }, ...divided]
 }
 
-/** Finds the heading, and takes a title off. */
+/** Finds the heading and the columns, and skips a title above them. */
 export function tableOf(rows: readonly Row[], reader: CellReader): Table {
   const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), 0)
-  // A title stands alone above a wider list.
+  // A title is a row with a single cell above a wider table.
   const top = width < 3 ? 0 : rows.findIndex(({ cells }) => cells.filter((cell) => cell !== '').length > 1)
   const [first, ...below] = rows.slice(top)
   const isHeading = first !== undefined && hasNoData(first, below, reader)
@@ -89,7 +89,7 @@ export function tableOf(rows: readonly Row[], reader: CellReader): Table {
   }
 }
 
-/** A heading has names that do not occur below, and no places or grades. */
+/** Whether a row is a heading: its texts do not occur below, and are not places or grades. */
 function hasNoData({ cells }: Row, below: readonly Row[], { key, number }: CellReader): boolean {
   const written = cells.filter((cell) => cell !== '')
   const isOrdinal = written.every((cell, i) => number(cell) === i + 1)
@@ -112,7 +112,7 @@ export function isWritten({ cells }: Column): boolean {
   return cells.some((cell) => cell !== '')
 }
 
-/** Columns that an account names. */
+/** Maximum unused columns that are listed by name. */
 const NAMED_MAX = 5
 
 /** Names the columns that are neither used nor empty. */

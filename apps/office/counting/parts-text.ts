@@ -19,7 +19,7 @@ function partText(part: CountPart): string {
   return `${part.caption}:\n\n${tables.join('\n\n')}`
 }
 
-/** Characters of a picture on each side of its middle. */
+/** Width of each half of a picture, in characters. */
 const HALF = 20
 
 /** Draws the grades of evenly spaced ballots, as digits or letters, with the middle grade in brackets. */

@@ -27,18 +27,18 @@ function numberIn(cell: string, grades: readonly string[] = []): number | undefi
   return ordinal !== -1 && new RegExp(`^\\S+(?:\\s+${CHOICE})?$`, 'i').test(text) ? ordinal + 1 : undefined
 }
 
-/** The same for names and grades that differ only in capitals and blanks. */
+/** Returns a key that is equal for names and grades that differ only in case and spacing. */
 export function wordKey(text: string): string {
   return text.normalize('NFKC').toLowerCase().replace(/\s+/g, ' ').trim()
 }
 
-/** Reads cells, and remembers what it read, because long lists repeat the same texts. */
+/** Reads cells and caches the results, because long lists repeat the same texts. */
 export interface CellReader {
   /** Like {@link numberIn}. */
   number(cell: string): number | undefined
   /** Like {@link wordKey}. */
   key(cell: string): string
-  /** The names in a cell, divided by equals signs: answers that share a place. */
+  /** Splits a cell at equals signs, into the answers that share a place. */
   names(cell: string): readonly string[]
 }
 

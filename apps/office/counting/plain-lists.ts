@@ -1,4 +1,4 @@
-/** Ballots in JSON, as `belenios-tool method` reads them, and the tally sheets of Debian's votes. */
+/** Reads ballots in JSON, as `belenios-tool method` reads them, and the tally sheets of Debian's votes. */
 import { ok, refuse } from '../../../core/base/index.ts'
 import type { Ballot } from '../../../core/election/counting/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../limits.ts'

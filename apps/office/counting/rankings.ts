@@ -1,4 +1,4 @@
-/** Rankings, grades or points as they were understood from a file. */
+/** Rankings, grades or points as read from a file. */
 import type { Refusal, Result } from '../../../core/base/index.ts'
 import type { Ballot, CountSettings } from '../../../core/election/counting/index.ts'
 import type { ReadOptions } from '../reading/read.ts'
@@ -14,9 +14,9 @@ export interface Rankings {
   readonly seats?: number
   /** Names of the grades, best first, if the file has them. */
   readonly grades?: readonly string[]
-  /** How the election of an archive counts its ballots. */
+  /** The counting rules of the election, if the file is an archive. */
   readonly settings?: CountSettings
-  /** What was understood, in words. */
+  /** Lines that tell the user how the file was read. */
   readonly account: readonly string[]
   /** Whether a person should compare the account with the file before anything is counted. */
   readonly isDoubtful: boolean
@@ -30,16 +30,14 @@ export interface RankingOptions extends ReadOptions {
 export type RankingsRefusal = Refusal<string>
 export type ReadRankings = Result<Rankings, RankingsRefusal>
 
-/**
- * A ballot that a file writes once for several voters: the answers in each place, from the first place on.
- */
+/** A ranking that `count` voters cast. `places` lists the answers in each place, best first. */
 export interface CountedRanking {
   readonly count: number
   readonly places: readonly (readonly number[])[]
 }
 
 /**
- * Writes each ranking as often as it was cast. Equal ballots are the same array, so that millions fit into
+ * Repeats each ranking as often as it was cast. Equal ballots are the same array, so that millions fit into
  * memory.
  */
 export function ballotsOf(rankings: readonly CountedRanking[], answers: number): readonly Ballot[] {

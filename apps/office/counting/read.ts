@@ -1,5 +1,5 @@
 /**
- * Reads rankings in any form that people have: lists from spreadsheet programs, the formats BLT and PrefLib,
+ * Reads rankings in all supported formats: lists from spreadsheet programs, the formats BLT and PrefLib,
  * JSON, tally sheets of Debian, and Belenios archives.
  */
 import type { Result } from '../../../core/base/index.ts'
@@ -18,7 +18,7 @@ export interface ReadRankingsOptions extends RankingOptions {
   readonly question?: number
 }
 
-/** Reads the rankings of a file. The file's content shows its form. */
+/** Reads the rankings of a file. The format is detected from the content. */
 export function readRankings(
   bytes: Uint8Array,
   options: ReadRankingsOptions = {},

@@ -1,5 +1,5 @@
 /**
- * Rankings in a spreadsheet or CSV file, a row for each ballot. The columns are either the answers, with
+ * Reads rankings from a spreadsheet or CSV file with a row for each ballot. The columns are either the answers, with
  * places, grades or points in their cells, or the places, with answers in their cells. Columns with anything
  * else, such as the time of an answer, are left out, and the account says so.
  */
@@ -90,7 +90,7 @@ function isAboutVoters(column: Column, rows: number, columns: number): boolean {
   if (isRunning(column) && (/^(?:ballot|paper|row|line|response|entry|#)/i.test(heading) || rows > columns))
     return true
   const different = new Set(written).size
-  // Forms call everybody "anonymous".
+  // Online forms may write "anonymous" in every row.
   return kind !== undefined && kind !== 'weight' && rows > 1 && (different === rows || different === 1)
 }
 

@@ -45,7 +45,7 @@ export function turnout(record: ElectionRecord): string {
   return `${voted} of ${roll?.voters ?? 0} voters voted, with ${ballots} ballots.`
 }
 
-/** `exchanges` are those that make the roll of the election. */
+/** Returns the JSON of an election. `exchanges` are the exchanges that make its roll. */
 export function electionJson(
   read: CertifiedElection,
   genesis: CertifiedGenesis,
@@ -99,7 +99,7 @@ export function electionJson(
   }
 }
 
-/** The ledger's reason names only the missing roll, which a trustee can have caused. */
+/** Explains an abandoned election whose roll is missing. The ledger does not say that a late trustee may be the cause. */
 const LATE_EXCHANGE =
   'Registrars cannot make the roll before the exchanges are decrypted. ' +
   'psephos records EXCHANGE shows when each trustee decrypted.'

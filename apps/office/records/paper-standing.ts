@@ -1,4 +1,4 @@
-/** How far the registrars are with the totals of the paper ballots, and what may be wrong with totals. */
+/** Tracks the registrars' agreement on the totals of the paper ballots, and checks totals for mistakes. */
 
 import { equalBytes } from '../../../core/base/index.ts'
 import {
@@ -24,7 +24,7 @@ export function areSameTotals(one: PaperTotals, other: PaperTotals): boolean {
   return one.ballots === other.ballots && one.counts.join('|') === other.counts.join('|')
 }
 
-/** Returns the latest totals of a registrar, who is named by the public key. */
+/** Returns the latest totals of the registrar with this public key. */
 export function lastTotals(
   { draft, paper }: ElectionRecord,
   registrar: Uint8Array,
@@ -34,7 +34,7 @@ export function lastTotals(
 }
 
 /**
- * What became of a registrar's latest totals:
+ * The status of a registrar's latest totals:
  * - `agreed`: they are the result on paper.
  * - `waiting`: no totals are agreed yet.
  * - `challenging`: other totals are agreed. These replace them if enough registrars newly state them.
@@ -53,11 +53,11 @@ export function fateOf(record: ElectionRecord, { registrar, totals }: StatedTota
   return unspentStatements(record).some((open) => open.registrar === registrar) ? 'challenging' : 'overruled'
 }
 
-/** How far the registrars are. All of them are named by their public keys. */
+/** The progress of the registrars towards agreed totals. Registrars are identified by public key. */
 export interface PaperStanding {
   /** The totals on which enough registrars agree. */
   readonly agreed?: PaperTotals | undefined
-  /** Registrars who have not stated any totals that the roll can give. */
+  /** Registrars who have stated no totals, or only totals that exceed the roll. */
   readonly silent: readonly Uint8Array[]
   /** How many more registrars must state the totals that most of them have stated. */
   readonly needed: number
@@ -88,21 +88,18 @@ export function revealsVotes({ ballots, counts }: PaperTotals): boolean {
   return counts.some(reveals)
 }
 
-/** What may be wrong with totals. `question` counts from 0. */
+/** A possible mistake in totals. `question` counts from 0. */
 export type Doubt =
-  /** The network refuses them, because so many ballots cannot give so many votes. */
+  /** There are more votes than the ballots can contain. The network refuses such totals. */
   | { readonly kind: 'impossible'; readonly question: number }
-  /**
-   * More answers, or fewer, than the ballots that are not blank can have. Fewer are right if some ballots
-   * were empty or invalid.
-   */
+  /** The ballots that are not blank have more or fewer votes than the question allows. Fewer can be right if some ballots were empty or invalid. */
   | { readonly kind: 'too-many' | 'too-few'; readonly question: number }
-  /** The network refuses them, because the roll has fewer voters or votes. */
+  /** There are more ballots or votes than the roll allows. The network refuses such totals. */
   | { readonly kind: 'over-roll' }
-  /** Another number of ballots than of voters struck off. */
+  /** The number of ballots differs from the number of voters struck off. */
   | { readonly kind: 'other-number'; readonly struck: number }
 
-/** How many votes each ballot gives. A ballot about lists names its list and at least one candidate. */
+/** Returns how many votes one ballot gives. On a question with lists, it votes for a list and at least one candidate. */
 function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'> {
   if (isNumbers(question)) return { blank: false, min: 0, max: 0 }
   return isLists(question) ? { blank: false, min: 2, max: choiceCount(question) } : question

@@ -13,7 +13,7 @@ import { namesOf } from '../names.ts'
 import { toIntegers } from '../text.ts'
 import { type Fate, fateOf } from './paper-standing.ts'
 
-/** The JSON, with the registrars' names; undefined if nobody voted on paper. */
+/** Returns the JSON about paper ballots, with the registrars' names; undefined if nobody voted on paper. */
 export function paperView(record: ElectionRecord, genesis: CertifiedGenesis): object | undefined {
   const { paper, tickets } = record
   const opening = tickets && {
@@ -42,7 +42,7 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis): ob
   }
 }
 
-/** `1 voter is`, or `2 voters are`. */
+/** Returns `1 voter is`, or `2 voters are`. */
 export function votersAre(voters: number): string {
   return voters === 1 ? '1 voter is' : `${voters} voters are`
 }
@@ -65,7 +65,7 @@ export function paperText(record: ElectionRecord): string | undefined {
   return phase === 'decrypting' || phase === 'tallied' ? `${said} ${countText(record)}` : said
 }
 
-/** What else became of voters whose tickets were named. */
+/** Describes the voters whose tickets were named, but who are not struck off. */
 function ticketsText({ tickets, phase }: ElectionRecord): string {
   const { waiting = 0, absent = 0 } = tickets ?? {}
   const when = phase === 'sorting' ? ', and the count waits for that' : ''
@@ -108,10 +108,7 @@ function countText(record: ElectionRecord): string {
         `which count only if ${registrarThreshold} agree on them.`
 }
 
-/**
- * Tells a registrar what became of the totals that it has just stated, if they do not count and more is to
- * say.
- */
+/** Tells a registrar why its new totals do not count. Empty if they are agreed or still waiting. */
 export function fateText({ draft, safeguards }: ElectionRecord, fate: Fate): readonly string[] {
   if (fate === 'over-roll')
     return ['Your totals exceed the roll, so they cannot count. State the right ones.']

@@ -25,10 +25,7 @@ export async function pollOf(client: Client, id: string): Promise<CertifiedPoll 
   return orFail(poll)
 }
 
-/**
- * Finds elections that seem to belong to one poll, in the order of their first ones. Only {@link pollOf}
- * verifies it.
- */
+/** Groups elections by the poll that they seem to belong to, in the order of the list. Only {@link pollOf} verifies a poll. */
 export function pollsAmong(
   elections: readonly ElectionSummary[],
   administrators: readonly string[],
@@ -133,7 +130,7 @@ export function pollResultJson(poll: CertifiedPoll): object {
   }
 }
 
-/** The sum of all electorates. Rankings and grades of all of them are counted together. */
+/** Returns the sum of all electorates. Their rankings and grades are counted together. */
 function sumJson(poll: CertifiedPoll): object {
   const figures = pollFigures(poll)
   return { ...resultJson(poll.sum, poll.paper), ...(figures && countsJson(figures)) }

@@ -82,7 +82,7 @@ export function actText({ by, text }: Act): string {
   return by === undefined ? text : `${by.name} (${by.office}) ${text}`
 }
 
-/** The block of an act, or the block before or after which it happened. */
+/** Names the block of an act, or a bound if the exact block is unknown. */
 export function placeText({ height, bound }: Act): string {
   if (bound === undefined) return `block ${height}`
   return bound === 'latest' ? `by block ${height}` : `after block ${height}`

@@ -15,7 +15,7 @@ export function isShortElection({ opensAt, closesAt }: ElectionDraft): boolean {
   return closesAt - opensAt < VOTING_FAIR_MS
 }
 
-/** Shows the name, the questions and the times. The times come last, so that no text can push them away. */
+/** Shows the name, the questions and the times. The times come last, so that a long text cannot push them off the screen. */
 export function showTerms(draft: ElectionDraft, prompter: Prompter): void {
   const { uuid, description, opensAt, closesAt } = draft
   prompter.progress(`The network has election ${uuid} as follows. Compare it with what voters are told.`)
@@ -35,7 +35,7 @@ export function showTerms(draft: ElectionDraft, prompter: Prompter): void {
     prompter.progress(`Voters have LESS THAN A DAY: it is open for ${durationText(closesAt - opensAt)}.`)
 }
 
-/** Shows the terms to a registrar who is about to sign a roll. Asks at a terminal before it goes on. */
+/** Shows the terms to a registrar who is about to sign a roll. At a terminal, asks for confirmation. */
 export async function confirmTerms({ draft, roll }: ElectionRecord, prompter: Prompter): Promise<void> {
   showTerms(draft, prompter)
   if (roll !== undefined) return

@@ -16,7 +16,7 @@ import {
   sourceOf,
 } from '../../../core/election/index.ts'
 
-/** The parts that could be read. If the file is not an archive, it has only the hash and the size. */
+/** The parts of an archive that could be read. For any other file, only the hash and the size are known. */
 export interface ArchiveFacts {
   /** SHA-256 of the file, hexadecimal. */
   readonly hash: string
@@ -31,7 +31,7 @@ export interface ArchiveFacts {
 }
 
 /**
- * Events at the end to search for the tally. After it come only the shuffles and decryptions of at most 256
+ * Maximum events that are searched backwards for the tally. After it come only the shuffles and decryptions of at most 256
  * trustees each, and the result.
  */
 const LAST_EVENTS = 520
@@ -81,7 +81,7 @@ export function archiveFacts(archive: Uint8Array | ByteSource): ArchiveFacts {
   }
 }
 
-/** Of a roll no more than what a report says. */
+/** Keeps only the figures of a roll that a report shows. */
 function sizeOf({ voters, totalWeight, isWeighted }: FlatRoll): NonNullable<ArchiveFacts['roll']> {
   return { voters, totalWeight, isWeighted }
 }

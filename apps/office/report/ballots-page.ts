@@ -9,7 +9,7 @@ import { foreign, type Html, html, pageHead } from '../html.ts'
 import { count } from '../text.ts'
 import { BASE_STYLE } from './style.ts'
 
-/** What all pages have in common. */
+/** The content of the printed ballots of one question. */
 export interface BallotsContent extends Pick<Rankings, 'answers' | 'ballots' | 'grades'> {
   readonly election: string
   readonly uuid: string
@@ -25,10 +25,7 @@ export interface BallotsContent extends Pick<Rankings, 'answers' | 'ballots' | '
   readonly record: string
 }
 
-/**
- * Yields a file with some of the ballots in pieces, from number `from` (counted from 0) to before `upTo`.
- * Only the first file has the instructions.
- */
+/** Yields the pieces of a file with the ballots from index `from` up to, but excluding, `upTo`. Only the first file has the instructions. */
 export function* ballotsFile(content: BallotsContent, from: number, upTo: number): Generator<string> {
   const { election, ballots } = content
   const head = pageHead({ language: 'en', direction: 'ltr', title: `Ballots: ${election}`, style: STYLE })
@@ -87,7 +84,7 @@ const COUNT_BY_HAND: Readonly<Record<Method, readonly string[]>> = {
   approval: ['Count the ballots that name each answer. The greatest number wins.'],
 }
 
-/** Answers on a page in large letters, and in one column. */
+/** Maximum answers on a page in large letters, and maximum answers in a single column. */
 const ROWS_MAX = { large: 12, column: 28 }
 
 function ballotPage(content: BallotsContent, ballot: readonly number[], place: number): Html {

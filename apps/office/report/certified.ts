@@ -47,10 +47,7 @@ export async function reportElection(
   return content
 }
 
-/**
- * Writes the report of an election, and the archive that the report describes with its proofs. All replace
- * earlier files.
- */
+/** Writes the report of an election, its archive and the archive's proofs. Replaces existing files. */
 export async function keepRecord(
   uuid: string,
   files: { readonly report: string; readonly archive: string },
@@ -120,7 +117,7 @@ function contentOf(
   })
 }
 
-/** More often than an election changes its state while it is read. */
+/** Maximum attempts to read the acts and the archive in the same state. An election changes state less often than this during one read. */
 const TRIES_MAX = 5
 
 /**

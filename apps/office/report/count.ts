@@ -34,10 +34,10 @@ function partHtml(part: CountPart): Html {
   return html`${part.lines.map((line) => html`<p>${part.isResult ? html`<strong>${line}</strong>` : line}</p>`)}`
 }
 
-/** Columns of numbers that fit on a page. */
+/** Maximum columns of numbers that fit on a page. */
 const COLUMNS_MAX = 8
 
-/** Divides a table that is too wide for paper into several ones. Each of them has the columns of text. */
+/** Divides a table that is too wide for paper into several ones. Each repeats the columns of text. */
 function dividedTable({ caption, head, rows, texts }: TablePart): readonly Html[] {
   const tables: Html[] = []
   for (let from = texts; from < head.length || tables.length === 0; from += COLUMNS_MAX) {
@@ -58,9 +58,7 @@ function dividedTable({ caption, head, rows, texts }: TablePart): readonly Html[
   return tables
 }
 
-/**
- * A bar for each answer, darkest for the best grade, with the grades' numbers in it. A line marks the middle.
- */
+/** Draws a bar for each answer, with a numbered segment for each grade. The best grade is darkest, and a line marks the middle. */
 function pictureHtml({ caption, rows }: PicturePart): Html {
   const bars = rows.map(({ answer, counts }) => {
     const all = counts.reduce((sum, count) => sum + count, 0)
@@ -81,5 +79,5 @@ function pictureHtml({ caption, rows }: PicturePart): Html {
   return html`<table class="count"><caption>${caption}</caption><tbody>${bars}</tbody></table>`
 }
 
-/** Percent of a bar that have room for a number. */
+/** Minimum width of a segment, in percent, for showing its number. */
 const NUMBERED_MIN = 5

@@ -1,4 +1,4 @@
-/** The sections about the trustees and about all acts in order. */
+/** The report's sections about the trustees and about the course of events. */
 
 import { holderText } from '../../../client/custody/index.ts'
 import type { Act, ElectionRecords } from '../../../client/index.ts'

@@ -1,4 +1,4 @@
-/** Who can decrypt an election, as HTML for reports and for the pages of the desk. */
+/** Says who can decrypt an election, as HTML for reports and for the pages of the desk. */
 import { type CustodyWords, custodyLines } from '../../../client/custody/index.ts'
 import type { Custody } from '../../../client/index.ts'
 import { foreign, type Html, html, visible } from '../html.ts'
@@ -12,9 +12,7 @@ export function custodyHtml(custody: Custody, words?: CustodyWords): Html {
   return html`${warnings}${sentences}`
 }
 
-/**
- * Turns the marks of direction that `words` put around names into tags, because templates replace such marks.
- */
+/** Replaces the Unicode direction marks around names by tags, because the `html` template does not let such marks through. */
 export function lineHtml(line: string): Html {
   return html`${line.split(/[\u2068\u2069]/).map((part, i) => (i % 2 === 1 ? foreign(part) : part))}`
 }

@@ -1,5 +1,5 @@
 /**
- * What a later reader needs to verify a report again: hashes, commands, keys, certified blocks, and one
+ * The report's section with the evidence for verifying it later: hashes, commands, keys, certified blocks, and one
  * complete certificate.
  */
 
@@ -37,7 +37,7 @@ function fingerprints({ chain, board }: ReportContent): Html {
 
 const command = (text: string): Html => html`<pre><code>${text}</code></pre>`
 
-/** The steps for a report that was made from a file alone. They also say what the file cannot prove. */
+/** Lists the steps for verifying a report that was made from a file alone. They also say what the file cannot prove. */
 function stepsOfFile(): Html {
   return html`<li>See that the file is the one of this report; this must print the fingerprint of the public record: ${command('sha256sum FILE.bel')}</li>
     <li>Repeat every check, without a network: ${command('psephos audit FILE.bel')}</li>
@@ -79,7 +79,7 @@ function blocks({ blocks: all }: ElectionRecords): Html {
 }
 
 /**
- * The complete certificate of the last block, which covers the state of the election after all reported acts.
+ * Shows the complete certificate of the last block, which covers the state of the election after all reported acts.
  */
 function lastCertificate({ blocks: all }: ElectionRecords): Html | undefined {
   const last = all.at(-1)

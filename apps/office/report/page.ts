@@ -43,12 +43,12 @@ export function reportPage(content: ReportContent): string {
   )
 }
 
-/** What the first page of a report says. */
+/** The content of a report's first page. */
 interface Cover {
   readonly chain: ReportContent['chain'] | undefined
   readonly kind: string
   readonly title: string
-  /** Stands at the foot of each page. */
+  /** Printed at the foot of each page. */
   readonly id: string
   readonly figures: Pick<Figures, 'name' | 'description'>
   readonly verdict: Html

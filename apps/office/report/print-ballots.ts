@@ -14,7 +14,7 @@ import { type BallotsContent, ballotsFile } from './ballots-page.ts'
 
 export interface PrintOptions {
   readonly out: string
-  /** The number of the question, from 1. It need not be given if only one is ranked or graded. */
+  /** The number of the question, from 1. Optional if only one question is ranked or graded. */
   readonly question?: number
 }
 

@@ -47,7 +47,7 @@ function kindText(trustee: TrusteeKind): string {
   return `any ${trustee.parameters.threshold} of ${trustee.parameters.verificationKeys.length}`
 }
 
-/** The time and the network of the election, which readers look for first. */
+/** States the time and the network of the election, which readers look for first. */
 export function placeAndTime({ records, trust }: NonNullable<ReportContent['chain']>): Html {
   const { opensAt, closesAt } = records.read.record.draft
   return html`<p>Voting from ${localTime(opensAt)} to ${localTime(closesAt)}, in the network ${foreign(trust.genesis.network)}.</p>`

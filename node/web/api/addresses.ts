@@ -73,10 +73,10 @@ const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
   ],
 ]
 
-/** What readers hear of all other errors, which are about this node or its network. */
+/** The message for every error that concerns this node or its network instead of the election. */
 const UNAVAILABLE =
   'this node cannot answer now; try again in a minute, or ask the node of another institution'
-/** Errors that say something about the election. */
+/** Codes of errors that concern the address or the election, and are answered with 404. */
 const NOT_FOUND: ReadonlySet<string> = new Set([
   'unknown-address',
   'unknown-election',
@@ -85,7 +85,7 @@ const NOT_FOUND: ReadonlySet<string> = new Set([
 ])
 
 /**
- * Answers an address, without its `api/`. `isRead` is false if somebody wants to write. Errors are JSON with
+ * Answers an address, without its `api/`. `isRead` is false for a request that would write. Errors are JSON with
  * a code and a sentence.
  */
 export type Api = (address: string, isRead: boolean) => Promise<ApiAnswer>
@@ -95,7 +95,7 @@ export function createApi(reading: Reading): Api {
   const shared = new SharedAnswers<ApiAnswer>(
     API_SECONDS * 1000,
     MAX_API_BYTES,
-    // A stranger could cause a refusal, and all readers would get it.
+    // Never cache a 503: a stranger could cause one, and all readers would get it.
     ({ status, file }) => (status === 503 ? Number.POSITIVE_INFINITY : file.content.length),
   )
   const make = async (address: string): Promise<ApiAnswer> => {
@@ -124,7 +124,7 @@ function errorAnswer(status: number, code: string, message: string): Promise<Api
 }
 
 async function answerOf(status: number, value: object | Table): Promise<ApiAnswer> {
-  // Excel reads a text without the mark in the code page of its country.
+  // Without a byte order mark, Excel reads the text in the local code page.
   const [type, text] = Array.isArray(value)
     ? ['text/csv', `\ufeff${value.map((cells) => `${csvLine(cells)}\n`).join('')}`]
     : ['application/json', `${JSON.stringify(value)}\n`]

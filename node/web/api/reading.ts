@@ -9,7 +9,7 @@ import { type Result, toHex, unwrap } from '../../../core/base/index.ts'
 import { parseGenesis } from '../../../core/ledger/index.ts'
 import { type Answerer, NetworkError, type Protocol, type Transport } from '../../../network/index.ts'
 
-/** What a client read, with the answers that prove it. */
+/** A value that the client read, with the answers that prove it. */
 export interface Read<T> {
   readonly value: T
   /** The chunks of the answer to a request. Empty if the client has not sent it. */
@@ -56,7 +56,7 @@ function keyOf(protocol: Protocol, request: Uint8Array): string {
   return `${protocol} ${toHex(request)}`
 }
 
-/** A transport whose only peer is this node. */
+/** Creates a transport whose only peer is this node. */
 function ownTransport(ask: Answerer, keptNow: () => Kept | undefined): Transport {
   const unused = async (): Promise<never> => {
     throw new NetworkError('refused', 'the pages take no part in gossip')

@@ -1,6 +1,7 @@
 /**
- * Reads finalised blocks, for clients that follow the chain without keeping its state. The length of the chain is only one peer's claim. The content of a block is certified by a quorum: the certificate signs the header, and
- * the header has the root of the transactions.
+ * Reads finalised blocks, for clients that follow the chain without keeping its state. The length of the
+ * chain is only one peer's claim. The content of a block is certified by a quorum: the certificate signs the
+ * header, and the header has the root of the transactions.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
 import { decodeBlock, encodeHeader, transactionsRoot } from '../core/ledger/index.ts'

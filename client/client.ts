@@ -30,8 +30,8 @@ export type Client = { readonly [K in keyof typeof methods]: Method<(typeof meth
  */
 export interface PreparedBallot extends Omit<api.PreparedBallot, 'cast'> {
   /**
-   * Sends this ballot and waits until it is final. Earlier ballots that the device still keeps go first. After a failure, call it again:
-   * it sends the same ballot.
+   * Sends this ballot and waits until it is final. Earlier ballots that the device still keeps go first.
+   * After a failure, call it again: it sends the same ballot.
    */
   cast(timeoutMs?: number, options?: api.CastOptions): Promise<Result<api.CastBallot, ClientError>>
 }

@@ -1,6 +1,12 @@
-/** Limits how many requests of a client run at once; the others wait for their turn. A peer refuses requests above its limit, so a program that asks a hundred questions together would otherwise fail with `no-peer`. */
+/**
+ * Limits how many requests of a client run at once; the others wait for their turn. A peer refuses requests
+ * above its limit, so a program that asks a hundred questions together would otherwise fail with `no-peer`.
+ */
 
-/** Calls `work` as soon as fewer than `most` calls with the same key are running, in the order of the calls. Rejects with the signal's reason if the signal aborts first. */
+/**
+ * Calls `work` as soon as fewer than `most` calls with the same key are running, in the order of the calls.
+ * Rejects with the signal's reason if the signal aborts first.
+ */
 export type FewAtOnce = <T>(
   key: string,
   most: number,

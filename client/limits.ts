@@ -2,7 +2,10 @@
 
 /** Number of peers that a read asks at once. With two, an honest peer can contradict a liar. */
 export const READ_PEERS = 2
-/** How long to wait for a peer, in addition to twice the time that another peer needed. This is short compared with a step of a key ceremony. */
+/**
+ * How long to wait for a peer, in addition to twice the time that another peer needed. This is short compared
+ * with a step of a key ceremony.
+ */
 export const GRACE_MS = 2000
 /** Replaces `GRACE_MS` for a peer that was late recently. */
 export const SHORT_GRACE_MS = 500
@@ -13,11 +16,17 @@ export const LINGER_MS = 60_000
 /** How long any answer may take: a fixed time, plus the time to transfer its bytes on a slow mobile line. */
 export const ANSWER_PATIENCE_MS = 90_000
 export const SLOWEST_BYTES_PER_MS = 1
-/** A client stays this far below a peer's limit of parallel requests, because a request that has ended here may still be open at the peer. */
+/**
+ * A client stays this far below a peer's limit of parallel requests, because a request that has ended here
+ * may still be open at the peer.
+ */
 export const ENDING_REQUESTS = 2
 /** Maximum peers that get a submission. Of 22 validators, at most 7 are faulty. */
 export const SUBMIT_PEERS_MAX = 8
-/** Maximum addresses that a client keeps: two (TCP and WebSockets) for each member of the largest validator set. */
+/**
+ * Maximum addresses that a client keeps: two (TCP and WebSockets) for each member of the largest validator
+ * set.
+ */
 export const ADDRESSES_MAX = 512
 /**
  * Maximum transactions in one submission request. A peer verifies all of them before it answers, within the
@@ -36,39 +45,55 @@ export const ELECTIONS_MAX = 10_000
  * and the newest elections.
  */
 export const WHOLE_LIST_MAX: number = 3 * 4096
-/** Minimum elections in each piece of a list but the last. A peer can always send this many, and the longest whole list then needs 48 pieces. */
+/**
+ * Minimum elections in each piece of a list but the last. A peer can always send this many, and the longest
+ * whole list then needs 48 pieces.
+ */
 export const ELECTIONS_PIECE_MIN = 256
 /**
  * Maximum electorates of a poll that are read at once. Each read asks two peers.
  */
 export const ELECTORATES_AT_ONCE = 4
-/** Maximum bytes of an answer with one record and its proofs: the largest draft, a tally and all decryptions. */
+/**
+ * Maximum bytes of an answer with one record and its proofs: the largest draft, a tally and all decryptions.
+ */
 export const ANSWER_BYTES_MAX: number = 64 * 1024 * 1024
-/** Maximum bytes of an archive in memory, so that it fits one buffer: about 400,000 ballots with five choices. */
+/**
+ * Maximum bytes of an archive in memory, so that it fits one buffer: about 400,000 ballots with five choices.
+ */
 export const ARCHIVE_BYTES_MAX: number = 2 * 1024 * 1024 * 1024
 /** Maximum data files that one event of a board names. The Setup event has four. */
 export const EVENT_DATA_MAX = 4
 /** Maximum bytes of a data file that names other files. It contains only some hashes and numbers. */
 export const EVENT_DATA_BYTES_MAX = 4096
-/** How long the client keeps asking peers that are too busy to send an archive. Another client may need this long to download a large one. */
+/**
+ * How long the client keeps asking peers that are too busy to send an archive. Another client may need this
+ * long to download a large one.
+ */
 export const ARCHIVE_PATIENCE_MS = 3_600_000
 /** How long to wait before asking a busy peer for an archive again. */
 export const BUSY_WAIT_MS = 5000
-/** Maximum chunks and bytes of an answer with ballots that were left out of the board. Peers send no more at once. */
+/**
+ * Maximum chunks and bytes of an answer with ballots that were left out of the board. Peers send no more at
+ * once.
+ */
 export const LEFT_OUT_CHUNKS_MAX = 4096
 export const LEFT_OUT_BYTES_MAX: number = 64 * 1024 * 1024
-/** Maximum characters of a receipt. It may contain every validator change that a store keeps, in base64; a change of 256 validators has 33 kB. */
+/**
+ * Maximum characters of a receipt. It may contain every validator change that a store keeps, in base64; a
+ * change of 256 validators has 33 kB.
+ */
 export const RECEIPT_CHARACTERS_MAX: number = 16 * 1024 * 1024
 /**
- * Maximum characters of a challenge: a receipt, the largest ballot and election as quoted JSON, and the randomness of
- * all their proofs.
+ * Maximum characters of a challenge: a receipt, the largest ballot and election as quoted JSON, and the
+ * randomness of all their proofs.
  */
 export const CHALLENGE_CHARACTERS_MAX: number = 20 * 1024 * 1024
 /** Maximum answers in a challenge, and maximum choices in an answer. No ballot has more. */
 export const CHALLENGE_LIST_MAX = 512
 /**
- * Maximum heads that a client remembers to notice a fork between two of its own reads. A head with 100 signatures
- * takes about 20 kB.
+ * Maximum heads that a client remembers to notice a fork between two of its own reads. A head with 100
+ * signatures takes about 20 kB.
  */
 export const HEADS_REMEMBERED = 256
 /** How long to pause between the first checks for finality: the time of a few blocks. */
@@ -78,13 +103,25 @@ export const POLL_INTERVAL_MS = 250
  * second, which one node can answer.
  */
 export const POLL_INTERVAL_MAX_MS = 2000
-/** Maximum unanswered checks whether one ballot is final. A voter on another continent starts this many before the first answer arrives. */
+/**
+ * Maximum unanswered checks whether one ballot is final. A voter on another continent starts this many before
+ * the first answer arrives.
+ */
 export const LOOKS_MAX = 4
-/** During this many first checks for finality, the client compares heads in advance, because the ballot is likely to be final. Doing so for longer would overload the peers if many voters wait. */
+/**
+ * During this many first checks for finality, the client compares heads in advance, because the ballot is
+ * likely to be final. Doing so for longer would overload the peers if many voters wait.
+ */
 export const HOPEFUL_LOOKS = 8
-/** How long to wait before a ballot that is not final is submitted again. The peers may have restarted and lost it. */
+/**
+ * How long to wait before a ballot that is not final is submitted again. The peers may have restarted and
+ * lost it.
+ */
 export const RESUBMIT_AFTER_MS = 5000
-/** Maximum unanswered submissions of one ballot. More than one, so that a silent peer does not delay the others. */
+/**
+ * Maximum unanswered submissions of one ballot. More than one, so that a silent peer does not delay the
+ * others.
+ */
 export const DELIVERIES_MAX = 3
 /**
  * How long a voter waits by default until a ballot is final. That takes a tenth of a second, or some seconds
@@ -92,8 +129,8 @@ export const DELIVERIES_MAX = 3
  */
 export const CAST_TIMEOUT_MS = 60_000
 /**
- * Maximum kept ballots that are read at once: enough for a device on which a whole village votes while the network is
- * down.
+ * Maximum kept ballots that are read at once: enough for a device on which a whole village votes while the
+ * network is down.
  */
 export const KEPT_BALLOTS_MAX = 1024
 /** Number of ballots that a recount verifies in one batch. */
@@ -102,7 +139,10 @@ export const RECOUNT_BATCH = 256
  * How long one peer may take for a batch of replaced ballots: about as long as reading them one by one takes.
  */
 export const REPLACED_BATCH_MS = 30_000
-/** Maximum attempts to read one replaced ballot. After that the recount is postponed, and must verify all ballots again. */
+/**
+ * Maximum attempts to read one replaced ballot. After that the recount is postponed, and must verify all
+ * ballots again.
+ */
 export const REPLACED_TRIES = 5
 /**
  * How long downloading an archive for a recount may take: a fixed time, plus the time that a slow line
@@ -110,7 +150,9 @@ export const REPLACED_TRIES = 5
  */
 export const RECOUNT_PATIENCE_MS = 120_000
 export const RECOUNT_BYTES_PER_MS = 64
-/** An export drops a peer that is slower than this. If two peers are, it assumes that its own line is slow. */
+/**
+ * An export drops a peer that is slower than this. If two peers are, it assumes that its own line is slow.
+ */
 export const EXPORT_BYTES_PER_MS = 16
 /**
  * Maximum bytes of the parts of an archive: the election or its trustees, a line of the roll, a ciphertext
@@ -123,7 +165,9 @@ export const ARCHIVE_PART_BYTES: Readonly<Record<'setup' | 'voter' | 'choice' | 
   event: 4096,
 }
 
-/** How long a page waits for the 5 kB kernel that multiplies by secrets. Then it computes without the kernel. */
+/**
+ * How long a page waits for the 5 kB kernel that multiplies by secrets. Then it computes without the kernel.
+ */
 export const SECRETS_WAIT_MS = 1000
 
 // ---- enrolment ------------------------------------------------------------------------------------------------------------
@@ -151,18 +195,24 @@ export const QUIET_BLOCKS_MAX = 40_000
  * devices are often wrong by minutes.
  */
 export const MAX_DRIFT_MS = 600_000
-/** Maximum requests to one peer for verifying one head: enough for years of validator changes, and for some steps of bisection. */
+/**
+ * Maximum requests to one peer for verifying one head: enough for years of validator changes, and for some
+ * steps of bisection.
+ */
 export const LIGHT_REQUESTS_MAX = 64
 /** Maximum light blocks from one peer for verifying one head. With 100 validators, 64 blocks take 0.3 s. */
 export const LIGHT_BLOCKS_MAX = 1024
 /** Maximum bytes of one answer with light blocks. A light block of 256 validators has 33 kB. */
 export const LIGHT_ANSWER_BYTES_MAX: number = 4 * 1024 * 1024
 /**
- * How long one peer may take to send the light blocks that lead to one head, so that a liar that sends slowly cannot hold up the
- * client for hours.
+ * How long one peer may take to send the light blocks that lead to one head, so that a liar that sends slowly
+ * cannot hold up the client for hours.
  */
 export const LIGHT_TIMEOUT_MS = 60_000
-/** Maximum peers asked for the newest head if the first two show an old one. Of 22 validators, at most 7 are faulty. */
+/**
+ * Maximum peers asked for the newest head if the first two show an old one. Of 22 validators, at most 7 are
+ * faulty.
+ */
 export const LIGHT_PEERS_MAX = 8
 /** Maximum blocks to read for ids that begin with the same 8 digits. By chance, 1 in 2^32 does. */
 export const BLOCKS_WITH_LIKE_IDS_MAX = 16
@@ -175,5 +225,8 @@ export const STORED_ENDS_MAX = 256
  * hexadecimal and base64.
  */
 export const FORK_CHARACTERS_MAX: number = 512 * 1024
-/** How far a head may lag behind another peer's head or the clock before it is stale. If three heartbeats are longer, they are the limit. */
+/**
+ * How far a head may lag behind another peer's head or the clock before it is stale. If three heartbeats are
+ * longer, they are the limit.
+ */
 export const STALE_AFTER_MS = 30_000

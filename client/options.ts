@@ -13,7 +13,8 @@ export interface ClientOptions {
   /** Web addresses or multiaddrs of peers. The client asks them in this order. */
   readonly peers: readonly string[]
   /**
-   * Whether each question begins with the next peer. Otherwise a client could ask the same two peers for months, and they could conceal something.
+   * Whether each question begins with the next peer. Otherwise a client could ask the same two peers for
+   * months, and they could conceal something.
    */
   readonly rotates?: boolean | undefined
   /**
@@ -48,7 +49,10 @@ export interface ClientDependencies {
    * time.
    */
   readonly wallClock?: (() => number) | undefined
-  /** Replaces a missing `wallClock`, but only to tell whether a head is fresh. `connect` passes the system's clock by default. */
+  /**
+   * Replaces a missing `wallClock`, but only to tell whether a head is fresh. `connect` passes the system's
+   * clock by default.
+   */
   readonly timeOfDay?: (() => number) | undefined
   /** Stores trusted heads. Default: in memory, starting from the genesis. */
   readonly store?: LightStore | undefined

@@ -2,7 +2,9 @@
  * The peers of a client. The client dials them when it needs them, asks several at once, and never again asks
  * a peer that has lied.
  *
- * Two addresses of the same peer count as one peer, because "two peers said so" must mean two. A peer that does not answer is asked last in the next question. If it kept the client waiting, it is asked last for `LATE_FOR_MS`.
+ * Two addresses of the same peer count as one peer, because "two peers said so" must mean two. A peer that
+ * does not answer is asked last in the next question. If it kept the client waiting, it is asked last for
+ * `LATE_FOR_MS`.
  */
 import { type PeerName, PROTOCOL_LIMITS, type Transport } from '../network/index.ts'
 import type { ClientError } from './error.ts'
@@ -54,8 +56,8 @@ export interface Peers {
   /** Collects the answer of one peer. Queues the request if the peer would otherwise answer "busy". */
   collect(peer: PeerName, question: ShortQuestion): Promise<readonly Uint8Array[]>
   /**
-   * Connects to this many peers, so that a later question need not wait for the connections. Returns at once and
-   * never fails.
+   * Connects to this many peers, so that a later question need not wait for the connections. Returns at once
+   * and never fails.
    */
   greet(count: number): void
   /** Never asks this peer again. */
@@ -65,7 +67,10 @@ export interface Peers {
    * verify it. Returns a function that withdraws the doubt.
    */
   doubt(peer: PeerName, detail: string): () => void
-  /** Awaits a short answer of one peer that is needed to check another peer's. Rejects after the grace period, but does not abort the request. */
+  /**
+   * Awaits a short answer of one peer that is needed to check another peer's. Rejects after the grace period,
+   * but does not abort the request.
+   */
   promptly<T>(answer: Promise<T>): Promise<T>
 }
 
@@ -91,8 +96,8 @@ export interface PeersOptions {
 }
 
 /**
- * The outcome of asking one peer. `ahead`: its certified head has an unknown protocol version. `again`: it was
- * asked before, at another address.
+ * The outcome of asking one peer. `ahead`: its certified head has an unknown protocol version. `again`: it
+ * was asked before, at another address.
  */
 type Outcome<T> =
   | ({ readonly kind: 'answer' } & Answer<T>)

@@ -1,7 +1,9 @@
 /**
  * Puts one question to several peers, so that a slow one does not hold up the answers of the others.
  *
- * A question is settled once the answers so far are enough for the caller. Until then, a late peer may continue, and one more peer is asked in parallel, so lateness alone never fails a question. Afterwards, another peer replaces a late one.
+ * A question is settled once the answers so far are enough for the caller. Until then, a late peer may
+ * continue, and one more peer is asked in parallel, so lateness alone never fails a question. Afterwards,
+ * another peer replaces a late one.
  */
 import { GRACE_MS, LINGER_MS, READ_PEERS } from './limits.ts'
 

@@ -39,8 +39,8 @@ import { type Answers, type Peers, type Question, unanswered } from './peers.ts'
 import type { CertifiedElection, ElectionWithCeremony, Trust } from './types.ts'
 
 /**
- * The context of every question to a network: its peers, and the light client that verifies the heads of their
- * answers.
+ * The context of every question to a network: its peers, and the light client that verifies the heads of
+ * their answers.
  */
 export interface Reader {
   readonly trust: Trust
@@ -135,7 +135,8 @@ export async function askNewest<T extends Proved<unknown>>(
 }
 
 /**
- * Returns the answers to a question. Throws if there are none, or if a fork is known, because a fork voids all earlier verifications.
+ * Returns the answers to a question. Throws if there are none, or if a fork is known, because a fork voids
+ * all earlier verifications.
  */
 export function credible<T>({ light }: Reader, found: Answers<T>): T[] {
   const fork = light.fork()
@@ -160,7 +161,10 @@ export function existing<T extends object>(uuid: string, { head, value }: Proved
   throw new PsephosError('unknown-election', `there is no election ${uuid} at height ${height}`)
 }
 
-/** Returns the check for the proof of an election. The election is rebuilt from the record, and must have the hash that the record names. */
+/**
+ * Returns the check for the proof of an election. The election is rebuilt from the record, and must have the
+ * hash that the record names.
+ */
 export function electionCheck(uuid: string): ProofCheck<ElectionProof, ElectionWithCeremony | undefined> {
   return {
     decode: decodeElectionProof,

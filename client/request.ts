@@ -24,7 +24,9 @@ interface AnyQuestion<T> {
 export interface Question<T> extends AnyQuestion<T> {
   readonly chunksMax: number
   readonly bytesMax: number
-  /** Checks an answer. If its head is far ahead, the check may ask the same peer for the blocks in between. */
+  /**
+   * Checks an answer. If its head is far ahead, the check may ask the same peer for the blocks in between.
+   */
   readonly check: (
     chunks: readonly Uint8Array[],
     peer: PeerName,

@@ -112,16 +112,18 @@ export interface CertifiedGovernance extends api.ReadAt {
 export interface CertifiedGenesis extends api.ReadAt {
   /** The amended genesis at the height of the next block. */
   readonly next: Genesis
-  /** Returns the amended genesis at a height. For a future height, it includes only what is already decided. */
+  /**
+   * Returns the amended genesis at a height. For a future height, it includes only what is already decided.
+   */
   at(height: number): Genesis
   /**
-   * Lists all holders of an office at the next height and before. An election keeps the parties that its draft
-   * named, even after they leave office.
+   * Lists all holders of an office at the next height and before. An election keeps the parties that its
+   * draft named, even after they leave office.
    */
   everyone(office: Office): readonly Party[]
   /**
-   * Returns the name under which a key holds an office at a height, or last held it before. `height` defaults to that
-   * of the next block.
+   * Returns the name under which a key holds an office at a height, or last held it before. `height` defaults
+   * to that of the next block.
    */
   nameOf(office: Office, key: Uint8Array, height?: number): string | undefined
 }

@@ -45,7 +45,10 @@ export interface Platform
   readonly openDatabase: (name: string) => Promise<Database>
   /** Whether this platform can dial an address. */
   readonly canDial: (address: string) => boolean
-  /** Loads the kernel for computing with a credential and, with `hasNumbers`, the kernel for encrypting rankings or grades. Never rejects, and takes a second at most. */
+  /**
+   * Loads the kernel for computing with a credential and, with `hasNumbers`, the kernel for encrypting
+   * rankings or grades. Never rejects, and takes a second at most.
+   */
   readonly loadSecrets?: (hasNumbers?: boolean) => Promise<unknown>
   /** The kinds of addresses that this platform can dial, for error messages. */
   readonly dials: string

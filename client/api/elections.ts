@@ -32,7 +32,10 @@ export interface ListedElection {
   readonly phase: string
   /** The id of the poll to which the election seems to belong. `Voter.poll` verifies it. */
   readonly poll?: string
-  /** If this entry seems to be an exchange of credentials, the id of the election that it serves. `Voter.exchanges` verifies it. */
+  /**
+   * If this entry seems to be an exchange of credentials, the id of the election that it serves.
+   * `Voter.exchanges` verifies it.
+   */
   readonly exchangeFor?: string
 }
 
@@ -84,7 +87,10 @@ export interface Election extends ReadAt {
   readonly paper?: PaperCount
   /** The id of the poll to which the election seems to belong. `Voter.poll` verifies it. */
   readonly poll?: string
-  /** If this is an exchange of credentials, the id of the election that it serves. Nobody votes in an exchange. */
+  /**
+   * If this is an exchange of credentials, the id of the election that it serves. Nobody votes in an
+   * exchange.
+   */
   readonly exchangeFor?: string
 }
 

@@ -37,8 +37,9 @@ export interface Voter extends LogInVoter {
    */
   enrol(voter: { readonly election: string; readonly name: string }): Enrolment
   /**
-   * Prepares to exchange a letter for a new credential, so that not even the printers of the letter learn who votes. `election` and `credential` are those of the letter. Fails with `not-open` if letters cannot
-   * be exchanged now; the message says what is possible.
+   * Prepares to exchange a letter for a new credential, so that not even the printers of the letter learn who
+   * votes. `election` and `credential` are those of the letter. Fails with `not-open` if letters cannot be
+   * exchanged now; the message says what is possible.
    */
   prepareExchange(letter: {
     readonly election: string

@@ -39,7 +39,10 @@ export interface BoardCheck {
  * of data files. They must be as nodes write them, or audits and comparisons would blame the validators.
  */
 export function createBoardCheck(certified: BoardHead, timestamp?: number): BoardCheck {
-  /** The hashes of the data files that the next event must name. A short file's text is kept, because it may be a payload that names other files. */
+  /**
+   * The hashes of the data files that the next event must name. A short file's text is kept, because it may
+   * be a payload that names other files.
+   */
   const waiting = new Map<string, string | undefined>()
   let head: BoardHead | undefined
   const takeEvent = (content: Uint8Array): Result<void, Fault> => {
@@ -87,7 +90,10 @@ export function createBoardCheck(certified: BoardHead, timestamp?: number): Boar
   }
 }
 
-/** Lists the hashes of the data that an event names, in order: the data that its payload names, then the payload. */
+/**
+ * Lists the hashes of the data that an event names, in order: the data that its payload names, then the
+ * payload.
+ */
 function namedBy(
   type: EventType,
   payload: Uint8Array | undefined,

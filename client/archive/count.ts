@@ -166,8 +166,8 @@ export class Count {
   fault(): string | undefined {
     const { draft, mixing, tally, voted, votedWeight } = this.#record
     if (this.#fault !== undefined) return this.#fault
-    // The trustees who shuffled must be able to decrypt together. Otherwise fewer trustees could link votes to
-    // voters.
+    // The trustees who shuffled must be able to decrypt together. Otherwise fewer trustees could link votes
+    // to voters.
     const decryptions = [...this.#shufflers].map((owner) => ({ owner }))
     if (mixing?.turn === 0 && neededOwners({ draft, decryptions }, this.#ceremony).length > 0)
       return 'too few trustees have shuffled the ballots'

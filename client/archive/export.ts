@@ -102,7 +102,10 @@ export async function exportArchiveTo(
   const { signal } = options
   signal?.throwIfAborted()
   signal?.addEventListener('abort', () => stop.abort(signal.reason), { once: true, signal: stop.signal })
-  /** Number of peers dropped for being slow. After two, or after all, the client assumes that its own line is slow. */
+  /**
+   * Number of peers dropped for being slow. After two, or after all, the client assumes that its own line is
+   * slow.
+   */
   let slow = 0
   let mayRetry = true
   const speed: Speed = {

@@ -1,5 +1,6 @@
 /**
- * Limits how much one peer may send as an archive, and how slowly. An archive is verified only once it has ended, so the limits must come from the certified record.
+ * Limits how much one peer may send as an archive, and how slowly. An archive is verified only once it has
+ * ended, so the limits must come from the certified record.
  */
 import { arrivingParts, choiceCount } from '../../core/election/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'

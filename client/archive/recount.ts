@@ -3,7 +3,8 @@
  * ballots and shuffles, and adds the ballots up. The board must end in the head that a quorum certified, so
  * no peer can omit or add anything. If a peer is silent, slow, behind or lies, the next one is asked.
  *
- * The client drops a peer at its first invalid ballot or shuffle. If no peer has a valid board, the client reads the invalid archive to the end, to learn whether a quorum certified it.
+ * The client drops a peer at its first invalid ballot or shuffle. If no peer has a valid board, the client
+ * reads the invalid archive to the end, to learn whether a quorum certified it.
  */
 import { ok, type Refusal, type Result, reasonOf, refuse } from '../../core/base/index.ts'
 import type { MixedRows } from '../../core/ledger/index.ts'
@@ -22,7 +23,8 @@ export interface CheckOptions {
 }
 
 /**
- * The outcome of checking a tally. On success, it holds the mixnet's current ciphertexts; none if no ballots are mixed. `later`: the check may succeed later. `wrong-tally`: a quorum certified a wrong tally or a false
+ * The outcome of checking a tally. On success, it holds the mixnet's current ciphertexts; none if no ballots
+ * are mixed. `later`: the check may succeed later. `wrong-tally`: a quorum certified a wrong tally or a false
  * shuffle.
  */
 export type TallyCheck = Result<MixedRows, Refusal<'later' | 'wrong-tally'>>

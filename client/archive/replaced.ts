@@ -13,7 +13,8 @@ interface Source {
 }
 
 /**
- * Returns the ballots in the order of their ids, or undefined if no peer shows one of them. First asks `peer` for all ballots at once, then any peer for each missing ballot.
+ * Returns the ballots in the order of their ids, or undefined if no peer shows one of them. First asks `peer`
+ * for all ballots at once, then any peer for each missing ballot.
  */
 export async function fetchReplaced(
   { transport, client }: Source,

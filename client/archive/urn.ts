@@ -86,7 +86,10 @@ async function readStruckOff(reader: Reader, acts: readonly Act[], threshold: nu
 
 const ID_BYTES = 32
 
-/** Returns the concatenated ids of a verified archive's ballots. Keeps at most `cast + 1` ids, which is enough to show a surplus. */
+/**
+ * Returns the concatenated ids of a verified archive's ballots. Keeps at most `cast + 1` ids, which is enough
+ * to show a surplus.
+ */
 function archivedIds(
   archive: Uint8Array | ByteSource,
   cast: number,
@@ -126,7 +129,10 @@ interface LeftOutBallot {
 /** The ballots that were left out of the board, by their position in the list of all ballots. */
 type LeftOut = ReadonlyMap<number, LeftOutBallot>
 
-/** Reads the ballots that were left out. One peer must send all of them, because only the whole list can be verified. If that peer lies, the next one is asked. */
+/**
+ * Reads the ballots that were left out. One peer must send all of them, because only the whole list can be
+ * verified. If that peer lies, the next one is asked.
+ */
 async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uint8Array): Promise<LeftOut> {
   const { draft, paper, ballots } = record
   const { uuid } = draft

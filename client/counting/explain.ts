@@ -10,6 +10,7 @@ import {
   statedMethod,
 } from '../../core/election/any/index.ts'
 import type { Tie } from '../../core/election/counting/index.ts'
+import type { NumbersResult } from '../result/index.ts'
 import { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
 import { type CountPart, type TextPart, textPart } from './parts.ts'
 import { gradesParts, pairsParts, pointsParts } from './rankings.ts'
@@ -55,7 +56,9 @@ export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords
 }
 
 /**
- * Explains the ballots for a question by the method that it states. If the method is unknown, only shows how often each answer got each number. It does the same with `hasPaper`, because winners computed from only a part of the ballots would mislead.
+ * Explains the ballots for a question by the method that it states. If the method is unknown, only shows how
+ * often each answer got each number. It does the same with `hasPaper`, because winners computed from only a
+ * part of the ballots would mislead.
  */
 export function explainNumbers(
   question: NumbersQuestion,
@@ -80,6 +83,16 @@ export function explainNumbers(
   const counted = countNumbers(question, ballots)
   if (counted !== undefined) return explainCount(counted, words)
   return [...textPart(all, texts.noMethod), givenNumbers(question, ballots, words)]
+}
+
+/** Explains the result of a ranked or graded question. Warns if votes on paper are unknown. */
+export function explainResult(
+  { question, ballots, hasPaper }: NumbersResult,
+  words: CountWords,
+): readonly CountPart[] {
+  const parts = explainNumbers(question, ballots, words, hasPaper)
+  const mayLackPaper = hasPaper === undefined && exchangeIn([question]) === undefined
+  return mayLackPaper ? [...parts, ...textPart(words.texts.paperUnknown)] : parts
 }
 
 function winnersPart({ answers, outcome: { winners, seats } }: Counted, words: CountWords): TextPart {
@@ -121,7 +134,10 @@ function tieText(
   return texts.ties[about](namesOf(tied), namesOf(chosen), rule)
 }
 
-/** Highest number with a column of its own, unless the question has more answers. Higher numbers share a column, because an unusual number can identify a voter. */
+/**
+ * Highest number with a column of its own, unless the question has more answers. Higher numbers share a
+ * column, because an unusual number can identify a voter.
+ */
 const COLUMNS_MAX = 10
 
 function givenNumbers(

@@ -1,5 +1,6 @@
 /**
- * The parts of an explanation, in the order in which people read them. Terminals, reports and pages each draw them in their own way.
+ * The parts of an explanation, in the order in which people read them. Terminals, reports and pages each draw
+ * them in their own way.
  */
 import { decimalText, type Fraction, type RankedOutcome } from '../../core/election/counting/index.ts'
 import type { CountWords } from './texts.ts'
@@ -40,6 +41,11 @@ export function textPart(...lines: readonly string[]): readonly TextPart[] {
   return lines.length === 0 ? [] : [{ kind: 'text', lines }]
 }
 
+/** Returns the sentences of an explanation that name the winners, or say why there are none. */
+export function winnerLines(parts: readonly CountPart[]): readonly string[] {
+  return parts.flatMap((part) => (part.kind === 'text' && part.isResult === true ? part.lines : []))
+}
+
 /** Decimal places in tables of votes that are not whole. */
 const PLACES = 2
 
@@ -57,7 +63,10 @@ export function votesText(
   return number(Number(decimalText(votes, places)), places)
 }
 
-/** Lists the answers of a ranking with their places. Two answers in first place are followed by the third place. */
+/**
+ * Lists the answers of a ranking with their places. Two answers in first place are followed by the third
+ * place.
+ */
 export function placesIn(
   ranking: RankedOutcome['ranking'],
 ): readonly { readonly place: number; readonly answer: number }[] {

@@ -1,15 +1,19 @@
-/** Results as tables: the rows of spreadsheets and CSV files, electronic, on paper and in all. */
-import type { NumbersQuestion } from '../../core/election/any/index.ts'
-import { type AnyQuestion, type Counts, choiceNames, isNumbers } from '../../core/election/index.ts'
+/**
+ * Draws results as the rows of CSV files and spreadsheets. Programs rely on these columns and their order.
+ */
+import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/index.ts'
+import { type ElectionRecord, votersOnPaper } from '../../core/ledger/index.ts'
+import { pollFigures, publishedPollFigures, recordFigures } from '../records/figures.ts'
 import {
-  agreedTotals,
-  type ElectionRecord,
-  type PaperTotals,
-  votersOnPaper,
-} from '../../core/ledger/index.ts'
-import { type Figures, hasPaperBallots, pollFigures, recordFigures } from '../records/figures.ts'
+  type Amounts,
+  type Figures,
+  hasPaperBallots,
+  inChoiceOrder,
+  type NumbersResult,
+  resultModel,
+  rowName,
+} from '../result/index.ts'
 import type { CertifiedPoll, Electorate } from '../types.ts'
-import type { Numbers } from './counted.ts'
 import { explainNumbers } from './explain.ts'
 import { PLAIN_ENGLISH } from './texts.ts'
 
@@ -22,10 +26,7 @@ const OTHER_DESCRIPTION = 'warning: another description than the first electorat
 /** U+2800 and U+1D159 are symbols that look like a space. */
 const VISIBLE = /[^\p{Z}\p{C}\p{M}\p{Default_Ignorable_Code_Point}\u2800\u{1d159}]/u
 
-/**
- * The columns for these questions. For rankings and grades, there is one more, which says what the figure of
- * the row is.
- */
+/** Returns the columns for these questions. Rankings and grades add a column that names each row's figure. */
 export function resultHeading(
   questions: readonly AnyQuestion[],
   heading: readonly string[] = RESULT_HEADING,
@@ -35,18 +36,16 @@ export function resultHeading(
 
 /** Returns the rows of an election's result. */
 export function resultRows(record: ElectionRecord, result: Counts): readonly (readonly string[])[] {
-  return rowsOf(record.draft.questions, { ...recordFigures(record), result }, agreedTotals(record), [record])
+  return rowsOf({ ...recordFigures(record), result })
 }
 
 /** Returns the rows of a poll: the sum, each electorate with a result, warnings, and what the sum lacks. */
 export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
-  const { sum, paper, otherDescriptions = [] } = poll
+  const { otherDescriptions = [] } = poll
   const electorates = poll.electorates.map((one) => ({ ...one, name: labelOf(one) }))
-  const questions = electorates[0]?.read.record.draft.questions ?? []
   const counted = electorates.filter(({ result }) => result !== undefined)
-  const records = counted.map(({ read }) => read.record)
-  const figures = pollFigures(poll)
-  const all = sum && figures ? rowsOf(questions, { ...figures, result: sum }, paper, records) : []
+  const figures = publishedPollFigures(poll)
+  const all = figures === undefined ? [] : rowsOf(figures, hasPaperBallots(pollFigures(poll) ?? {}))
   return [
     ...all.map((row) => ['', ...row]),
     ...counted.flatMap(({ name, read, result = [] }) =>
@@ -70,46 +69,34 @@ function gapRows({ name, read, result, paper }: Electorate): readonly (readonly 
   return paper === undefined && votersOnPaper(read.record) > 0 ? [row('paper ballots')] : []
 }
 
-/** A row for each answer, and rows with the numbers of ballots and voters. */
-function rowsOf(
-  questions: readonly AnyQuestion[],
-  figures: Pick<Figures, 'result' | 'numbers' | 'paper'>,
-  paper: PaperTotals | undefined,
-  records: readonly Pick<ElectionRecord, 'ballots' | 'voted'>[],
-): readonly (readonly string[])[] {
-  const { result = [], numbers } = figures
-  const counts = (electronic: bigint, onPaper: bigint | undefined): readonly string[] => [
+/**
+ * Returns a row for each answer, and then the numbers of ballots and voters. With `hasPaper`, rankings and
+ * grades name no winners.
+ */
+function rowsOf(figures: Figures, hasPaper = hasPaperBallots(figures)): readonly (readonly string[])[] {
+  const { questions, turnout } = resultModel(figures)
+  const cells = ({ electronic, paper, sum }: Amounts): readonly string[] => [
     `${electronic}`,
-    onPaper === undefined ? '' : `${onPaper}`,
-    `${electronic + (onPaper ?? 0n)}`,
+    `${paper ?? ''}`,
+    `${sum}`,
   ]
-  const total = (what: 'ballots' | 'voted'): bigint =>
-    BigInt(records.reduce((sum, one) => sum + one[what], 0))
-  const onPaper = paper && BigInt(paper.ballots)
-  const struck = figures.paper?.struck ?? 0
-  // A voter who is struck off counts only with the paper ballot.
-  const electronic = total('ballots') - BigInt(figures.paper?.leftOut ?? 0)
   return [
-    ...questions.flatMap((question, i) =>
-      isNumbers(question)
-        ? numberRows(question, numbers?.[i] ?? [], hasPaperBallots(figures))
-        : choiceNames(question, '(blank)').map((answer, k) => [
-            question.question,
-            answer,
-            ...counts(result[i]?.[k] ?? 0n, paper && (paper.counts[i]?.[k] ?? 0n)),
+    ...questions.flatMap((one) =>
+      one.kind === 'numbers'
+        ? numberRows(one, hasPaper)
+        : inChoiceOrder(one.rows).map((row) => [
+            one.question.question,
+            rowName(row, '(blank)'),
+            ...cells(row),
           ]),
     ),
-    ['', 'ballots', ...counts(electronic, onPaper)],
-    ['', 'voters', ...counts(total('voted'), paper !== undefined || struck > 0 ? BigInt(struck) : undefined)],
+    ['', 'ballots', ...cells(turnout.ballots)],
+    ['', 'voters', ...cells(turnout.voters)],
   ]
 }
 
-/** A row for each figure in the tables that explain a count of rankings or grades. */
-function numberRows(
-  question: NumbersQuestion,
-  ballots: Numbers,
-  hasPaper: boolean,
-): readonly (readonly string[])[] {
+/** Returns a row for each figure in the tables that explain a count of rankings or grades. */
+function numberRows({ question, ballots }: NumbersResult, hasPaper: boolean): readonly (readonly string[])[] {
   const { texts } = PLAIN_ENGLISH
   return explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaper).flatMap((part) => {
     if (hasPaper && part.kind === 'text' && part.isResult === true)

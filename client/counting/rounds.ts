@@ -33,7 +33,9 @@ export function roundsParts(
 /** Ended votes are added up in millionths of a vote. */
 const PARTS = 1_000_000n
 
-/** Adds up the votes that ended before a round, because their ballots rank nothing that is still in the count. */
+/**
+ * Adds up the votes that ended before a round, because their ballots rank nothing that is still in the count.
+ */
 function endedBefore(rounds: readonly Round[], round: number): Fraction {
   const parts = rounds
     .slice(0, round)

@@ -1,6 +1,6 @@
 /**
- * Writes a count as JSON, for programs. Answers that win, tie or drop out are given by name; lists of numbers have
- * the order of `answers`.
+ * Writes a count as JSON, for programs. Answers that win, tie or drop out are given by name; lists of numbers
+ * have the order of `answers`.
  */
 import { exchangeIn, type NumbersQuestion } from '../../core/election/any/index.ts'
 import { decimalText, type Fraction, type MethodOutcome } from '../../core/election/counting/index.ts'
@@ -25,8 +25,9 @@ export function countView({ answers, method, outcome, grades }: Counted): object
 }
 
 /**
- * Counts the ballots for a question by its stated method, and returns the JSON. For an unknown method or an exchange, it has only the number of ballots. With `hasPaper`, `lacksPaperBallots` says that `winners` are not those of the
- * election.
+ * Counts the ballots for a question by its stated method, and returns the JSON. For an unknown method or an
+ * exchange, it has only the number of ballots. With `hasPaper`, `lacksPaperBallots` says that `winners` are
+ * not those of the election.
  */
 export function numbersView(question: NumbersQuestion, ballots: Numbers, hasPaper = false): object {
   if (exchangeIn([question]) !== undefined) return { exchanged: ballots.length }

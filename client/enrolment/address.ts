@@ -5,7 +5,10 @@ import type { LogInOptions } from './types.ts'
 
 const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\//
 
-/** Normalises the address of an enrolment desk. Throws unless it uses HTTPS or is on this machine, because a log-in is as valuable as a password until the entry is stored. */
+/**
+ * Normalises the address of an enrolment desk. Throws unless it uses HTTPS or is on this machine, because a
+ * log-in is as valuable as a password until the entry is stored.
+ */
 export function deskAddress(address: string): string {
   const found = webAddress(address.trim())
   if (found !== undefined && (found.startsWith('https://') || LOOPBACK.test(found))) return found

@@ -5,7 +5,10 @@ import type { EnrolledAs } from './types.ts'
 type Fields = Readonly<Record<string, unknown>>
 type Types<T> = { readonly [K in keyof T]-?: 'string' | 'number' }
 
-/** Whether a value has this type. Numbers are versions or times, so they must be finite and not negative: calendars cannot write every negative time, and JSON cannot store infinity. */
+/**
+ * Whether a value has this type. Numbers are versions or times, so they must be finite and not negative:
+ * calendars cannot write every negative time, and JSON cannot store infinity.
+ */
 function hasType(value: unknown, type: 'string' | 'number'): boolean {
   return typeof value === type && (typeof value !== 'number' || (Number.isFinite(value) && value >= 0))
 }
@@ -19,7 +22,8 @@ function fieldsIn<T>(value: unknown, types: Types<T>): T | undefined {
 }
 
 /**
- * Maximum length of a desk's text, as in its settings. A longer one could push the page's own text off the screen.
+ * Maximum length of a desk's text, as in its settings. A longer one could push the page's own text off the
+ * screen.
  */
 const TEXT_LENGTH_MAX = 300
 

@@ -1,4 +1,6 @@
-/** Sends the requests of a voter's device to enrolment desks, over HTTPS and without cookies or a referrer. */
+/**
+ * Sends the requests of a voter's device to enrolment desks, over HTTPS and without cookies or a referrer.
+ */
 import { reasonOf } from '../../core/base/index.ts'
 import { webAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
@@ -111,7 +113,10 @@ function entryText({ entry, token }: LoggedIn): string {
   throw new PsephosError('answers-invalid', 'this is not an entry that prepareLogIn has made')
 }
 
-/** Sends a GET request, or a POST if there is a body. The body is sent as plain text, so that browsers need no CORS preflight. */
+/**
+ * Sends a GET request, or a POST if there is a body. The body is sent as plain text, so that browsers need no
+ * CORS preflight.
+ */
 async function ask(desk: string, path: string, body?: string): Promise<Answer> {
   try {
     const response = await fetch(new URL(path, desk), {

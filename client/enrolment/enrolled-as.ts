@@ -1,6 +1,7 @@
 /**
- * Verifies in whose name an entry was stored. The desk of the log-in can give a device the token of another person,
- * and the device cannot tell that from the token. So each desk signs a statement that names the token's owner.
+ * Verifies in whose name an entry was stored. The desk of the log-in can give a device the token of another
+ * person, and the device cannot tell that from the token. So each desk signs a statement that names the
+ * token's owner.
  *
  * The statement is separate from the receipt, because devices store receipts and must not store names. It is
  * signed, because a desk can pass on the receipts of other desks as its own answer.
@@ -36,7 +37,11 @@ export function signedPerson(json: unknown, deskKey: string, facts: TokenFacts):
   return isSigned(personBytes(facts, person), signature, deskKey) ? person : undefined
 }
 
-/** Returns the person that at least `needed` registrars name, so that a single desk cannot choose the name. An answer without a name does not prove an older desk, because a desk can pass on other desks' receipts and drop the name. */
+/**
+ * Returns the person that at least `needed` registrars name, so that a single desk cannot choose the name. An
+ * answer without a name does not prove an older desk, because a desk can pass on other desks' receipts and
+ * drop the name.
+ */
 export function agreedPerson(receipts: readonly NamedReceipt[], needed: number): EnrolledAs | 'unconfirmed' {
   const people = receipts.flatMap(({ person }) => person ?? [])
   const isAgreed = ({ name, votes }: EnrolledAs): boolean =>

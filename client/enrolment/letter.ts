@@ -18,8 +18,8 @@ import { castBallot, type SignedBallot, type VotingReader } from '../voting/cast
 import { credentialOf } from '../voting/prepare.ts'
 
 /**
- * Makes a credential for the election that an exchange serves, and the ballot that exchanges a letter's ticket for
- * it. `typed` is the letter's code.
+ * Makes a credential for the election that an exchange serves, and the ballot that exchanges a letter's
+ * ticket for it. `typed` is the letter's code.
  */
 export async function prepareExchange(
   reader: VotingReader,

@@ -5,7 +5,10 @@
  * All bytes are in hexadecimal, and all times are milliseconds since 1970.
  */
 
-/** A desk's description of itself, at `enrolment.json`. A device relies on it only for where to log in, and until when. */
+/**
+ * A desk's description of itself, at `enrolment.json`. A device relies on it only for where to log in, and
+ * until when.
+ */
 export interface DeskNotice {
   readonly version: 1
   readonly network: string

@@ -34,7 +34,10 @@ export async function openExchanges(reader: Reader, uuid: string): Promise<reado
   return exchanges.filter(({ read }) => read.record.phase !== 'abandoned').map(ready)
 }
 
-/** Throws if the election's administrator drafted an invalid exchange for it. Ignores an exchange by another administrator, because any administrator could draft one. */
+/**
+ * Throws if the election's administrator drafted an invalid exchange for it. Ignores an exchange by another
+ * administrator, because any administrator could draft one.
+ */
 async function requireNoFalseExchange(reader: Reader, election: CertifiedElection): Promise<void> {
   const uuid = exchangeUuid(election.record.draft.uuid, 0)
   const found = await readIfThere(reader, uuid)

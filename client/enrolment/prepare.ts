@@ -1,9 +1,9 @@
 /**
  * Makes a credential on a voter's device, and the tickets with which it gets onto the roll after a log-in.
  *
- * If the election has exchanges, the credential is encrypted in a ballot for each exchange that may accept it, and
- * signed with a new ticket. The device does not know the voter's weight, so it makes a ticket for each
- * weight. All keys come from certified records. A desk that could name a key of its own would see the
+ * If the election has exchanges, the credential is encrypted in a ballot for each exchange that may accept
+ * it, and signed with a new ticket. The device does not know the voter's weight, so it makes a ticket for
+ * each weight. All keys come from certified records. A desk that could name a key of its own would see the
  * credential.
  */
 import { assert, bigEndian, fromHex, toHex } from '../../core/base/index.ts'
@@ -62,7 +62,10 @@ export async function prepareLogIn(
   return { credential, nonce, entry: JSON.stringify(entry), hidesWhoVotes }
 }
 
-/** Chooses one group for each weight, and returns its exchange and its reserve. Keeps the group of the earlier entry; otherwise picks one at random. */
+/**
+ * Chooses one group for each weight, and returns its exchange and its reserve. Keeps the group of the earlier
+ * entry; otherwise picks one at random.
+ */
 function chosenExchanges(
   exchanges: readonly ReadyExchange[],
   earlierEntry: string,

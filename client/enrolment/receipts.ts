@@ -12,8 +12,8 @@ import type { DeskKey, EntryReceipt, HandedTicket } from './messages.ts'
 import type { DeskFailure, DeskReceipt, HandedIn } from './types.ts'
 
 /**
- * Returns the bytes that a registrar signs for the key of its desk. `network` is the network id in hexadecimal, `election` the
- * id (UUID) of the election whose roll is being made.
+ * Returns the bytes that a registrar signs for the key of its desk. `network` is the network id in
+ * hexadecimal, `election` the id (UUID) of the election whose roll is being made.
  */
 export function deskKeyBytes(
   network: string,
@@ -69,7 +69,15 @@ export function registrarsIn(receipts: readonly DeskReceipt[]): number {
   return new Set(receipts.map(({ receipt }) => receipt.key.registrar)).size
 }
 
-/** Returns the refusals that cast doubt on an entry although it has a majority of receipts. `desk` is where the voter logged in. That desk may have obtained a second log-in for an entry of its own, and could form a majority with a desk that refused the voter's entry. So refusals matter if the majority depends on the receipt of `desk`. A refusal also matters if `desk` says that it holds another entry of the person, because an entry from an earlier log-in at a cheating desk can arrive just before the voter's. If a desk supplied some addresses, pass those that the voter gave as `named`. Only they count as other desks, because a desk can list itself under a second address. */
+/**
+ * Returns the refusals that cast doubt on an entry although it has a majority of receipts. `desk` is where
+ * the voter logged in. That desk may have obtained a second log-in for an entry of its own, and could form a
+ * majority with a desk that refused the voter's entry. So refusals matter if the majority depends on the
+ * receipt of `desk`. A refusal also matters if `desk` says that it holds another entry of the person, because
+ * an entry from an earlier log-in at a cheating desk can arrive just before the voter's. If a desk supplied
+ * some addresses, pass those that the voter gave as `named`. Only they count as other desks, because a desk
+ * can list itself under a second address.
+ */
 export function doubtsIn(
   { receipts, refusals, needed }: HandedIn,
   desk: string,

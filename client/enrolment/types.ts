@@ -33,7 +33,10 @@ export interface LogInOptions {
 export interface LoggedIn {
   /** `entry` of {@link PreparedLogIn}. */
   readonly entry: string
-  /** The log-in's token: the text after `#log-in=` in the return address, or the result of {@link LogInVoter.takeToken}. */
+  /**
+   * The log-in's token: the text after `#log-in=` in the return address, or the result of
+   * {@link LogInVoter.takeToken}.
+   */
   readonly token: string
 }
 
@@ -51,7 +54,10 @@ export interface DeskReceipt {
 /** A desk that has not stored the entry. */
 export interface DeskFailure {
   readonly desk: string
-  /** The reason. `unreachable`: no answer came in time, or it was not a desk's. `receipt-invalid`: the receipt proves nothing. */
+  /**
+   * The reason. `unreachable`: no answer came in time, or it was not a desk's. `receipt-invalid`: the receipt
+   * proves nothing.
+   */
   readonly code: DeskRefusalCode | 'unreachable' | 'receipt-invalid'
   readonly message: string
 }
@@ -73,13 +79,14 @@ export interface HandedIn {
    */
   readonly needed: number
   /**
-   * Whether `needed` registrars gave a receipt. If not, it is uncertain whether the entry counts: keep its credential, and enrol with a new one
-   * through another desk.
+   * Whether `needed` registrars gave a receipt. If not, it is uncertain whether the entry counts: keep its
+   * credential, and enrol with a new one through another desk.
    */
   readonly hasMajority: boolean
   /**
-   * The person in whose name most desks stored the entry; `unconfirmed` if too few desks name the same person. Older desks name nobody.
-   * Missing without a majority. Show it to the voter, because the desk of the log-in may have given the device another person's token. Do not store it with the credential.
+   * The person in whose name most desks stored the entry; `unconfirmed` if too few desks name the same
+   * person. Older desks name nobody. Missing without a majority. Show it to the voter, because the desk of
+   * the log-in may have given the device another person's token. Do not store it with the credential.
    */
   readonly enrolledAs?: EnrolledAs | 'unconfirmed'
 }
@@ -116,8 +123,8 @@ export interface LogInVoter {
    */
   readDesk(address: string): Promise<DeskNotice>
   /**
-   * Returns the address where the voter logs in. The identity provider sends the voter back to `returnTo`, a page
-   * that the desk's configuration names, with `#log-in=TOKEN` or `#log-in-refused=CODE` behind it.
+   * Returns the address where the voter logs in. The identity provider sends the voter back to `returnTo`, a
+   * page that the desk's configuration names, with `#log-in=TOKEN` or `#log-in-refused=CODE` behind it.
    */
   logInAddress(desk: string, nonce: string, returnTo: string, options?: LogInOptions): string
   /**

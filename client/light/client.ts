@@ -104,18 +104,27 @@ export class LightClient {
     return wayTo(head, this.#store, this.#options.trust)
   }
 
-  /** Returns a way to a verified head that verifies offline, for receipts and challenges. It may ask peers. */
+  /**
+   * Returns a way to a verified head that verifies offline, for receipts and challenges. It may ask peers.
+   */
   verifiedWay(head: SignedHead): Promise<Result<Way, ClientError>> {
     return findWay(head, this.way(head), this.#options.trust, this.#peers, (peer) => this.#asks(peer))
   }
 
-  /** Returns the rule that settles a certified read: some answer must have a fresh head. An old head is still a valid answer, but the client keeps waiting for other peers. So a wrong clock or a stalled chain delays a read, but does not fail it. */
+  /**
+   * Returns the rule that settles a certified read: some answer must have a fresh head. An old head is still
+   * a valid answer, but the client keeps waiting for other peers. So a wrong clock or a stalled chain delays
+   * a read, but does not fail it.
+   */
   settlesIfFresh<T>(headOf: (answer: T) => Pick<SignedHead, 'header'>): (answers: readonly T[]) => boolean {
     const from = this.#freshFrom()
     return (answers) => answers.some((answer) => headOf(answer).header.time >= from)
   }
 
-  /** Returns the earliest time of a fresh head: one heartbeat and one failed round before now. "Now" is the clock or the newest known head, whichever is later. */
+  /**
+   * Returns the earliest time of a fresh head: one heartbeat and one failed round before now. "Now" is the
+   * clock or the newest known head, whichever is later.
+   */
   #freshFrom(): number {
     const { wallClock, timeOfDay } = this.#dependencies
     const { heartbeatMs, roundTimeoutMs } = this.#options.trust.genesis.parameters
@@ -176,7 +185,8 @@ export class LightClient {
 
   /**
    * Verifies that a head belongs to the network's chain. If necessary, asks the peer that sent the head for
-   * blocks in between. Pass `isCompared` as false if the answer only decides when to ask again. Then the client sends no requests to compare the head with those of other peers.
+   * blocks in between. Pass `isCompared` as false if the answer only decides when to ask again. Then the
+   * client sends no requests to compare the head with those of other peers.
    */
   async verify(head: CertifiedHead, peer: PeerName, isCompared = true): Promise<Result<SignedHead, Refusal>> {
     const refused = this.#refusal(this.#store.newest())
@@ -202,7 +212,10 @@ export class LightClient {
     return held.ok ? signed : held
   }
 
-  /** Starts comparing this peer's chain with the heads of other peers, so that {@link verify} need not wait for the comparison. Call it when sending the peer a question whose answer matters. */
+  /**
+   * Starts comparing this peer's chain with the heads of other peers, so that {@link verify} need not wait
+   * for the comparison. Call it when sending the peer a question whose answer matters.
+   */
   expect(peer: PeerName): void {
     this.#witnesses.expect(peer)
   }
@@ -247,7 +260,10 @@ export class LightClient {
     return held.ok ? ok({ target, path: isNewer ? path.value : [] }) : held
   }
 
-  /** Verifies the way to a light block from the highest trusted block below it. Ignores the trusting period, because that block may be old. */
+  /**
+   * Verifies the way to a light block from the highest trusted block below it. Ignores the trusting period,
+   * because that block may be old.
+   */
   #climbTo(target: LightBlock, peer: PeerName, signal?: AbortSignal): Promise<Result<Path, LightRefusal>> {
     const from = this.#store.below(target.header.height)
     return climb(from, [target], this.#asks(peer, signal), this.#pastTiming(), this.#options.overlap)
@@ -309,13 +325,16 @@ export class LightClient {
     return path.ok ? ok(target) : path
   }
 
-  /** Asks a peer for the light block at a height, and for the blocks that lead to it. Nothing is verified yet. */
+  /**
+   * Asks a peer for the light block at a height, and for the blocks that lead to it. Nothing is verified yet.
+   */
   async #blocks(peer: PeerName, from: number, to: number): Promise<Result<Path, LightRefusal>> {
     return lightBlocksOf(await this.#asks(peer)({ from, to }), { from, to })
   }
 
   /**
-   * Returns a function that asks this peer for the light blocks that lead to one head. All its requests share one time limit.
+   * Returns a function that asks this peer for the light blocks that lead to one head. All its requests share
+   * one time limit.
    */
   #asks(peer: PeerName, signal?: AbortSignal): AskLight {
     const limited = within(LIGHT_TIMEOUT_MS, signal)

@@ -28,7 +28,8 @@ import { MAX_DRIFT_MS } from '../limits.ts'
 import { isSetOf, type Keys, type LightHead, type SignedHeader } from './block.ts'
 
 /**
- * Why a header is refused. With `not-enough-trust`, the header may still be valid, and the client must verify a block in between.
+ * Why a header is refused. With `not-enough-trust`, the header may still be valid, and the client must verify
+ * a block in between.
  */
 export type LightRefusal = Refusal<
   | 'malformed'

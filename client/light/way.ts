@@ -74,7 +74,10 @@ export function verifyWay(
   return step.ok ? signed : step
 }
 
-/** Encodes a head with exactly a quorum of its signatures, since further ones prove nothing. Keeps all signatures if the head's validators were not announced. */
+/**
+ * Encodes a head with exactly a quorum of its signatures, since further ones prove nothing. Keeps all
+ * signatures if the head's validators were not announced.
+ */
 export function withQuorum(head: SignedHead, { path, validators }: Way, trust: Trust): CertifiedHead {
   if (validators.length > 0) return certifiedHead(head)
   const last = path.at(-1)

@@ -18,7 +18,8 @@ import type { LightStore } from './store.ts'
 export interface Witnesses {
   /**
    * Compares a verified head with those of other peers, and stores a fork. A refusal means that this peer
-   * lies. Rejects if it is silent. If `asks` is false, compares only heads at the same height, and asks no peer.
+   * lies. Rejects if it is silent. If `asks` is false, compares only heads at the same height, and asks no
+   * peer.
    */
   hold(head: SignedHeader, peer: PeerName, asks?: boolean): Promise<Result<void, Refusal>>
   /** Asks a peer for its block at the height of a verified header, and compares the two. */
@@ -121,7 +122,8 @@ export function createWitnesses(
     try {
       const same = await peers.promptly(comparison).catch(async (error: unknown) => {
         if (isFresh) throw error
-        // An old head must not make the other peer look late. But the other peer's answers may be forged, so they do not count until it replies.
+        // An old head must not make the other peer look late. But the other peer's answers may be forged, so
+        // they do not count until it replies.
         const undo = peers.doubt(other.peer, detail)
         const late = await comparison
         undo()

@@ -56,7 +56,8 @@ export function ballotIdOf(tracker: string): Uint8Array {
 }
 
 /**
- * Reads the status of a ballot. `given` is its public credential; without it, the client fetches the ballot from peers to find the credential.
+ * Reads the status of a ballot. `given` is its public credential; without it, the client fetches the ballot
+ * from peers to find the credential.
  */
 export async function readStanding(
   reader: Reader,

@@ -82,7 +82,10 @@ export async function waitFor(
   }
 }
 
-/** Returns the pause before the next check: a twentieth of the time waited so far, because a step takes seconds and a vote takes hours. `leftMs` is the time until the deadline. */
+/**
+ * Returns the pause before the next check: a twentieth of the time waited so far, because a step takes
+ * seconds and a vote takes hours. `leftMs` is the time until the deadline.
+ */
 function pauseAfter(waitedMs: number, leftMs: number): number {
   const pause = Math.max(POLL_INTERVAL_MS, Math.min(POLL_INTERVAL_MAX_MS, Math.round(waitedMs / 20)))
   return Math.min(pause, leftMs)

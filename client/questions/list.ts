@@ -2,9 +2,9 @@
  * Reads the list of elections in pieces. A list of up to `WHOLE_LIST_MAX` elections is read whole, and is
  * certified to be complete. Of a longer one the client keeps the live elections and the newest ones.
  *
- * No proof shows that an answer has all live elections, so the client joins the answers of two peers. Peers of
- * earlier releases refuse that question. Then the client reads the whole list once, and later only the pieces
- * that it needs.
+ * No proof shows that an answer has all live elections, so the client joins the answers of two peers. Peers
+ * of earlier releases refuse that question. Then the client reads the whole list once, and later only the
+ * pieces that it needs.
  */
 import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import { decodeSummaryProof, type ElectionSummary, LIVE_FROM, verifyListed } from '../../core/ledger/index.ts'
@@ -69,7 +69,10 @@ async function readToEnd(reader: Reader, from: number): Promise<Proved<Piece>> {
   }
 }
 
-/** Asks peers for the live elections. Undefined if too few peers answer, because the others refuse the question. */
+/**
+ * Asks peers for the live elections. Undefined if too few peers answer, because the others refuse the
+ * question.
+ */
 async function askForLive(reader: Reader, long: LongList): Promise<readonly Entry[] | undefined> {
   const found = new Map<number, Entry>()
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {

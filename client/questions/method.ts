@@ -6,8 +6,8 @@ import { shownQuestion } from './shown.ts'
 
 export interface QuestionMethod extends StatedMethod {
   /**
-   * The meaning of the numbers. In a `ranking`, 1 is the first place and 0 is none. With `grades`, 1 is the best
-   * grade, and every answer needs one. With `points`, more are better.
+   * The meaning of the numbers. In a `ranking`, 1 is the first place and 0 is none. With `grades`, 1 is the
+   * best grade, and every answer needs one. With `points`, more are better.
    */
   readonly numbers: 'ranking' | 'grades' | 'points'
   /** The highest number that an answer can get. */

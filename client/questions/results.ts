@@ -116,7 +116,11 @@ async function placeOf(reader: Reader, uuid: string): Promise<number | undefined
   return value && proof.record?.index
 }
 
-/** Reads a poll's electorates by number, several at a time. Stops at the end of the poll, or at the first number whose election is missing or cannot belong to the poll, because any administrator can draft large elections under these numbers. */
+/**
+ * Reads a poll's electorates by number, several at a time. Stops at the end of the poll, or at the first
+ * number whose election is missing or cannot belong to the poll, because any administrator can draft large
+ * elections under these numbers.
+ */
 async function readAll(reader: Reader, id: string): Promise<readonly CertifiedElection[]> {
   const reads: CertifiedElection[] = []
   while (reads.length < MAX_ELECTORATES) {

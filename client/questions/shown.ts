@@ -2,7 +2,9 @@
 import { type AnyQuestion, isLists, isNumbers } from '../../core/election/index.ts'
 import type { Question } from '../api.ts'
 
-/** Makes `min` greater than `max`, so that programs that know only ordinary questions cannot answer this one. */
+/**
+ * Makes `min` greater than `max`, so that programs that know only ordinary questions cannot answer this one.
+ */
 const UNKNOWN = { blank: false, min: 1, max: 0 } as const
 
 export function shownQuestion(question: AnyQuestion): Question {

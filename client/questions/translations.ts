@@ -38,7 +38,10 @@ export function readDescription(description: string): { readonly text: string; r
   return { text: description.slice(0, end), file: `${found[1]}.json` }
 }
 
-/** Returns the translations in a file. Undefined if the file's hash does not match its name, or if it is malformed. */
+/**
+ * Returns the translations in a file. Undefined if the file's hash does not match its name, or if it is
+ * malformed.
+ */
 export function readTranslations(file: Uint8Array, name: string): Translations | undefined {
   if (file.length > TRANSLATIONS_BYTES_MAX || `${sha256Hex(file)}.json` !== name) return undefined
   try {

@@ -101,7 +101,10 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
   }
 }
 
-/** Names the author of an act: a trustee as in the draft, and anyone else as registered for the office at that height. */
+/**
+ * Names the author of an act: a trustee as in the draft, and anyone else as registered for the office at that
+ * height.
+ */
 function actorOf(
   office: Actor['office'],
   key: Uint8Array,

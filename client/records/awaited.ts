@@ -35,7 +35,11 @@ export interface TicketStep extends MissingDecryptions {
   readonly step: 'shuffle' | 'decrypt'
 }
 
-/** Returns the next step of each open batch, and the positions of the trustees that it needs. An exchange has the trustees of its election, but its ceremony may have excluded different ones. So if that ceremony is unknown, only the number of needed members is given. */
+/**
+ * Returns the next step of each open batch, and the positions of the trustees that it needs. An exchange has
+ * the trustees of its election, but its ceremony may have excluded different ones. So if that ceremony is
+ * unknown, only the number of needed members is given.
+ */
 export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremony): readonly TicketStep[] {
   const { draft, phase, tickets } = record
   const open = phase === 'sorting' ? (tickets?.open ?? []) : []

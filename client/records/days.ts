@@ -18,8 +18,8 @@ import type { BallotDays, ElectionRecords } from './types.ts'
 const DAY_MS = 86_400_000
 
 /**
- * Reads the ballots by day. Returns no rows instead of a single one, which would only repeat the total. `opening` is the height at
- * which the voting began.
+ * Reads the ballots by day. Returns no rows instead of a single one, which would only repeat the total.
+ * `opening` is the height at which the voting began.
  */
 export async function readDays(
   reader: Reader,
@@ -66,7 +66,8 @@ function midnights(from: number, to: number): readonly number[] {
 }
 
 /**
- * Counts the ballots before the height `upTo`. `before` has the count at a lower one. Undefined if no ballot is found within `QUIET_BLOCKS_MAX` blocks.
+ * Counts the ballots before the height `upTo`. `before` has the count at a lower one. Undefined if no ballot
+ * is found within `QUIET_BLOCKS_MAX` blocks.
  */
 async function ballotsBefore(
   reader: Reader,

@@ -1,56 +1,16 @@
-/**
- * The figures of elections: votes, voters and ballots, electronic and on paper. Reports and web pages show
- * them.
- */
+/** Reads the figures of an election from its record, and adds up those of a poll. */
 import type { AnyResult } from '../../core/election/any/index.ts'
 import { type AnyQuestion, addCounts, type Counts, isNumbers } from '../../core/election/index.ts'
 import {
   agreedTotals,
   type ElectionRecord,
-  type PaperTotals,
   resultOf,
   undecidedStrikes,
   votersOnPaper,
 } from '../../core/ledger/index.ts'
-import type { Numbers } from '../counting/counted.ts'
+import { type Figures, hasPaperBallots, type PaperFigures } from '../result/figures.ts'
+import { resultModel } from '../result/model.ts'
 import type { CertifiedPoll } from '../types.ts'
-
-/** The figures of an election, or the sum of several elections with the same questions. */
-export interface Figures {
-  readonly uuid: string
-  readonly name: string
-  readonly description: string
-  readonly questions: readonly AnyQuestion[]
-  /** The votes that are added up. Rankings and grades have an empty row here. */
-  readonly result?: Counts
-  /**
-   * For each question, its rankings or grades, or nothing. Undefined if there is no result, or no such
-   * question.
-   */
-  readonly numbers?: readonly Numbers[]
-  readonly roll?: { readonly voters: number; readonly totalWeight: bigint; readonly isWeighted: boolean }
-  readonly ballots: number
-  readonly voted: number
-  /** Undefined if it is not known yet. */
-  readonly votedWeight?: bigint
-  /** Undefined if no voter was struck off and no paper ballot was counted. */
-  readonly paper?: PaperFigures
-}
-
-/** The figures of those who voted on paper. */
-export interface PaperFigures {
-  /** Voters who voted on paper. */
-  readonly struck: number
-  /** Voters that too few registrars have struck off. Their electronic ballots count. */
-  readonly undecided: number
-  /**
-   * Electronic ballots that do not count because their voters voted on paper. After the closing, these are
-   * left out of the board.
-   */
-  readonly leftOut: number
-  /** The totals on which enough registrars agree. */
-  readonly totals?: PaperTotals
-}
 
 /** Returns the figures that the validators certified. */
 export function recordFigures(record: ElectionRecord): Figures {
@@ -94,14 +54,6 @@ function paperFigures(record: ElectionRecord): PaperFigures | undefined {
 }
 
 /**
- * Whether people voted on paper. Their rankings and grades are in no count, so the electronic ones name no
- * winners.
- */
-export function hasPaperBallots({ paper }: Pick<Figures, 'paper'>): boolean {
-  return paper !== undefined && (paper.struck > 0 || (paper.totals?.ballots ?? 0) > 0)
-}
-
-/**
  * Whether a result lacks votes on paper: their totals are not agreed yet, or they have rankings or grades.
  */
 export function lacksPaperVotes(figures: Pick<Figures, 'paper' | 'questions'>): boolean {
@@ -110,23 +62,19 @@ export function lacksPaperVotes(figures: Pick<Figures, 'paper' | 'questions'>): 
   )
 }
 
-/** The number of people who voted, electronically or on paper. */
+/** Counts the people who voted, electronically or on paper. */
 export function allVoters({ voted, paper }: Pick<Figures, 'voted' | 'paper'>): number {
   return voted + (paper?.struck ?? 0)
 }
 
-/** The votes of everybody, electronic and on paper. Undefined if there is no result. */
+/** Returns the votes of everybody, electronic and on paper. Undefined if there is no result. */
 export function allVotes({ result, paper }: Pick<Figures, 'result' | 'paper'>): Counts | undefined {
   return result && paper?.totals ? addCounts(result, paper.totals.counts) : result
 }
 
-/**
- * The votes of which shares are computed: those of all who voted. Undefined if there are weights and paper
- * ballots, because the count of paper ballots has no weights.
- */
-export function wholeOf({ voted, votedWeight, roll, paper }: Figures): bigint | undefined {
-  if (paper?.totals === undefined) return votedWeight
-  return roll?.isWeighted === true ? undefined : BigInt(voted + paper.totals.ballots)
+/** Returns the votes of which shares are computed. */
+export function wholeOf(figures: Figures): bigint | undefined {
+  return resultModel(figures).base?.votes
 }
 
 /** Adds up the figures of elections with the same questions. The first one must have a result. */
@@ -153,11 +101,21 @@ export function addFigures([first, ...others]: readonly [Figures, ...Figures[]])
   }
 }
 
-/** The figures of all electorates of a poll that have a result, together; undefined if there is none. */
+/** Adds up the figures of a poll's electorates that have a result; undefined if none has. */
 export function pollFigures({ electorates }: CertifiedPoll): Figures | undefined {
   const counted = electorates.filter((one) => one.result !== undefined)
   const [first, ...others] = counted.map(({ read }) => recordFigures(read.record))
   return first && addFigures([first, ...others])
+}
+
+/**
+ * Like {@link pollFigures}, but with the paper totals of all electorates, even of those without a result.
+ * Programs get these sums in CSV and JSON.
+ */
+export function publishedPollFigures(poll: CertifiedPoll): Figures | undefined {
+  const figures = pollFigures(poll)
+  if (figures === undefined || poll.paper === undefined) return figures
+  return { ...figures, paper: { struck: 0, undecided: 0, leftOut: 0, ...figures.paper, totals: poll.paper } }
 }
 
 /**

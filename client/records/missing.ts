@@ -29,8 +29,8 @@ import type { Act, ActKind } from './types.ts'
 type Expect = (kind: ActKind, author: Uint8Array, name: string, of?: string | number) => void
 
 /**
- * The acts that trustees publish in each step of a ceremony. Mandatory trustees take part only in the two middle
- * steps.
+ * The acts that trustees publish in each step of a ceremony. Mandatory trustees take part only in the two
+ * middle steps.
  */
 const PARTS = ['ceremonyCertificate', 'ceremonyCommitment', 'ceremonyDealing', 'ceremonyKey'] as const
 const MANDATORY_PARTS = [undefined, 'ceremonyCommitment', 'trusteeKey', undefined] as const
@@ -169,8 +169,8 @@ function openedTickets({ tickets }: ElectionRecord, acts: readonly Act[]): reado
 }
 
 /**
- * Describes the parts of the accepted roll that `acts` lack. Its registrar may have sent other parts under the same
- * hash before, which prove nothing.
+ * Describes the parts of the accepted roll that `acts` lack. Its registrar may have sent other parts under
+ * the same hash before, which prove nothing.
  */
 function rollParts({ roll }: ElectionRecord, acts: readonly Act[]): readonly string[] {
   if (roll === undefined) return []

@@ -1,5 +1,6 @@
 /**
- * The acts of a mixnet (`core/ledger/mixing/mixing.ts`). A shuffle or decryption may need several transactions, which are shown as one act. The certified record says what each of them was: an accepted
+ * The acts of a mixnet (`core/ledger/mixing/mixing.ts`). A shuffle or decryption may need several
+ * transactions, which are shown as one act. The certified record says what each of them was: an accepted
  * shuffle, an accepted decryption, or work that does not count.
  */
 import { toHex } from '../../core/base/index.ts'

@@ -1,6 +1,8 @@
 /**
  * Verifies the batches of tickets that trustees have opened to strike off voters who voted on paper
- * (`core/ledger/tickets/ticket-batches.ts`). The check does not trust the validators. It verifies the signatures of enough registrars for each ticket, of the ticket's owner for its ballot, and of the trustees for each shuffle and decryption.
+ * (`core/ledger/tickets/ticket-batches.ts`). The check does not trust the validators. It verifies the
+ * signatures of enough registrars for each ticket, of the ticket's owner for its ballot, and of the trustees
+ * for each shuffle and decryption.
  */
 import { fromHex, toHex } from '../../core/base/index.ts'
 import { groupOf, isReserveOf } from '../../core/election/any/index.ts'
@@ -92,7 +94,9 @@ async function transactionsOf<K extends Transaction['kind'] & Act['kind']>(
   )
 }
 
-/** Finds the exchange whose roll contains the ticket. Like the ledger, it skips a reserve that was not needed. */
+/**
+ * Finds the exchange whose roll contains the ticket. Like the ledger, it skips a reserve that was not needed.
+ */
 async function exchangeOf(
   reader: Reader,
   exchanges: readonly CertifiedExchange[],

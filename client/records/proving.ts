@@ -22,7 +22,10 @@ export function provingBlock(head: SignedHead, genesis: CertifiedGenesis): Provi
   return { height, time, blockId: head.id, signers, head: certifiedHead(head) }
 }
 
-/** Finds the first block at or after `time`, by binary search. The block at `above` must be earlier than `time`, and the block at `upTo` must not be. */
+/**
+ * Finds the first block at or after `time`, by binary search. The block at `above` must be earlier than
+ * `time`, and the block at `upTo` must not be.
+ */
 export async function firstBlockAt(
   reader: Reader,
   time: number,

@@ -1,7 +1,8 @@
 /**
  * Reads the records of an election: every act on the chain that concerns it, with the blocks that contain
- * them. Peers cannot prove that they name all these blocks, so the client asks two peers and merges their answers. The content of a block is certified. The certified record of the election shows whether
- * an act is missing (`missing.ts`).
+ * them. Peers cannot prove that they name all these blocks, so the client asks two peers and merges their
+ * answers. The content of a block is certified. The certified record of the election shows whether an act is
+ * missing (`missing.ts`).
  */
 import { equalBytes, refuse, toHex } from '../../core/base/index.ts'
 import {
@@ -109,7 +110,8 @@ function createCollection(registers: Registers, convictions: readonly Conviction
     /** The acts of all transactions, in order. */
     acts: (): readonly Act[] => [...taken].sort(([a], [b]) => a - b).flatMap(([, acts]) => acts),
     /**
-     * Adds a block. Returns whether it has an act of the election. A block with only evidence is added only with `isMeanwhile`, which says that it falls within the election.
+     * Adds a block. Returns whether it has an act of the election. A block with only evidence is added only
+     * with `isMeanwhile`, which says that it falls within the election.
      */
     take: ({ height, transactions, head }: VerifiedBlock, isMeanwhile = false): boolean => {
       const acts: Act[] = []
@@ -129,7 +131,8 @@ function createCollection(registers: Registers, convictions: readonly Conviction
 }
 
 /**
- * Reads all blocks that the peers name. If a peer names a block without an act, drops that peer and skips the blocks that only it named.
+ * Reads all blocks that the peers name. If a peer names a block without an act, drops that peer and skips the
+ * blocks that only it named.
  */
 async function collect(
   reader: Reader,
@@ -204,7 +207,10 @@ export async function readHeights(
   return { named, upTo }
 }
 
-/** Completes the records with the events that depend on time, and with evidence against validators during the election. */
+/**
+ * Completes the records with the events that depend on time, and with evidence against validators during the
+ * election.
+ */
 async function complete(
   reader: Reader,
   { read, genesis }: Pick<ElectionRecords, 'read' | 'genesis'>,

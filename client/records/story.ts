@@ -95,7 +95,8 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
 }
 
 /**
- * Places the exclusion of a trustee. It follows the complaint that caused it. After a missed deadline, it goes before the first act of the next attempt, or else after the last act of this one.
+ * Places the exclusion of a trustee. It follows the complaint that caused it. After a missed deadline, it
+ * goes before the first act of the next attempt, or else after the last act of this one.
  */
 function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: CeremonyFault): Placed {
   const { attempt } = fault
@@ -113,8 +114,8 @@ function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: Cer
 }
 
 /**
- * Places an event for each trustee that the mixnet skipped. A false shuffle or decryption is judged in the block of its
- * last part. No transaction shows when the turn of a silent trustee ended.
+ * Places an event for each trustee that the mixnet skipped. A false shuffle or decryption is judged in the
+ * block of its last part. No transaction shows when the turn of a silent trustee ended.
  */
 function passedOver(
   { record, ceremony }: CertifiedElection,

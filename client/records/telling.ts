@@ -1,7 +1,10 @@
 /** Shortens the acts of an election for people. */
 import type { Act } from './types.ts'
 
-/** Maximum consecutive roll parts or lists of struck-off voters that are shown one by one. More are merged into one act. */
+/**
+ * Maximum consecutive roll parts or lists of struck-off voters that are shown one by one. More are merged
+ * into one act.
+ */
 const PARTS_TOLD_MAX = 8
 
 /**

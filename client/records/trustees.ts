@@ -32,8 +32,8 @@ export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited.ts'
 const NAMED = 8
 
 /**
- * A trustee's role for an election's key. `member`: one of the trustees that share a key with a threshold. `left-out`:
- * excluded from the ceremony.
+ * A trustee's role for an election's key. `member`: one of the trustees that share a key with a threshold.
+ * `left-out`: excluded from the ceremony.
  */
 export type TrusteeRole = 'mandatory' | 'member' | 'left-out'
 
@@ -118,7 +118,9 @@ export function roleText(election: ElectionWithCeremony, place: number): string 
     : `left out: ${faultText(record.draft, fault)} (attempt ${fault.attempt})`
 }
 
-/** Says what a trustee has published or must publish in the current phase. Empty if there is nothing to say. */
+/**
+ * Says what a trustee has published or must publish in the current phase. Empty if there is nothing to say.
+ */
 export function partText(election: ElectionWithCeremony, place: number): string {
   const { record, ceremony } = election
   const role = roleOf(election, place)
@@ -167,8 +169,8 @@ const PARTS: Readonly<Record<CeremonyStep, string>> = {
 }
 
 /**
- * Describes the trustees needed to decrypt: `any 3 of 4 trustees`, or `A and B with any 2 of 3 others`. Without
- * `offices`, the names are those that the draft claims.
+ * Describes the trustees needed to decrypt: `any 3 of 4 trustees`, or `A and B with any 2 of 3 others`.
+ * Without `offices`, the names are those that the draft claims.
  */
 export function thresholdText({ record, ceremony }: ElectionWithCeremony, offices?: Offices): string {
   const { mandatoryTrustees, trustees, trusteeThreshold } = record.draft
@@ -185,8 +187,8 @@ export function thresholdText({ record, ceremony }: ElectionWithCeremony, office
 }
 
 /**
- * Describes the step of the key ceremony, the trustees that it waits for, and until when. It waits for mandatory
- * trustees until the election opens.
+ * Describes the step of the key ceremony, the trustees that it waits for, and until when. It waits for
+ * mandatory trustees until the election opens.
  */
 export function ceremonyText(election: ElectionWithCeremony): string {
   const { record, ceremony } = election

@@ -10,7 +10,9 @@ export type ActTransaction = Extract<
   { readonly uuid: string } | { readonly kind: 'draft' | 'evidence' }
 >
 
-/** The kind of an act: a transaction of this kind, or a consequence of the ledger's rules, which nobody signs. */
+/**
+ * The kind of an act: a transaction of this kind, or a consequence of the ledger's rules, which nobody signs.
+ */
 export type ActKind =
   | ActTransaction['kind']
   | ('leftOut' | 'keyMade' | 'rollAccepted' | 'frozen' | 'opened' | 'closed' | 'tallied' | 'abandoned')

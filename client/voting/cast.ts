@@ -58,7 +58,10 @@ interface Attempt {
   readonly onProgress: NonNullable<CastOptions['onProgress']>
 }
 
-/** Signs and sends a ballot, and waits until it is final. Earlier ballots of the credential that this device still keeps are made final first. */
+/**
+ * Signs and sends a ballot, and waits until it is final. Earlier ballots of the credential that this device
+ * still keeps are made final first.
+ */
 export async function castBallot(
   reader: VotingReader,
   { credential, earlier, sign, closesAt, time, timeoutMs }: CastOrder,
@@ -84,7 +87,8 @@ export async function castBallot(
     await finishOthers(earlier?.ballot)
     const signed = sign()
     await keeping((kept) => kept.add(signed.ballot, closesAt))
-    // Another tab may have kept a ballot in the meantime. Each tab then makes the other's ballot final, so that neither ballot can override a later one.
+    // Another tab may have kept a ballot in the meantime. Each tab then makes the other's ballot final, so
+    // that neither ballot can override a later one.
     await finishOthers(signed.ballot)
     const cast = await submitUntilFinal(reader, signed, attempt)
     await keeping((kept) => kept.remove(signed.ballot))
@@ -95,7 +99,8 @@ export async function castBallot(
 }
 
 /**
- * Resends a kept ballot until it is final, for example after a page was closed too early. Needs no credential. Returns undefined if the device no longer keeps the ballot.
+ * Resends a kept ballot until it is final, for example after a page was closed too early. Needs no
+ * credential. Returns undefined if the device no longer keeps the ballot.
  */
 export async function resumeBallot(
   reader: VotingReader,
@@ -217,7 +222,8 @@ function keepingWith({ kept, onWarning }: VotingReader): Keeping {
 }
 
 /**
- * Submits the ballot repeatedly until it is proved to be on the board or the time is over. A slow peer does not delay the others.
+ * Submits the ballot repeatedly until it is proved to be on the board or the time is over. A slow peer does
+ * not delay the others.
  */
 async function submitUntilFinal(
   reader: Reader,
@@ -256,7 +262,10 @@ async function submitUntilFinal(
   }
 }
 
-/** Returns the pause before the next check. It grows with the time waited, to spare the peers when many voters wait. `leftMs` is the time until the deadline. */
+/**
+ * Returns the pause before the next check. It grows with the time waited, to spare the peers when many voters
+ * wait. `leftMs` is the time until the deadline.
+ */
 function pauseAfter(waitedMs: number, leftMs: number): number {
   const pause = Math.min(POLL_INTERVAL_MAX_MS, Math.max(POLL_INTERVAL_MS, waitedMs / 3))
   return Math.min(pause, Math.max(POLL_INTERVAL_MS, leftMs))

@@ -15,7 +15,10 @@ export interface Delivery {
   readonly takenBy: Set<string>
   /** Number of requests that some peer has not answered yet. */
   underWay: number
-  /** Whether a peer gave a reason that certified state can confirm (`isClaimed`), and whether the client is reading that state now (`isChecking`). */
+  /**
+   * Whether a peer gave a reason that certified state can confirm (`isClaimed`), and whether the client is
+   * reading that state now (`isChecking`).
+   */
   isClaimed: boolean
   isChecking: boolean
   /** The most recent refusal by a peer, other than `busy`. */
@@ -88,8 +91,8 @@ export async function checkClaim(
 }
 
 /**
- * Returns the error if the state proves that the ballot can never be on the board. A state from before the opening proves nothing: it may be
- * old.
+ * Returns the error if the state proves that the ballot can never be on the board. A state from before the
+ * opening proves nothing: it may be old.
  */
 function provedRefusal(uuid: string, { value }: ProvedBallot): PsephosError | undefined {
   if (value === undefined || value.onBoard !== undefined) return undefined

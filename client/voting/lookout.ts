@@ -10,12 +10,15 @@ export interface Lookout {
   /** Resolves when the ballot is final, or when no further question makes sense. */
   readonly isOver: Promise<void>
   /**
-   * Asks once more, unless too many questions are under way. Returns the ballot if any question has found it on the board. With `isLast`, waits for all answers. Rejects if the network has forked.
+   * Asks once more, unless too many questions are under way. Returns the ballot if any question has found it
+   * on the board. With `isLast`, waits for all answers. Rejects if the network has forked.
    */
   look(isLast: boolean): Promise<CastBallot | undefined>
 }
 
-/** Creates a lookout. `ask` returns the ballot if it is final. `onTrouble` receives errors that allow a retry. */
+/**
+ * Creates a lookout. `ask` returns the ballot if it is final. `onTrouble` receives errors that allow a retry.
+ */
 export function createLookout(
   ask: () => Promise<CastBallot | undefined>,
   onTrouble: (text: string) => void,

@@ -16,7 +16,9 @@ import { type Question, unanswered } from '../peers.ts'
 import { oneChunk, type Reader } from '../reads.ts'
 import type { Submission } from '../types.ts'
 
-/** The outcome for each transaction in a request that the peer did not answer, if it answered other requests. */
+/**
+ * The outcome for each transaction in a request that the peer did not answer, if it answered other requests.
+ */
 const NO_ANSWER: SubmitOutcome = { code: 'busy', detail: 'the peer did not answer' }
 
 /**

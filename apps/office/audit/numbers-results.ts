@@ -5,7 +5,7 @@
 import {
   blankIn,
   countNumbers,
-  explainNumbers,
+  explainResult,
   type Numbers,
   PLAIN_ENGLISH,
 } from '../../../client/counting/index.ts'
@@ -33,10 +33,7 @@ export interface NumbersResult {
  * Explains the count of rankings or grades. `hasPaper`: whether people also voted on paper, if that is known.
  */
 export function numbersText(question: NumbersQuestion, ballots: Numbers, hasPaper?: boolean): string {
-  const text = partsText(explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaper))
-  if (hasPaper !== undefined) return text
-  // An archive does not say whether people voted on paper.
-  return exchangeIn([question]) === undefined ? `${text}\n\n${PLAIN_ENGLISH.texts.paperUnknown}` : text
+  return partsText(explainResult({ kind: 'numbers', question, ballots, hasPaper }, PLAIN_ENGLISH))
 }
 
 export function numbersJson(question: NumbersQuestion, votes: Numbers, hasPaper = false): NumbersResult {

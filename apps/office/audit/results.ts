@@ -1,4 +1,5 @@
 /** What an audited archive says was voted, question by question, for the terminal and for scripts. */
+import { voteRows } from '../../../client/result/index.ts'
 import type { QuestionOutcome } from '../../../core/election/audit/index.ts'
 import { resultTable } from '../result-table.ts'
 import { indent, oneLine, toInteger } from '../text.ts'
@@ -18,7 +19,8 @@ async function outcomeText({ type, question, votes }: QuestionOutcome, hasPaper?
     const { numbersText } = await import('./numbers-results.ts')
     return `${oneLine(question.question)}\n\n${indent(numbersText(question, votes, hasPaper))}`
   }
-  return resultTable([question], [type === 'Lists' ? votes.flat() : votes])
+  const rows = voteRows(question, type === 'Lists' ? votes.flat() : votes)
+  return resultTable({ kind: 'votes', question, rows })
 }
 
 /** A question with its votes in the JSON of commands. Those of rankings and grades are numbers of ballots. */

@@ -1,5 +1,6 @@
 /**
- * Reads the ballots of a ranked or graded question from the result in a Belenios archive. It does not verify them; `psephos audit` does.
+ * Reads the ballots of a ranked or graded question from the result in a Belenios archive. It does not verify
+ * them; `psephos audit` does.
  */
 
 import { fromUtf8, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
@@ -33,8 +34,8 @@ interface Ranked {
 }
 
 /**
- * Reads the votes for one question, by its number from 1. The number is optional if only one question is ranked
- * or graded.
+ * Reads the votes for one question, by its number from 1. The number is optional if only one question is
+ * ranked or graded.
  */
 export function readArchivedRankings(
   bytes: Uint8Array,

@@ -56,7 +56,9 @@ export function byPlace(
   })
 }
 
-/** Returns the words in the cells if they seem to be grades: many rows repeat a word, which rankings do not. */
+/**
+ * Returns the words in the cells if they seem to be grades: many rows repeat a word, which rankings do not.
+ */
 function gradesIn(
   rows: readonly Row[],
   places: readonly Column[],

@@ -1,7 +1,7 @@
 /**
- * Reads rankings from a spreadsheet or CSV file with a row for each ballot. The columns are either the answers, with
- * places, grades or points in their cells, or the places, with answers in their cells. Columns with anything
- * else, such as the time of an answer, are left out, and the account says so.
+ * Reads rankings from a spreadsheet or CSV file with a row for each ballot. The columns are either the
+ * answers, with places, grades or points in their cells, or the places, with answers in their cells. Columns
+ * with anything else, such as the time of an answer, are left out, and the account says so.
  */
 import { ok, refuse } from '../../../core/base/index.ts'
 import { ROWS_MAX } from '../limits.ts'

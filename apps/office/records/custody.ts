@@ -17,7 +17,10 @@ export async function tellCustody(client: Client, uuid: string, prompter: Prompt
   else prompter.progress(`could not find out who can decrypt: ${custody.error.detail}`)
 }
 
-/** Shows the sentences to a registrar who is about to sign a roll. Asks for confirmation if the outside trustees alone can decrypt. */
+/**
+ * Shows the sentences to a registrar who is about to sign a roll. Asks for confirmation if the outside
+ * trustees alone can decrypt.
+ */
 export async function showBeforeSigning(custody: Custody, prompter: Prompter): Promise<void> {
   for (const line of custodyText(custody)) prompter.progress(line)
   if (!custody.outsideSuffice) return

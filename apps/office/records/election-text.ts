@@ -2,27 +2,27 @@
  * Describes one election as a quorum certified it, as text and as JSON, with the parties that it waits for.
  */
 
-import { explainNumbers, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
+import { explainResult, PLAIN_ENGLISH, winnerLines } from '../../../client/counting/index.ts'
 import { custodyLines, holderText } from '../../../client/custody/index.ts'
 import type { CertifiedElection, CertifiedExchange, CertifiedGenesis } from '../../../client/index.ts'
 import {
   ceremonyText,
   ceremonyView,
   custodyOf,
-  hasPaperBallots,
   keyHolder,
   missingNames,
   partText,
   recordFigures,
+  resultModel,
   roleText,
   thresholdText,
   trusteeViews,
+  turnoutOf,
   waitingText,
 } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/any/index.ts'
-import { isNumbers } from '../../../core/election/index.ts'
-import { allTrustees, type ElectionRecord, votersOnPaper } from '../../../core/ledger/index.ts'
+import { allTrustees, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { answerLines, ruleText } from '../drafts/preview.ts'
 import { exchangesTable, exchangeText, exchangeView, standingView } from '../exchange/view.ts'
 import { localTime } from '../local-time.ts'
@@ -33,16 +33,12 @@ import { tieLines } from './ties.ts'
 import { countsJson } from './votes-text.ts'
 
 export function turnout(record: ElectionRecord): string {
-  const { draft, voted, roll, ballots } = record
-  const onPaper = votersOnPaper(record)
-  if (exchangeIn(draft.questions) !== undefined)
-    return `${voted} of ${count(roll?.voters ?? 0, 'ticket')} were exchanged, with ${count(ballots, 'ballot')}.`
-  if (onPaper > 0)
-    return (
-      `${voted + onPaper} of ${roll?.voters ?? 0} voters voted: ` +
-      `${onPaper} on paper, and ${voted} electronically, with ${ballots} ballots.`
-    )
-  return `${voted} of ${roll?.voters ?? 0} voters voted, with ${ballots} ballots.`
+  const { roll = 0, voters, cast } = turnoutOf(recordFigures(record))
+  const { electronic, paper = 0n, sum } = voters
+  if (exchangeIn(record.draft.questions) !== undefined)
+    return `${electronic} of ${count(roll, 'ticket')} were exchanged, with ${count(cast, 'ballot')}.`
+  const ways = paper > 0n ? `: ${paper} on paper, and ${electronic} electronically` : ''
+  return `${sum} of ${roll} voters voted${ways}, with ${cast} ballots.`
 }
 
 /** Returns the JSON of an election. `exchanges` are the exchanges that make its roll. */
@@ -99,7 +95,10 @@ export function electionJson(
   }
 }
 
-/** Explains an abandoned election whose roll is missing. The ledger does not say that a late trustee may be the cause. */
+/**
+ * Explains an abandoned election whose roll is missing. The ledger does not say that a late trustee may be
+ * the cause.
+ */
 const LATE_EXCHANGE =
   'Registrars cannot make the roll before the exchanges are decrypted. ' +
   'psephos records EXCHANGE shows when each trustee decrypted.'
@@ -137,7 +136,7 @@ export function electionText(
     roleText(read, i),
     partText(read, i),
   ])
-  const winners = winnerLines(record)
+  const winners = winnersOf(record)
   const questions = draft.questions.map((question, i) =>
     [
       `\n${i + 1}. ${oneLine(question.question)} (${ruleText(question)})`,
@@ -162,19 +161,14 @@ export function electionText(
 }
 
 /**
- * For each question, who wins by its counting method; nothing for votes that are added up. `election result`
- * explains the count.
+ * Names the winners of each ranked or graded question; nothing for others. `election result` explains the
+ * count.
  */
-function winnerLines(record: ElectionRecord): readonly (readonly string[])[] {
-  const figures = recordFigures(record)
-  const { questions, numbers } = figures
-  return questions.map((question, i) => {
-    if (!isNumbers(question)) return []
-    const ballots = numbers?.[i]
-    const parts =
-      ballots === undefined ? [] : explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaperBallots(figures))
-    return parts.flatMap((part) => (part.kind === 'text' && part.isResult ? part.lines : []))
-  })
+function winnersOf(record: ElectionRecord): readonly (readonly string[])[] {
+  const { isTallied, questions } = resultModel(recordFigures(record))
+  return questions.map((one) =>
+    isTallied && one.kind === 'numbers' ? winnerLines(explainResult(one, PLAIN_ENGLISH)) : [],
+  )
 }
 
 function pendingRolls({ rolls }: ElectionRecord): string {

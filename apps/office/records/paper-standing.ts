@@ -92,14 +92,20 @@ export function revealsVotes({ ballots, counts }: PaperTotals): boolean {
 export type Doubt =
   /** There are more votes than the ballots can contain. The network refuses such totals. */
   | { readonly kind: 'impossible'; readonly question: number }
-  /** The ballots that are not blank have more or fewer votes than the question allows. Fewer can be right if some ballots were empty or invalid. */
+  /**
+   * The ballots that are not blank have more or fewer votes than the question allows. Fewer can be right if
+   * some ballots were empty or invalid.
+   */
   | { readonly kind: 'too-many' | 'too-few'; readonly question: number }
   /** There are more ballots or votes than the roll allows. The network refuses such totals. */
   | { readonly kind: 'over-roll' }
   /** The number of ballots differs from the number of voters struck off. */
   | { readonly kind: 'other-number'; readonly struck: number }
 
-/** Returns how many votes one ballot gives. On a question with lists, it votes for a list and at least one candidate. */
+/**
+ * Returns how many votes one ballot gives. On a question with lists, it votes for a list and at least one
+ * candidate.
+ */
 function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'> {
   if (isNumbers(question)) return { blank: false, min: 0, max: 0 }
   return isLists(question) ? { blank: false, min: 2, max: choiceCount(question) } : question

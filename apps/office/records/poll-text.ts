@@ -25,7 +25,10 @@ export async function pollOf(client: Client, id: string): Promise<CertifiedPoll 
   return orFail(poll)
 }
 
-/** Groups elections by the poll that they seem to belong to, in the order of the list. Only {@link pollOf} verifies a poll. */
+/**
+ * Groups elections by the poll that they seem to belong to, in the order of the list. Only {@link pollOf}
+ * verifies a poll.
+ */
 export function pollsAmong(
   elections: readonly ElectionSummary[],
   administrators: readonly string[],

@@ -15,7 +15,10 @@ export function isShortElection({ opensAt, closesAt }: ElectionDraft): boolean {
   return closesAt - opensAt < VOTING_FAIR_MS
 }
 
-/** Shows the name, the questions and the times. The times come last, so that a long text cannot push them off the screen. */
+/**
+ * Shows the name, the questions and the times. The times come last, so that a long text cannot push them off
+ * the screen.
+ */
 export function showTerms(draft: ElectionDraft, prompter: Prompter): void {
   const { uuid, description, opensAt, closesAt } = draft
   prompter.progress(`The network has election ${uuid} as follows. Compare it with what voters are told.`)

@@ -31,8 +31,8 @@ export interface ArchiveFacts {
 }
 
 /**
- * Maximum events that are searched backwards for the tally. After it come only the shuffles and decryptions of at most 256
- * trustees each, and the result.
+ * Maximum events that are searched backwards for the tally. After it come only the shuffles and decryptions
+ * of at most 256 trustees each, and the result.
  */
 const LAST_EVENTS = 520
 

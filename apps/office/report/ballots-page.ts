@@ -5,9 +5,9 @@
  */
 import type { Method } from '../../../core/election/counting/index.ts'
 import type { Rankings } from '../counting/rankings.ts'
-import { foreign, type Html, html, pageHead } from '../html.ts'
+import { foreign, type Html, html, listed, pageHead } from '../html.ts'
 import { count } from '../text.ts'
-import { BASE_STYLE } from './style.ts'
+import { BASE_STYLE, FORMAT } from './style.ts'
 
 /** The content of the printed ballots of one question. */
 export interface BallotsContent extends Pick<Rankings, 'answers' | 'ballots' | 'grades'> {
@@ -25,7 +25,10 @@ export interface BallotsContent extends Pick<Rankings, 'answers' | 'ballots' | '
   readonly record: string
 }
 
-/** Yields the pieces of a file with the ballots from index `from` up to, but excluding, `upTo`. Only the first file has the instructions. */
+/**
+ * Yields the pieces of a file with the ballots from index `from` up to, but excluding, `upTo`. Only the first
+ * file has the instructions.
+ */
 export function* ballotsFile(content: BallotsContent, from: number, upTo: number): Generator<string> {
   const { election, ballots } = content
   const head = pageHead({ language: 'en', direction: 'ltr', title: `Ballots: ${election}`, style: STYLE })
@@ -35,7 +38,7 @@ export function* ballotsFile(content: BallotsContent, from: number, upTo: number
 }
 
 function instructions({ election, uuid, question, number, method, ballots, record }: BallotsContent): Html {
-  const all = ballots.length.toLocaleString('en-GB')
+  const all = FORMAT.number(ballots.length)
   const steps = [
     `Check that there are ${all} pages with ballots, numbered from 1.`,
     ...(method === undefined ? [] : COUNT_BY_HAND[method]),
@@ -97,10 +100,12 @@ function ballotPage(content: BallotsContent, ballot: readonly number[], place: n
     return html`<li>${isByAnswer ? [answers, ' ', marked] : [marked, ' ', answers]}</li>\n`
   }
   const list = html`<ul class="${size}${isByAnswer ? ' answers' : undefined}">${rows.map(row)}</ul>`
-  return html`<section><h2>Ballot ${(place + 1).toLocaleString('en-GB')} <small>of ${ballots.length.toLocaleString('en-GB')}</small></h2>
+  const unranked = rest.length === 0 ? undefined : html`<p class="rest">Without a place: ${listed(rest)}</p>`
+  const marks =
+    rows.length === 0 ? html`<p class="empty">This ballot is empty.</p>\n` : html`${list}\n${unranked}`
+  return html`<section><h2>Ballot ${FORMAT.number(place + 1)} <small>of ${FORMAT.number(ballots.length)}</small></h2>
 <p class="question">${foreign(question)}</p>
-${rows.length === 0 ? html`<p class="empty">This ballot is empty.</p>` : list}
-${rows.length === 0 || rest.length === 0 ? undefined : html`<p class="rest">Without a place: ${rest.map((name, i) => html`${i > 0 ? ', ' : undefined}${foreign(name)}`)}</p>`}
+${marks}
 <footer>${foreign(election)}</footer></section>
 `
 }

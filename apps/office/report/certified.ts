@@ -117,7 +117,10 @@ function contentOf(
   })
 }
 
-/** Maximum attempts to read the acts and the archive in the same state. An election changes state less often than this during one read. */
+/**
+ * Maximum attempts to read the acts and the archive in the same state. An election changes state less often
+ * than this during one read.
+ */
 const TRIES_MAX = 5
 
 /**

@@ -1,27 +1,22 @@
 /** The explained count of rankings or grades, as HTML for reports and for the pages of the desk. */
 import {
   type CountPart,
-  explainNumbers,
-  type Numbers,
+  type CountWords,
+  explainResult,
   type PicturePart,
   PLAIN_ENGLISH,
   type TablePart,
 } from '../../../client/counting/index.ts'
-import { exchangeIn, type NumbersQuestion } from '../../../core/election/any/index.ts'
+import type { NumbersResult } from '../../../client/index.ts'
 import { foreign, type Html, html } from '../html.ts'
+import { FORMAT } from './style.ts'
 
-/**
- * Counts the ballots for a question, and explains the result. `hasPaper` is undefined if only an archive is
- * known.
- */
-export function countHtml(question: NumbersQuestion, ballots: Numbers, hasPaper: boolean | undefined): Html {
-  const apart =
-    hasPaper === undefined && exchangeIn([question]) === undefined
-      ? html`<p>${PLAIN_ENGLISH.texts.paperUnknown}</p>`
-      : undefined
-  const explanation = partsHtml(explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaper))
-  return html`<h3>${foreign(question.question)}</h3>${explanation}${apart}`
+/** Counts the ballots for a question, and explains the result. */
+export function countHtml(result: NumbersResult): Html {
+  return html`<h3>${foreign(result.question.question)}</h3>${partsHtml(explainResult(result, REPORT_WORDS))}`
 }
+
+const REPORT_WORDS: CountWords = { ...PLAIN_ENGLISH, number: FORMAT.number }
 
 /** Formats an explanation in any language. */
 export function partsHtml(parts: readonly CountPart[]): Html {
@@ -31,7 +26,8 @@ export function partsHtml(parts: readonly CountPart[]): Html {
 function partHtml(part: CountPart): Html {
   if (part.kind === 'table') return html`${dividedTable(part)}`
   if (part.kind === 'picture') return pictureHtml(part)
-  return html`${part.lines.map((line) => html`<p>${part.isResult ? html`<strong>${line}</strong>` : line}</p>`)}`
+  const lines = part.lines.map((line) => (part.isResult ? html`<strong>${line}</strong>` : line))
+  return html`${lines.map((line) => html`<p>${line}</p>`)}`
 }
 
 /** Maximum columns of numbers that fit on a page. */
@@ -58,7 +54,10 @@ function dividedTable({ caption, head, rows, texts }: TablePart): readonly Html[
   return tables
 }
 
-/** Draws a bar for each answer, with a numbered segment for each grade. The best grade is darkest, and a line marks the middle. */
+/**
+ * Draws a bar for each answer, with a numbered segment for each grade. The best grade is darkest, and a line
+ * marks the middle.
+ */
 function pictureHtml({ caption, rows }: PicturePart): Html {
   const bars = rows.map(({ answer, counts }) => {
     const all = counts.reduce((sum, count) => sum + count, 0)

@@ -16,7 +16,7 @@ import { foreign, type Html, html } from '../html.ts'
 import { clockTime, machineTimeZone } from '../local-time.ts'
 import { daysText, placeText } from '../records/records-text.ts'
 import { custodyHtml } from './custody.ts'
-import { grouped } from './figures.ts'
+import { FORMAT } from './style.ts'
 
 export function trusteesSection({ read, genesis }: ElectionRecords): Html {
   const isMade = read.ceremony.step === 'done'
@@ -64,7 +64,7 @@ export function courseSection({ acts, blocks, days }: ElectionRecords): Html {
 function daysTable(days: ElectionRecords['days']): Html {
   const rows = days.map(
     (row) =>
-      html`<tr><th scope="row">${daysText(row)}</th><td class="number">${grouped(row.ballots)}</td></tr>`,
+      html`<tr><th scope="row">${daysText(row)}</th><td class="number">${FORMAT.number(row.ballots)}</td></tr>`,
   )
   return html`<table class="pairs"><caption>Ballots by days (UTC)</caption><tbody>${rows}</tbody></table>`
 }

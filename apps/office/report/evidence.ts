@@ -1,6 +1,6 @@
 /**
- * The report's section with the evidence for verifying it later: hashes, commands, keys, certified blocks, and one
- * complete certificate.
+ * The report's section with the evidence for verifying it later: hashes, commands, keys, certified blocks,
+ * and one complete certificate.
  */
 
 import type { ElectionRecords } from '../../../client/index.ts'
@@ -17,7 +17,11 @@ export function evidenceSection(content: ReportContent): Html {
     <p>A report proves nothing by itself, but anybody can verify it with these steps. \
 Keep it together with the public record, its file of proofs (.proofs) if it has one${genesis}.</p>
     <ol>${chain === undefined ? stepsOfFile() : stepsOfNetwork(content, chain.records)}</ol>
-    ${chain && html`<h3>Who signed what</h3>${keys(chain.records)}${blocks(chain.records)}${lastCertificate(chain.records)}`}`
+    ${chain && signatures(chain.records)}`
+}
+
+function signatures(records: ElectionRecords): Html {
+  return html`<h3>Who signed what</h3>${keys(records)}${blocks(records)}${lastCertificate(records)}`
 }
 
 function fingerprints({ chain, board }: ReportContent): Html {
@@ -37,7 +41,10 @@ function fingerprints({ chain, board }: ReportContent): Html {
 
 const command = (text: string): Html => html`<pre><code>${text}</code></pre>`
 
-/** Lists the steps for verifying a report that was made from a file alone. They also say what the file cannot prove. */
+/**
+ * Lists the steps for verifying a report that was made from a file alone. They also say what the file cannot
+ * prove.
+ */
 function stepsOfFile(): Html {
   return html`<li>See that the file is the one of this report; this must print the fingerprint of the public record: ${command('sha256sum FILE.bel')}</li>
     <li>Repeat every check, without a network: ${command('psephos audit FILE.bel')}</li>
@@ -79,7 +86,8 @@ function blocks({ blocks: all }: ElectionRecords): Html {
 }
 
 /**
- * Shows the complete certificate of the last block, which covers the state of the election after all reported acts.
+ * Shows the complete certificate of the last block, which covers the state of the election after all reported
+ * acts.
  */
 function lastCertificate({ blocks: all }: ElectionRecords): Html | undefined {
   const last = all.at(-1)

@@ -3,7 +3,7 @@
  * or picture, and its content security policy forbids them. It prints on A4 and Letter in black and white,
  * with page numbers and repeated headings.
  */
-import type { Figures } from '../../../client/index.ts'
+import { type Figures, resultModel } from '../../../client/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { type ByteSource, isUuid } from '../../../core/election/index.ts'
 import { writeNewFile } from '../files.ts'
@@ -12,17 +12,20 @@ import { archiveFacts } from './archive.ts'
 import { checksSection, outcomeText } from './checks.ts'
 import { courseSection, trusteesSection } from './course.ts'
 import { evidenceSection } from './evidence.ts'
-import { figuresOf, questionSection, type ReportContent, turnoutSection } from './figures.ts'
+import { figuresOf, type ReportContent } from './figures.ts'
+import { questionSection, turnoutSection } from './result.ts'
 import { placeAndTime, rulesSection, standingText } from './rules.ts'
 import { styleOf } from './style.ts'
 
 export function reportPage(content: ReportContent): string {
   const { chain, board } = content
   const figures = figuresOf(content)
+  const result = resultModel(figures, chain === undefined ? 'archive' : 'network')
+  const paper = chain === undefined ? 'unknown' : figures.paper
   const isReadable = figures.uuid !== ''
   const sections: readonly (readonly [string, Html | undefined])[] = [
-    [questionTitle(content, figures), isReadable ? questionSection(figures, chain === undefined) : undefined],
-    ['Turnout', isReadable ? turnoutSection(figures, chain === undefined) : undefined],
+    [questionTitle(content, figures), isReadable ? questionSection(result) : undefined],
+    ['Turnout', isReadable ? turnoutSection(result.turnout, paper) : undefined],
     ['Verification', board && checksSection(board.audit)],
     ['Rules of the election', isReadable ? rulesSection(content, figures) : undefined],
     ['Who held the key', chain && trusteesSection(chain.records)],
@@ -57,11 +60,12 @@ interface Cover {
 export function reportFile(cover: Cover, sections: readonly (Html | undefined)[]): string {
   const { kind, title, id, figures, chain, verdict } = cover
   const { name, description } = figures
+  const described = description === '' ? undefined : html`<p class="description">${foreign(description)}</p>`
   const page = html`${pageHead({ language: 'en', direction: 'ltr', title, style: styleOf(id) })}
 <body>
 <main>
 <header><p class="kind">${kind}</p><h1>${foreign(name)}</h1>
-${description === '' ? undefined : html`<p class="description">${foreign(description)}</p>`}
+${described}
 ${chain && placeAndTime(chain)}
 <p class="verdict">${verdict}</p></header>
 ${sections}

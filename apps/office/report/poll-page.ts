@@ -3,14 +3,14 @@
  * `page.ts`, it is one file for the archives.
  */
 
-import { addFigures, custodyOf, type Figures } from '../../../client/index.ts'
+import { addFigures, custodyOf, type Figures, lacksPaperTotals, resultModel } from '../../../client/index.ts'
 import { assert } from '../../../core/base/index.ts'
 import { foreign, type Html, html, listed } from '../html.ts'
 import { outcomeText } from './checks.ts'
 import { custodyHtml } from './custody.ts'
-import type { ReportContent } from './figures.ts'
-import { figuresOf, lacksPaperTotals, pair, questionSection, turnoutSection } from './figures.ts'
+import { figuresOf, pair, type ReportContent } from './figures.ts'
 import { reportFile } from './page.ts'
+import { questionSection, turnoutSection } from './result.ts'
 import { standingText } from './rules.ts'
 
 export interface PollContent {
@@ -43,8 +43,10 @@ export function pollPage({ id, name, names, contents, warnings }: PollContent): 
     return html`<section><h2>${foreign(names[i] ?? '')}</h2>
 ${description}${electorateSection(content, own)}</section>`
   })
-  const verdict = html`<strong>${standing(names.length - missing.length, names.length)}</strong>${missing.length > 0 && sum ? html` Without a result: ${listed(missing)}.` : undefined}
-${problems.length > 0 ? html` <strong>The record is NOT SOUND in: ${listed(problems)}.</strong>` : undefined}`
+  const without = missing.length > 0 && sum ? html` Without a result: ${listed(missing)}.` : undefined
+  const unsound =
+    problems.length > 0 ? html` <strong>The record is NOT SOUND in: ${listed(problems)}.</strong>` : undefined
+  const verdict = html`<strong>${standing(names.length - missing.length, names.length)}</strong>${without}\n${unsound}`
   const heading =
     missing.length + unfinished.length === 0
       ? 'Result of all electorates'
@@ -53,8 +55,7 @@ ${problems.length > 0 ? html` <strong>The record is NOT SOUND in: ${listed(probl
   const kind = `Report of a poll over ${names.length} electorates`
   return reportFile({ kind, title: `Report of the poll: ${name}`, id, figures, chain, verdict }, [
     ...warnings.map((line) => html`<p class="panel"><strong>${line}</strong></p>`),
-    sum &&
-      html`<section><h2>${heading}</h2>${lacking}${questionSection(sum)}${turnoutSection(sum)}</section>`,
+    sum && html`<section><h2>${heading}</h2>${lacking}${figuresHtml(sum)}</section>`,
     ...electorates,
     html`<section><h2>How to verify this report again</h2>
 <p>Each electorate is an election of its own, with its own roll, key and public record. That they are one poll shows in their identifiers: they begin
@@ -66,6 +67,12 @@ psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDR
   ])
 }
 
+/** Draws the result, if there is one, and the turnout. */
+function figuresHtml(figures: Figures): Html {
+  const result = resultModel(figures)
+  return html`${result.isTallied ? questionSection(result) : undefined}${turnoutSection(result.turnout, figures.paper)}`
+}
+
 function standing(counted: number, electorates: number): string {
   if (counted === 0) return 'There is no result yet.'
   return counted === electorates
@@ -75,8 +82,12 @@ function standing(counted: number, electorates: number): string {
 
 function electorateSection({ chain, board, problem }: ReportContent, figures: Figures): Html {
   const hash = board?.facts.hash
-  return html`<p><strong>${chain && standingText(chain.records.read.record)}</strong> ${problem === undefined ? board && outcomeText(board.audit) : html`<strong>This record is NOT SOUND: ${problem}.</strong>`}</p>
-    ${figures.result && questionSection(figures)}${turnoutSection(figures)}
+  const outcome =
+    problem === undefined
+      ? board && outcomeText(board.audit)
+      : html`<strong>This record is NOT SOUND: ${problem}.</strong>`
+  return html`<p><strong>${chain && standingText(chain.records.read.record)}</strong> ${outcome}</p>
+    ${figuresHtml(figures)}
     ${chain && custodyHtml(custodyOf(chain.records.read, chain.records.genesis))}
     <table class="pairs hashes"><tbody>${pair('Identifier', html`<code>${figures.uuid}</code>`)}
     ${hash && pair('Public record (.bel file)', html`<code>${hash}</code>`)}</tbody></table>`

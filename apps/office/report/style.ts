@@ -2,6 +2,10 @@
  * The style of reports, made for paper: dark text on white, and lines instead of colours, so that a
  * black-and-white printer loses nothing.
  */
+import { createFormat, type Format } from '../../../client/format/index.ts'
+
+/** Reports are in English. */
+export const FORMAT: Format = createFormat('en')
 
 /** The common style of everything that is printed. */
 export const BASE_STYLE = `* { box-sizing: border-box }

@@ -85,8 +85,8 @@ const NOT_FOUND: ReadonlySet<string> = new Set([
 ])
 
 /**
- * Answers an address, without its `api/`. `isRead` is false for a request that would write. Errors are JSON with
- * a code and a sentence.
+ * Answers an address, without its `api/`. `isRead` is false for a request that would write. Errors are JSON
+ * with a code and a sentence.
  */
 export type Api = (address: string, isRead: boolean) => Promise<ApiAnswer>
 

@@ -5,20 +5,21 @@
 
 import { numbersView } from '../../../client/counting/index.ts'
 import {
-  allVotes,
+  type Amounts,
   type CertifiedElection,
   type CertifiedPoll,
   type Figures,
   factorProofsOf,
-  hasPaperBallots,
   missingNames,
-  pollFigures,
+  publishedPollFigures,
   recordFigures,
+  resultModel,
+  turnoutOf,
   waitingText,
 } from '../../../client/index.ts'
 import { calendarTime, toBase64, unwrap } from '../../../core/base/index.ts'
 import { exchangesAmong } from '../../../core/election/any/index.ts'
-import { type Counts, choiceNames, isNumbers, proofsJson } from '../../../core/election/index.ts'
+import { type Counts, proofsJson } from '../../../core/election/index.ts'
 import {
   type ElectionRecord,
   type ElectionSummary,
@@ -162,20 +163,14 @@ export function proofsView(record: ElectionRecord): object {
 
 /** A poll with its electorates and the sum of their results. */
 export function pollView(read: Read<CertifiedPoll>): object {
-  const { id, name, electorates, isComplete, sum, paper, otherDescriptions } = read.value
-  const figures = pollFigures(read.value)
+  const { id, name, electorates, isComplete, otherDescriptions } = read.value
+  const figures = publishedPollFigures(read.value)
   return {
     id,
     name,
     isComplete,
     ...(otherDescriptions && { otherDescriptions }),
-    ...(figures && {
-      questions: votesView({
-        ...figures,
-        ...(sum && { result: sum }),
-        ...(paper && { paper: { struck: 0, undecided: 0, leftOut: 0, ...figures.paper, totals: paper } }),
-      }),
-    }),
+    ...(figures && { questions: votesView(figures) }),
     electorates: electorates.map((one) => {
       const { record, height, time } = one.read
       const { uuid } = record.draft
@@ -196,37 +191,33 @@ export function pollView(read: Read<CertifiedPoll>): object {
 }
 
 function turnoutView(record: ElectionRecord): object {
-  const { roll, voted, ballots, paper } = recordFigures(record)
-  return { voters: roll?.voters ?? 0, voted, votedOnPaper: paper?.struck ?? 0, ballots }
+  const { roll = 0, voters, cast } = turnoutOf(recordFigures(record))
+  const { electronic, paper = 0n } = voters
+  return { voters: roll, voted: Number(electronic), votedOnPaper: Number(paper), ballots: cast }
 }
 
-/** The votes for each answer. Rankings and grades are counted by the method of their question. */
-function votesView(figures: Pick<Figures, 'questions' | 'result' | 'numbers' | 'paper'>): readonly object[] {
-  const { questions, result, numbers, paper } = figures
-  const [all, onPaper] = [allVotes(figures), paper?.totals?.counts]
-  const votes = (i: number, k: number): object => ({
-    electronic: Number(result?.[i]?.[k] ?? 0n),
-    ...(onPaper && { paper: Number(onPaper[i]?.[k] ?? 0n) }),
-    sum: Number(all?.[i]?.[k] ?? 0n),
-  })
-  return questions.map((question, i) => {
-    if (isNumbers(question)) {
-      const answers = question.answers.map((answer) => ({ answer }))
-      return {
-        question: question.question,
-        answers,
-        count: numbersView(question, numbers?.[i] ?? [], hasPaperBallots(figures)),
-      }
+/** Returns the votes for each answer. Rankings and grades are counted by the method of their question. */
+function votesView(figures: Figures): readonly object[] {
+  return resultModel(figures).questions.map((one) => {
+    const { question } = one.question
+    if (one.kind === 'numbers') {
+      const answers = one.question.answers.map((answer) => ({ answer }))
+      return { question, answers, count: numbersView(one.question, one.ballots, one.hasPaper) }
     }
-    const isBlank = 'blank' in question && question.blank
-    const names = choiceNames(question, '').slice(isBlank ? 1 : 0)
-    return {
-      question: question.question,
-      answers: names.map((answer, k) => ({ answer, ...votes(i, isBlank ? k + 1 : k) })),
-      // Blank votes come first in a result.
-      ...(isBlank && { blank: votes(i, 0) }),
-    }
+    const answers = one.rows.flatMap((row) =>
+      row.kind === 'blank' ? [] : [{ answer: row.name, ...amountsView(row) }],
+    )
+    const blank = one.rows.find(({ kind }) => kind === 'blank')
+    return { question, answers, ...(blank && { blank: amountsView(blank) }) }
   })
+}
+
+function amountsView({ electronic, paper, sum }: Amounts): object {
+  return {
+    electronic: Number(electronic),
+    ...(paper !== undefined && { paper: Number(paper) }),
+    sum: Number(sum),
+  }
 }
 
 function electionCertificate(read: Read<unknown>, uuid: string): Certificate | undefined {

@@ -82,6 +82,8 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
 export const SECOND_DOORS: readonly string[] = [
   'client/counting/index.ts',
   'client/custody/index.ts',
+  'client/format/index.ts',
+  'client/result/index.ts',
   SITE,
   'core/base/ssz/index.ts',
   'core/crypto/ccm/index.ts',

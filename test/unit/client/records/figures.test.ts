@@ -1,6 +1,13 @@
 /** What reports and pages say of a result, and of an archive beside the certified record. */
 import { strict as assert } from 'node:assert'
-import { addFigures, allVotes, differenceOf, recordFigures, wholeOf } from '../../../../client/index.ts'
+import {
+  addFigures,
+  differenceOf,
+  type Figures,
+  inChoiceOrder,
+  recordFigures,
+  resultModel,
+} from '../../../../client/index.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
 import type { ElectionRecord, Paper } from '../../../../core/ledger/index.ts'
 import { archiveOf, aTalliedStage, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
@@ -28,26 +35,25 @@ describe('the figures of elections', () => {
   const record = stageRecord(stage)
   const { voted = 0, result = [] } = record
 
+  const sumsOf = (figures: Figures): unknown =>
+    resultModel(figures).questions.map(
+      (one) => one.kind === 'votes' && inChoiceOrder(one.rows).map(({ sum }) => sum),
+    )
+
   it('add votes on paper to electronic ones, and take shares of all who voted', () => {
     const figures = recordFigures(withPaper(record, 3n))
     assert.deepEqual(
-      allVotes(figures),
+      sumsOf(figures),
       result.map((row) => row.map((count) => count + 3n)),
     )
-    assert.equal(wholeOf(figures), BigInt(voted + 7))
-    assert.equal(wholeOf(recordFigures(record)), record.votedWeight)
-  })
-
-  it('give no shares if nobody knows the weight of the paper ballots', () => {
-    const { roll, ...figures } = recordFigures(withPaper(record, 3n))
-    assert.ok(roll)
-    assert.equal(wholeOf({ ...figures, roll: { ...roll, isWeighted: true } }), undefined)
+    assert.equal(resultModel(figures).base?.votes, BigInt(voted + 7))
+    assert.equal(resultModel(recordFigures(record)).base?.votes, record.votedWeight)
   })
 
   it('add up over elections with and without paper ballots', () => {
     const sum = addFigures([recordFigures(record), recordFigures(withPaper(record, 3n))])
     assert.deepEqual(
-      allVotes(sum),
+      sumsOf(sum),
       result.map((row) => row.map((count) => 2n * count + 3n)),
     )
     assert.deepEqual([sum.voted, sum.paper?.totals?.ballots], [2 * voted, 7])

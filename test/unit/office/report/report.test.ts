@@ -120,8 +120,8 @@ describe('the report of an election', () => {
     const page = reportPage({ chain: { ...chain, records }, board })
     assert.match(page, /Electronic<\/th>.*On paper<\/th>.*Sum<\/th>/s)
     const [electronic] = read.record.result![0]!
-    assert.ok(page.includes(`<strong>1\u202f${String(electronic! + 0n).padStart(3, '0')}</strong>`))
-    assert.match(page, /9\u202f999: NOT as many as voters struck off/)
+    assert.ok(page.includes(`<strong>1,${String(electronic! + 0n).padStart(3, '0')}</strong>`))
+    assert.match(page, /9,999: NOT as many as voters struck off/)
     assert.match(page, /named by too few registrars, so that their electronic ballots count<\/th><td>3</)
     assert.deepEqual(await htmlFaults(page), [])
   })

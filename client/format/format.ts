@@ -1,0 +1,129 @@
+/**
+ * The one formatter of desk, reports and pages. It always writes the digits 0 to 9, as voting codes and the
+ * texts do. It removes the direction marks that `Intl` puts into Arabic numbers, because the desk's pages
+ * would show them as replacement characters.
+ */
+import { calendarTime } from '../../core/base/index.ts'
+
+/** The formats of one locale. Times are milliseconds since 1970. */
+export interface Format {
+  /** Writes `2,320`, with exactly `places` decimal places. */
+  number(value: number | bigint, places?: number): string
+  /** Writes `61.2%`, rounded half up to one decimal place. Empty if `whole` is 0. */
+  share(part: number | bigint, whole: number | bigint): string
+  /** Writes `12 kB` or `7.1 MB`. */
+  size(bytes: number): string
+  /** Writes `Sunday, 2 May 2027 at 08:00`, in this machine's time zone. */
+  time(ms: number): string
+  /** Writes only `10:32` if the time is within twelve hours of `now`, and otherwise the same as `time`. */
+  recentTime(ms: number, now: number): string
+  /** Writes `Sunday, 2 May 2027 at 08:00 (Eastern European Time)`. */
+  timeInZone(ms: number, timeZone: string): string
+  /** Writes `Sunday, 2 May 2027 at 8:00 CEST`, with the locale's own clock. Default: this device's zone. */
+  timeWithZone(ms: number, timeZone?: string): string
+  /** Writes the common name of a time zone, such as `Eastern European Time`. */
+  zone(timeZone: string): string
+  /** Writes `Sunday, 2 May 2027` for `2027-05-02`. */
+  day(isoDay: string): string
+  /** Writes the days (UTC) from `from` up to, but excluding, `to`. */
+  days(from: number, to: number): string
+  /** Writes `6 days, 12 hours`. */
+  duration(ms: number): string
+  /** Writes `A, B, C`, with the comma of the language. */
+  names(names: readonly string[]): string
+  /** Writes `A, B and C`. */
+  all(names: readonly string[]): string
+}
+
+const DATE = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const
+const CLOCK = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const
+const DIGITS = { numberingSystem: 'latn' } as const
+const HALF_DAY_MS = 43_200_000
+const COMMAS: Readonly<Record<string, string>> = { ar: '، ', ja: '、' }
+
+/** Creates the formats of a locale (BCP 47). English without a country is British English. */
+export function createFormat(tag: string): Format {
+  const locale = tag === 'en' ? 'en-GB' : tag
+  const [language = ''] = tag.split('-')
+  // A table can have thousands of numbers, and creating a formatter takes longer than using it.
+  const formatters = new Map<string, Intl.NumberFormat>()
+  const number = (value: number | bigint, options: Intl.NumberFormatOptions): string => {
+    const key = JSON.stringify(options)
+    const formatter = formatters.get(key) ?? new Intl.NumberFormat(locale, { ...DIGITS, ...options })
+    formatters.set(key, formatter)
+    return formatter.format(value).replace(/\p{Bidi_Control}/gu, '')
+  }
+  const dates = (options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat =>
+    new Intl.DateTimeFormat(locale, { ...DIGITS, ...options })
+  const date = (ms: number, options: Intl.DateTimeFormatOptions): string => {
+    const text = dates(options).format(calendarTime(ms))
+    // The full stop of the abbreviation for "year" would double the one that ends a sentence.
+    return language === 'ru' ? text.replace(/\sг\./, ' года') : text
+  }
+  const time = (ms: number, options: Intl.DateTimeFormatOptions): string =>
+    date(ms, { ...options, ...CLOCK }) + (language === 'de' ? ' Uhr' : '')
+  const zone = (timeZone: string): string => {
+    // UTC has no summer time, and so no generic name.
+    const parts = dates({
+      timeZone,
+      timeZoneName: timeZone === 'UTC' ? 'long' : 'longGeneric',
+    }).formatToParts()
+    return parts.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone
+  }
+  const list = (type: Intl.ListFormatType, parts: readonly string[]): string =>
+    new Intl.ListFormat(locale, { type }).format(parts)
+  return {
+    number: (value, places = 0) => number(value, decimals(places)),
+    share: (part, whole) => {
+      if (BigInt(whole) === 0n) return ''
+      return number(perMille(BigInt(part), BigInt(whole)) / 1000, { style: 'percent', ...decimals(1) })
+    },
+    size: (bytes) =>
+      bytes < 1e6
+        ? number(Math.ceil(bytes / 1e3), { style: 'unit', unit: 'kilobyte' })
+        : number(bytes / 1e6, { style: 'unit', unit: 'megabyte', maximumFractionDigits: 1 }),
+    time: (ms) => time(ms, DATE),
+    recentTime: (ms, now) => time(ms, Math.abs(now - ms) > HALF_DAY_MS ? DATE : {}),
+    timeInZone: (ms, timeZone) => `${time(ms, { ...DATE, timeZone })} (${zone(timeZone)})`,
+    timeWithZone: (ms, timeZone) =>
+      date(ms, { ...DATE, hour: 'numeric', minute: '2-digit', timeZoneName: 'short', timeZone }),
+    zone,
+    day: (isoDay) => date(Date.parse(isoDay), { ...DATE, timeZone: 'UTC' }),
+    days: (from, to) =>
+      dates({ dateStyle: 'medium', timeZone: 'UTC' }).formatRange(calendarTime(from), calendarTime(to - 1)),
+    duration: (ms) => {
+      const parts = unitsIn(ms).map(([unit, count]) =>
+        number(count, { style: 'unit', unit, unitDisplay: 'long' }),
+      )
+      return list('unit', parts)
+    },
+    names: (names) => names.join(COMMAS[language] ?? ', '),
+    all: (names) => list('conjunction', names.map(isolated)),
+  }
+}
+
+/** Isolates a name in a right-to-left script, so that it does not reorder the sentence around it. */
+function isolated(name: string): string {
+  return /[\u0590-\u08ff\ufb1d-\ufefc]/.test(name) ? `\u2068${name}\u2069` : name
+}
+
+function decimals(places: number): Intl.NumberFormatOptions {
+  return { minimumFractionDigits: places, maximumFractionDigits: places }
+}
+
+/** Rounds in integers, because a floating-point quotient can fall just below an exact half. */
+function perMille(part: bigint, whole: bigint): number {
+  return Number((part * 2000n + whole) / (2n * whole))
+}
+
+/** Splits a duration into days, hours and minutes, without zeros. Below one minute, returns the seconds. */
+function unitsIn(ms: number): readonly (readonly [unit: string, count: number])[] {
+  const minutes = Math.floor(ms / 60_000)
+  if (minutes === 0) return [['second', Math.floor(ms / 1000)]]
+  const counts = {
+    day: Math.floor(minutes / 1440),
+    hour: Math.floor(minutes / 60) % 24,
+    minute: minutes % 60,
+  }
+  return Object.entries(counts).filter(([, count]) => count > 0)
+}

@@ -1,0 +1,51 @@
+/** The input of the model: the raw numbers of votes, voters and ballots, from a record or an archive. */
+import type { AnyQuestion, Counts } from '../../core/election/index.ts'
+import type { PaperTotals } from '../../core/ledger/index.ts'
+import type { Numbers } from '../counting/counted.ts'
+
+/** The figures of an election, or the sum of several elections with the same questions. */
+export interface Figures {
+  readonly uuid: string
+  readonly name: string
+  readonly description: string
+  readonly questions: readonly AnyQuestion[]
+  /** The votes that are added up. Rankings and grades have an empty row here. */
+  readonly result?: Counts
+  /**
+   * The ballots of each ranked or graded question; empty for others. Missing without a result or such a
+   * question.
+   */
+  readonly numbers?: readonly Numbers[]
+  readonly roll?: { readonly voters: number; readonly totalWeight: bigint; readonly isWeighted: boolean }
+  readonly ballots: number
+  readonly voted: number
+  /** The total weight of the electronic ballots that count; missing if it is not known yet. */
+  readonly votedWeight?: bigint
+  /** Undefined if no voter was struck off and no paper ballot was counted. */
+  readonly paper?: PaperFigures
+}
+
+/** The figures of voting on paper. */
+export interface PaperFigures {
+  /** Voters who voted on paper. */
+  readonly struck: number
+  /** Voters that too few registrars have struck off. Their electronic ballots count. */
+  readonly undecided: number
+  /**
+   * Electronic ballots that do not count because their voters voted on paper. After the closing, these are
+   * left out of the board.
+   */
+  readonly leftOut: number
+  /** The totals on which enough registrars agree. */
+  readonly totals?: PaperTotals
+}
+
+/** Whether people voted on paper. If so, a count of the electronic rankings or grades names no winners. */
+export function hasPaperBallots({ paper }: Pick<Figures, 'paper'>): boolean {
+  return paper !== undefined && (paper.struck > 0 || (paper.totals?.ballots ?? 0) > 0)
+}
+
+/** Whether people voted on paper, but the registrars have not agreed on the totals. */
+export function lacksPaperTotals(figures: Pick<Figures, 'paper'>): boolean {
+  return hasPaperBallots(figures) && figures.paper?.totals === undefined
+}

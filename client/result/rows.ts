@@ -1,0 +1,80 @@
+/** The rows of a question whose votes are added up: one for each answer, list, candidate and blank vote. */
+import type { ListsQuestion } from '../../core/election/any/index.ts'
+import type { Question } from '../../core/election/index.ts'
+
+/** A number of votes, ballots or voters, by the way of voting. */
+export interface Amounts {
+  readonly electronic: bigint
+  /** Missing if there is no figure for paper. */
+  readonly paper?: bigint
+  readonly sum: bigint
+}
+
+/** Returns both amounts with their sum. */
+export function amountsOf(electronic: bigint | number, paper?: bigint | number): Amounts {
+  const sum = BigInt(electronic) + BigInt(paper ?? 0)
+  return { electronic: BigInt(electronic), ...(paper !== undefined && { paper: BigInt(paper) }), sum }
+}
+
+/** The subject of a row. A blank vote has no name, because each language has its own word for it. */
+export type RowLabel =
+  | { readonly kind: 'answer' | 'list'; readonly name: string }
+  /** `list` is the `choice` of the candidate's list. */
+  | { readonly kind: 'candidate'; readonly name: string; readonly list: number }
+  | { readonly kind: 'blank' }
+
+/** One row of a result. `choice` is its index in the question's counts, where blank votes come first. */
+export type ResultRow = RowLabel & Amounts & { readonly choice: number }
+
+/**
+ * Returns the rows of a question in the order of the ballot: candidates follow their list, and the blank vote
+ * comes last. A missing count is 0.
+ */
+export function voteRows(
+  question: Question | ListsQuestion,
+  electronic: readonly bigint[] = [],
+  paper?: readonly bigint[],
+): readonly ResultRow[] {
+  const rows = labelsOf(question).map((label, choice) => ({
+    ...label,
+    ...amountsOf(electronic[choice] ?? 0n, paper && (paper[choice] ?? 0n)),
+    choice,
+  }))
+  return [...rows.filter(({ kind }) => kind !== 'blank'), ...rows.filter(({ kind }) => kind === 'blank')]
+}
+
+/** Returns the labels in the order of the counts. */
+function labelsOf(question: Question | ListsQuestion): readonly RowLabel[] {
+  const labels: RowLabel[] = []
+  if ('type' in question) {
+    for (const [name = '', ...candidates] of question.answers) {
+      const list = labels.length
+      labels.push({ kind: 'list', name })
+      for (const name of candidates) labels.push({ kind: 'candidate', name, list })
+    }
+    return labels
+  }
+  if (question.blank) labels.push({ kind: 'blank' })
+  for (const name of question.answers) labels.push({ kind: 'answer', name })
+  return labels
+}
+
+/** Sorts rows into the order of the counts, which files and forms use: the blank vote comes first. */
+export function inChoiceOrder(rows: readonly ResultRow[]): readonly ResultRow[] {
+  return [...rows].sort((a, b) => a.choice - b.choice)
+}
+
+/** Returns the name of a row. `blank` is the word for a blank vote. */
+export function rowName(row: RowLabel, blank: string): string {
+  return row.kind === 'blank' ? blank : row.name
+}
+
+/** Returns the numbers of a row, in the order of `ElectionResult.columns`. */
+export function rowCells({ electronic, paper, sum }: Amounts): readonly bigint[] {
+  return paper === undefined ? [sum] : [electronic, paper, sum]
+}
+
+/** Returns the length of a share's bar in percent, rounded down to a tenth. */
+export function barPercent(part: bigint, whole: bigint): number {
+  return whole === 0n ? 0 : Number((part * 1000n) / whole) / 10
+}

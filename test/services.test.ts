@@ -7,6 +7,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { parse } from 'yaml'
 import { inTemporaryDirectory } from './support/basics/temporary-directory.ts'
+import { program, skipWithout } from './support/programs/needs.ts'
 import { checkDockerfile, instructionsOf } from './support/source/dockerfile-rules.ts'
 import { ROOT, SOURCE_FOLDERS } from './support/source/source-files.ts'
 
@@ -18,7 +19,7 @@ const exists = (path: string): boolean => existsSync(join(ROOT, path))
 
 describe('the systemd unit', () => {
   before(function () {
-    if (spawnSync('systemd-analyze', ['--version']).error !== undefined) this.skip()
+    skipWithout(this, program('systemd-analyze'))
   })
 
   /** The unit with a program that exists on this machine, judged by systemd-analyze. */
@@ -83,7 +84,9 @@ describe('the container image', () => {
   it('gets everything that is compiled, and what compiles it', () => {
     const { include } = JSON.parse(read('tsconfig.build.json')) as { readonly include: readonly string[] }
     assert.deepEqual(
-      [...include, ...SOURCE_FOLDERS, 'scripts', 'LICENSE'].filter((path) => !kept.includes(path)),
+      [...include, ...SOURCE_FOLDERS, 'scripts', 'LICENSE'].filter(
+        (path) => !kept.includes(path.split('/')[0]!),
+      ),
       [],
     )
   })

@@ -1,0 +1,47 @@
+/**
+ * What some tests need of the machine: Linux, a compiler or another program. If it is missing, these tests
+ * are skipped and stderr gives the reason. With PSEPHOS_REQUIRE_INTEROP=1, as in CI, they fail instead.
+ */
+import { existsSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+
+/** Something that a machine may lack. */
+export interface Need {
+  /** Completes the sentence "Some tests need ...". */
+  readonly name: string
+  readonly isMet: boolean
+}
+
+export const LINUX: Need = { name: 'Linux', isMet: process.platform === 'linux' }
+
+/** Returns the path of a program on PATH or in one of the other directories; undefined if it is missing. */
+export function findProgram(name: string, ...others: readonly string[]): string | undefined {
+  return [...(process.env.PATH ?? '').split(delimiter), ...others]
+    .filter((directory) => directory !== '')
+    .map((directory) => join(directory, name))
+    .find(existsSync)
+}
+
+/** Returns the need for a program on PATH. */
+export function program(name: string): Need {
+  return { name: `the program ${name}`, isMet: findProgram(name) !== undefined }
+}
+
+/** The needs that this process has reported as missing. */
+const reported = new Set<string>()
+
+/** Whether all needs are met. For a part of a test that can be left out. */
+export function has(...needs: readonly Need[]): boolean {
+  const missing = needs.find(({ isMet }) => !isMet)
+  if (missing === undefined) return true
+  if (process.env.PSEPHOS_REQUIRE_INTEROP === '1')
+    throw new Error(`this test needs ${missing.name}, and PSEPHOS_REQUIRE_INTEROP=1 forbids skipping it`)
+  if (!reported.has(missing.name)) process.stderr.write(`\n*** SKIPPED: some tests need ${missing.name}.\n\n`)
+  reported.add(missing.name)
+  return false
+}
+
+/** Skips a test, or the suite of a `before` hook, unless all needs are met. */
+export function skipWithout(context: Mocha.Context, ...needs: readonly Need[]): void {
+  if (!has(...needs)) context.skip()
+}

@@ -11,7 +11,7 @@ import { privateKeyOf } from '../../support/basics/parties.ts'
 import { costsOf, cpuMsOf, residentMemory, withDaemons } from '../daemons.ts'
 import { fillingCredentials, type MadeNetwork, type Plan, withNetwork } from '../made-network.ts'
 import { type Measured, measured } from '../measured.ts'
-import type { Note } from './settings.ts'
+import type { Note } from './note.ts'
 
 /** How long a daemon without work is measured. */
 const IDLE_MS = 5000

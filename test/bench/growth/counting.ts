@@ -23,7 +23,7 @@ import {
   WITH_ALL_QUESTIONS,
 } from '../../support/ledger/mixing-builders.ts'
 import { measured } from '../measured.ts'
-import type { Note } from './settings.ts'
+import type { Note } from './note.ts'
 
 const ANSWERS = ['Ann', 'Bob', 'Cy', 'Dora', 'Eve', 'Finn']
 

@@ -27,7 +27,7 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { cpuMsOf, PSEPHOS, residentMemory } from '../daemons.ts'
-import type { Note } from './settings.ts'
+import type { Note } from './note.ts'
 
 const HOUR_MS = 3_600_000
 

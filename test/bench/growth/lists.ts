@@ -6,7 +6,7 @@ import { enrolmentLine } from '../../../apps/office/voters/enrolments-file.ts'
 import { createCredential, createEnrolment, createUuid } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/index.ts'
 import { measured } from '../measured.ts'
-import type { Note } from './settings.ts'
+import type { Note } from './note.ts'
 
 const HEADING = ['name', 'email', 'street', 'postcode', 'city']
 

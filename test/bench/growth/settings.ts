@@ -2,15 +2,12 @@
  * The jobs whose growth is measured. Each makes what its commands work on, and runs them one after the other.
  */
 
-import type { Used } from '../measured.ts'
 import { holdChain } from './chain.ts'
 import { holdCounts, holdPrinting } from './counting.ts'
 import { holdDesk } from './desk.ts'
 import { holdLists } from './lists.ts'
+import type { Note } from './note.ts'
 import { holdBlocks } from './validators.ts'
-
-/** Notes what one step has used. Steps of one process have no memory of their own. */
-export type Note = (step: string, used: Partial<Used>) => void
 
 export interface Setting {
   readonly what: string

@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { orFail } from '../../../apps/office/error.ts'
 import { costsOf, type Daemons, residentMemory, withDaemons } from '../daemons.ts'
 import { withNetwork } from '../made-network.ts'
-import type { Note } from './settings.ts'
+import type { Note } from './note.ts'
 
 /** Until all validators have found each other. */
 const START_MS = 10_000

@@ -1,33 +1,27 @@
 /** Chromium without a window, for the tests and measurements that need a browser. */
 import { existsSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
 import { type Browser, chromium } from 'playwright-core'
+import { findProgram, skipWithout } from '../support/programs/needs.ts'
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome']
+const NEEDED = "Debian's package chromium, or the path of another Chromium in CHROMIUM"
 
-const NO_CHROMIUM =
-  'there is no Chromium on this machine: on Debian, apt-get install chromium; or name another one in CHROMIUM'
-
-/** The program, or undefined where there is none. `CHROMIUM` names another place than the path. */
+/** Returns the path in `CHROMIUM`, or else one on PATH; undefined if the program is missing. */
 export function findChromium(): string | undefined {
   const named = process.env.CHROMIUM
   if (named !== undefined && named !== '') return existsSync(named) ? named : undefined
-  return (process.env.PATH ?? '')
-    .split(delimiter)
-    .flatMap((directory) => NAMES.map((name) => join(directory, name)))
-    .find(existsSync)
+  return NAMES.map((name) => findProgram(name)).find((path) => path !== undefined)
 }
 
-/** For `before` hooks, so that nothing else is begun: its path, or an error that says what to do. */
-export function requireChromium(): string {
-  const path = findChromium()
-  if (path === undefined) throw new Error(NO_CHROMIUM)
-  return path
+/** Skips a test, or the suite of a `before` hook, if Chromium is missing. */
+export function requireChromium(context: Mocha.Context): void {
+  skipWithout(context, { name: NEEDED, isMet: findChromium() !== undefined })
 }
 
-/** Starts it. Root, as in a container, has no sandbox. */
+/** Starts Chromium. For root, as in a container, it has no sandbox. */
 export async function startChromium(): Promise<Browser> {
-  const executablePath = requireChromium()
+  const executablePath = findChromium()
+  if (executablePath === undefined) throw new Error(`this needs ${NEEDED}`)
   const isRoot = process.getuid?.() === 0
   return chromium.launch({ executablePath, chromiumSandbox: !isRoot })
 }

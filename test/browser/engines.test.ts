@@ -10,6 +10,8 @@ import { Voter } from '../../client/programs.ts'
 import { requireBuild } from '../e2e/processes.ts'
 import { anOpenElection, DRAFT, type Prepared } from '../e2e/town.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { program, skipWithout } from '../support/programs/needs.ts'
+import { requireChromium } from './chromium.ts'
 import { type Engine, firefox, olderChromium, webKit } from './engines.ts'
 import { aLiar, type Liar } from './liar.ts'
 import { aTownWithPages, type PagesTown } from './town.ts'
@@ -25,9 +27,12 @@ const SHORT_S = 25
 const LIAR = 1
 const DYING = 2
 
-describe('the web pages in Firefox, in WebKit, and in a Chromium as old as Safari 16.4', function () {
-  this.timeout(300_000)
-  before(requireBuild)
+describe('the web pages in Firefox, in WebKit, and in a Chromium as old as Safari 16.4', () => {
+  before(function () {
+    requireBuild()
+    requireChromium(this)
+    skipWithout(this, ...['setpriv', 'firefox-esr', 'Xvfb', 'WebKitWebDriver'].map(program))
+  })
 
   it('let people vote, check their ballots, change their votes and recount results, although one node lies and one dies', () =>
     inTemporaryDirectory(async (directory) => {

@@ -29,9 +29,10 @@ const PAGES = ['town', 'city'].map((name) =>
 )
 const ADDRESS = '"Long Road 8, back yard",10557,Athens'
 
-describe('letters on paper', function () {
-  this.timeout(180_000)
-  before(() => void requireChromium())
+describe('letters on paper', () => {
+  before(function () {
+    requireChromium(this)
+  })
 
   it('are a page each in every language, ask nobody for anything, and each QR code is the credential of its voter', () =>
     withLetters(`name\n${VOTERS.join('\n')}\n`, async ({ letters, credentials, template }) => {

@@ -44,11 +44,10 @@ async function sees(page: Page, text: string | RegExp): Promise<void> {
   assert.deepEqual(await faultsOf(page), [], String(text))
 }
 
-describe('e-mails to voters, by keyboard alone', function () {
-  this.timeout(180_000)
+describe('e-mails to voters, by keyboard alone', () => {
   let chromium: Chromium
-  before(async () => {
-    requireChromium()
+  before(async function () {
+    requireChromium(this)
     // Fails if there is no build.
     await readAsset('script.js')
     chromium = await startChromium()

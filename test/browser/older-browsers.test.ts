@@ -29,8 +29,7 @@ const order = (voter: number, answers = [[1, 0]]): Parameters<VotingPage['cast']
   timeoutMs: 20_000,
 })
 
-describe('the library in a browser as old as Safari 16.4 and Chrome 110', function () {
-  this.timeout(120_000)
+describe('the library in a browser as old as Safari 16.4 and Chrome 110', () => {
   const chain: TestChain = aVotersElection()
   const network = toHex(chain.networkId)
   const peers: TestPeer[] = []

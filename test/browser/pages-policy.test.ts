@@ -13,8 +13,7 @@ import { aGenesis } from '../support/ledger/ledger-builders.ts'
 import { startChromium } from './chromium.ts'
 import { type Site, serve } from './site.ts'
 
-describe('the headers of the pages', function () {
-  this.timeout(60_000)
+describe('the headers of the pages', () => {
   let browser: Browser
   let web: RunningWeb
   let foreign: Site

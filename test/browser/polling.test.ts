@@ -67,11 +67,9 @@ async function strike(page: Page, hasRegister = true): Promise<void> {
   await sees(page, 'You have struck off 2 voters')
 }
 
-describe('two registrars while people vote', function () {
-  this.timeout(600_000)
-
-  before(() => {
-    requireChromium()
+describe('two registrars while people vote', () => {
+  before(function () {
+    requireChromium(this)
     requireBuild()
   })
 

@@ -16,10 +16,9 @@ interface Demo {
   readonly voters: number
 }
 
-describe('the report of the demo in a browser', function () {
-  this.timeout(180_000)
-  before(() => {
-    requireChromium()
+describe('the report of the demo in a browser', () => {
+  before(function () {
+    requireChromium(this)
     requireBuild()
   })
 

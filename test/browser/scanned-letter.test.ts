@@ -13,10 +13,9 @@ import { requireChromium, startChromium } from './chromium.ts'
 import { codesOf } from './scanner.ts'
 import { aTownWithPages } from './town.ts'
 
-describe('a scanned letter', function () {
-  this.timeout(300_000)
-  before(() => {
-    requireChromium()
+describe('a scanned letter', () => {
+  before(function () {
+    requireChromium(this)
     requireBuild()
   })
 

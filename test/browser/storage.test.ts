@@ -5,9 +5,7 @@ import type { ContractPage } from './contract-page.ts'
 import { callsOf, filesOf } from './pages.ts'
 import { policyOf, type Site, serve } from './site.ts'
 
-describe('IndexedDB in Chromium', function () {
-  this.timeout(60_000)
-
+describe('IndexedDB in Chromium', () => {
   let browser: Browser
   let site: Site
   before(async () => {

@@ -43,12 +43,11 @@ async function aWindow(browser: Browser, { browser: { cookie, host, place } }: D
 const markOf = (page: Page): Promise<string> =>
   page.evaluate(() => getComputedStyle(document.body, '::before').content)
 
-describe('the clerk who drafts an election', function () {
-  this.timeout(180_000)
+describe('the clerk who drafts an election', () => {
   let browser: Browser
 
-  before(async () => {
-    requireChromium()
+  before(async function () {
+    requireChromium(this)
     requireBuild()
     browser = await startChromium()
   })

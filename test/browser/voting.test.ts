@@ -38,14 +38,13 @@ interface Stage {
   readonly browser: Browser
 }
 
-describe('a voter in a browser', function () {
-  this.timeout(400_000)
+describe('a voter in a browser', () => {
   let stage: Stage
   let finish: () => void = () => {}
   let stopped: Promise<void> | undefined
 
-  before(async () => {
-    requireChromium()
+  before(async function () {
+    requireChromium(this)
     requireBuild()
     stage = await new Promise<Stage>((resolve, reject) => {
       stopped = onStage(async (made) => {

@@ -27,8 +27,8 @@ const DYING = 2
 
 describe('a whole election in the pages', function () {
   this.timeout(300_000)
-  before(() => {
-    requireChromium()
+  before(function () {
+    requireChromium(this)
     requireBuild()
   })
 

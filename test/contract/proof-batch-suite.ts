@@ -200,7 +200,7 @@ function taking(about: About, runs: number): void {
       }),
       { numRuns: runs },
     )
-  }).timeout(30_000)
+  })
 
   it('takes no records at all, and asks nothing of the generator for them', () => {
     const unasked = (): never => assert.fail('no weight is needed')
@@ -320,7 +320,7 @@ function summing(about: About): void {
       assert.ok(!batch.vanishes(all))
       assert.ok(batch.vanishes(all.filter((index) => index !== 137)))
     })
-  }).timeout(30_000)
+  })
 
   it('takes the neutral element like any other point', () => {
     const zero = { a: 0n, b: 0n, w: 0n, d: 0n, number: 0n }
@@ -446,7 +446,7 @@ function limiting(withBatch: WithProofBatch): void {
         ),
       AssertionFailure,
     )
-  }).timeout(30_000)
+  })
 
   it('wants records and what is beside them as long as the plan says', () => {
     const [{ bytes, eighths }] = good as [BatchRecord]

@@ -69,7 +69,7 @@ export function secretSumsSuite(name: string, create: () => SecretSums): void {
         ),
         { numRuns: 60 },
       )
-    }).timeout(60_000)
+    })
 
     it('are right for every extreme scalar, of a fixed and of any other point', () => {
       const other = multiply(GENERATOR, 11n)

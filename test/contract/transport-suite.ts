@@ -17,6 +17,7 @@ import {
   REJECTED_MESSAGE_POINTS,
   SCORE_THRESHOLD,
 } from '../../network/index.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 
 /** How an adapter makes its networks. Everything made is stopped by `close`. */
 export interface TransportHarness {
@@ -53,7 +54,7 @@ const EMPTY = bytes(0)
 
 /** Waits for what the network does in its own time. */
 export async function eventually(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
-  const end = performance.now() + 10_000
+  const end = performance.now() + MAX_WAIT_MS
   while (!(await holds())) {
     assert.ok(performance.now() < end, `in time: ${what}`)
     await new Promise((resolve) => setTimeout(resolve, 2))

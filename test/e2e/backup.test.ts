@@ -6,6 +6,7 @@ import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { judgeStatements } from '../chaos/judges/statements.ts'
 import { Statements, startEavesdropper } from '../chaos/statements.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { psephosJson, requireBuild, startNode, until } from './processes.ts'
 import { anOpenElection, aTown, statusOf } from './town.ts'
@@ -13,8 +14,7 @@ import { anOpenElection, aTown, statusOf } from './town.ts'
 const LOST = 3
 const VOTERS = 64
 
-describe('a backup under load', function () {
-  this.timeout(600_000)
+describe('a backup under load @long', () => {
   before(requireBuild)
 
   it('T31 becomes a validator that votes again, contradicts nothing, and has every final ballot', () =>
@@ -59,14 +59,10 @@ describe('a backup under load', function () {
             town.genesis,
             ...peers,
           ],
-          { limitMs: 120_000 },
+          { limitMs: MAX_WAIT_MS },
         )
         const heightAbove = (count: number): Promise<true> =>
-          until(
-            `height ${count}`,
-            async () => ((await statusOf(lost)).height > count ? true : undefined),
-            60_000,
-          )
+          until(`height ${count}`, async () => ((await statusOf(lost)).height > count ? true : undefined))
         await heightAbove((await statusOf(lost)).height + 3)
         const copy = join(directory, 'copy')
         const backup = await psephosJson<{ height: number }>(['backup', '--home', lost, '--out', copy])
@@ -80,14 +76,10 @@ describe('a backup under load', function () {
         const { height } = await statusOf(home)
         const node = await startNode(restored)
         try {
-          const heard = await until(
-            'it votes again',
-            async () => {
-              const last = (await statusOf(home)).validators[LOST]?.lastHeard
-              return last !== undefined && last.height > height ? last.height : undefined
-            },
-            60_000,
-          )
+          const heard = await until('it votes again', async () => {
+            const last = (await statusOf(home)).validators[LOST]?.lastHeard
+            return last !== undefined && last.height > height ? last.height : undefined
+          })
           assert.ok(heard > height + 2, 'it kept silent first')
           const archive = join(directory, 'election.bel')
           const address = town.addresses[LOST] ?? ''

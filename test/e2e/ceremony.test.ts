@@ -10,8 +10,10 @@ import { join } from 'node:path'
 import { fromHex, unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
 import { allTrustees, type Ceremony, type CeremonyStep, networkIdOf } from '../../core/ledger/index.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { beleniosTool } from '../support/programs/belenios-tool.ts'
+import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
+import { has } from '../support/programs/needs.ts'
 import { materialFromSeeds, materialOnChain } from '../support/trustees/material.ts'
 import { inTime } from './in-time.ts'
 import { officialRefusals } from './official-tool.ts'
@@ -19,7 +21,6 @@ import { type NodeProcess, requireBuild, startTrustee, until } from './processes
 import { aRoll, aTown, aTrusteeHome, DRAFT, draft, type Prepared, statusOf, type Town } from './town.ts'
 
 const VALIDATORS = 4
-const LIMIT_MS = 400_000
 /** Factors for the times of the election. */
 const PATIENCE: readonly number[] = [1, 3]
 const STEPS: readonly CeremonyStep[] = ['certificates', 'commitments', 'dealings', 'keys', 'done']
@@ -29,8 +30,7 @@ interface Kill {
   readonly name: string
 }
 
-describe('a key ceremony whose daemons are killed', function () {
-  this.timeout(3 * LIMIT_MS)
+describe('a key ceremony whose daemons are killed @long', () => {
   before(requireBuild)
 
   it('T23 completes with all of them, or without exactly those that returned too late', () =>
@@ -131,7 +131,7 @@ async function killAtEachStep(town: Town, uuid: string, alone: readonly Alone[])
     const seen = await until(
       `step "${step}" after ${JSON.stringify(kills)}`,
       () => ceremonyAt(town, uuid, step),
-      150_000,
+      MAX_WAIT_MS,
       50,
     )
     if (seen.attempt > 1) break
@@ -167,7 +167,7 @@ async function hasCaughtUp(town: Town, place: number): Promise<void> {
     const status = await statusOf(home).catch(() => undefined)
     return status?.isCatchingUp === false ? true : undefined
   }
-  await until(`node ${place + 1} catches up`, ask, 60_000)
+  await until(`node ${place + 1} catches up`, ask)
 }
 
 /**
@@ -176,7 +176,7 @@ async function hasCaughtUp(town: Town, place: number): Promise<void> {
  */
 async function check(town: Town, uuid: string, kills: readonly Kill[]): Promise<void> {
   const isReady = ({ phase }: { readonly phase: string }): boolean => phase !== 'draft'
-  const { record, ceremony } = unwrap(await town.client.waitFor(uuid, isReady, 90_000))
+  const { record, ceremony } = unwrap(await town.client.waitFor(uuid, isReady, MAX_WAIT_MS))
   const names = allTrustees(record.draft).map(({ name }) => name)
   const missed = ceremony.faults.map(({ place, kind }) => `${names[place]} ${kind}`)
   const excused = kills.map(({ step, name }) => `${name} no-${step.slice(0, -1)}`)
@@ -191,7 +191,7 @@ async function check(town: Town, uuid: string, kills: readonly Kill[]): Promise<
 }
 
 async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> {
-  unwrap(await town.client.waitFor(uuid, ({ phase }) => phase !== 'frozen', LIMIT_MS))
+  unwrap(await town.client.waitFor(uuid, ({ phase }) => phase !== 'frozen', MAX_WAIT_MS))
   const casts = credentials.map((credential) => town.client.vote(uuid, credential, [[1, 0]], 6000))
   for (const cast of await Promise.all(casts)) unwrap(cast)
 }
@@ -199,10 +199,10 @@ async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> 
 /** The result comes by itself; our audit and the official tool accept the archive. */
 async function finish(town: Town, uuid: string): Promise<void> {
   const isTallied = ({ phase }: { readonly phase: string }): boolean => phase === 'tallied'
-  const { record } = unwrap(await town.client.waitFor(uuid, isTallied, 60_000))
+  const { record } = unwrap(await town.client.waitFor(uuid, isTallied, MAX_WAIT_MS))
   assert.deepEqual(record.result, [[2n, 0n]])
   const { archive } = unwrap(await town.client.export(uuid))
   const audit = auditArchive(archive)
   assert.ok(audit.ok, JSON.stringify(audit.checks.filter(({ ok }) => !ok)))
-  if (beleniosTool !== undefined) assert.deepEqual(officialRefusals(archive, uuid), [])
+  if (has(BELENIOS_TOOL)) assert.deepEqual(officialRefusals(archive, uuid), [])
 }

@@ -80,8 +80,7 @@ const QUESTIONS = [
   },
 ]
 
-describe('psephos demo', function () {
-  this.timeout(LIMIT_MS + 10_000)
+describe('psephos demo', () => {
   before(function () {
     requireBuild()
     requireBeleniosTool(this)
@@ -107,7 +106,7 @@ describe('psephos demo', function () {
       assert.deepEqual(officialRefusals(archive, result.election), [])
     }))
 
-  it('runs an election of several questions, with weights, that the official tool accepts, ballot by ballot', () =>
+  it('runs an election of several questions, with weights, that the official tool accepts, ballot by ballot @long', () =>
     inTemporaryDirectory(async (directory) => {
       const file = join(directory, 'election.json')
       const questions = [
@@ -137,7 +136,7 @@ describe('psephos demo', function () {
       assert.equal((JSON.parse(verified.stdout) as { counts: boolean }).counts, true)
     }))
 
-  it('stops its daemons when it is interrupted', () =>
+  it('stops its daemons when it is interrupted @long', () =>
     inTemporaryDirectory(async (directory) => {
       const { pids, exitCode, stderr } = await interruptDemo(directory)
       assert.equal(exitCode, 1, stderr)

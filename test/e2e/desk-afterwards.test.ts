@@ -59,7 +59,7 @@ async function type(browser: Browser, election: string): Promise<string> {
   return (await browser.send('totals', { election, seen, does: 'type', ...numbers })).text
 }
 
-describe("a registrar's desk after the vote", function () {
+describe("a registrar's desk after the vote @long", function () {
   this.timeout(900_000)
   before(requireBuild)
 

@@ -13,6 +13,7 @@ import { deskArchive, FOLDER } from '../../scripts/desk-archive/archive.ts'
 import { SYSTEMS } from '../../scripts/desk-archive/systems.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aBrowser, ask } from '../support/desk/desk.ts'
+import { LINUX, skipWithout } from '../support/programs/needs.ts'
 import { requireBuild, until } from './processes.ts'
 
 /** Reads the Unix modes from a zip file's central directory (APPNOTE.TXT, 4.3.12). */
@@ -43,8 +44,7 @@ function unpack(archive: Uint8Array, directory: string): void {
 
 const NOTHING = { node: new Uint8Array(1), licence: new Uint8Array(1) }
 
-describe("the archive of the clerk's desk", function () {
-  this.timeout(120_000)
+describe("the archive of the clerk's desk @long", () => {
   before(requireBuild)
 
   it('has a starter, and a program that can run, for each system', () => {
@@ -90,8 +90,9 @@ describe("the archive of the clerk's desk", function () {
     )
   })
 
-  it('opens one desk in the browser without Node.js on the path, and says in a window what went wrong', () =>
-    inTemporaryDirectory(async (directory) => {
+  it('opens one desk in the browser without Node.js on the path, and says in a window what went wrong', function () {
+    skipWithout(this, LINUX)
+    return inTemporaryDirectory(async (directory) => {
       const runtime = { node: readFileSync(process.execPath), licence: new Uint8Array(1) }
       unpack(deskArchive(SYSTEMS.linux!, runtime, 0), directory)
       const path = join(directory, 'path')
@@ -104,16 +105,12 @@ describe("the archive of the clerk's desk", function () {
           env: { HOME: home, PATH: path, DISPLAY: ':0' },
         }).status
       const shown = (lines: number): Promise<readonly string[]> =>
-        until(
-          'a page or a window',
-          async () => {
-            const text = existsSync(join(directory, 'shown'))
-              ? readFileSync(join(directory, 'shown'), 'utf8')
-              : ''
-            return text.split('\n').length > lines ? text.split('\n') : undefined
-          },
-          30_000,
-        )
+        until('a page or a window', async () => {
+          const text = existsSync(join(directory, 'shown'))
+            ? readFileSync(join(directory, 'shown'), 'utf8')
+            : ''
+          return text.split('\n').length > lines ? text.split('\n') : undefined
+        })
 
       const wrong = join(directory, 'wrong')
       mkdirSync(join(wrong, 'psephos-desk/letters'), { recursive: true })
@@ -131,7 +128,8 @@ describe("the archive of the clerk's desk", function () {
       } finally {
         await browser.send('close', {})
       }
-      await until('the end of the desk', async () => (existsSync(door) ? undefined : true), 30_000)
+      await until('the end of the desk', async () => (existsSync(door) ? undefined : true))
       await assert.rejects(ask(url), { code: /^ECONN/ })
-    }))
+    })
+  })
 })

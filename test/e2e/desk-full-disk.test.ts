@@ -6,6 +6,7 @@ import { strict as assert } from 'node:assert'
 import { readdir } from 'node:fs/promises'
 import { atADesk, type Browser, type Reply } from '../support/desk/desk.ts'
 import { aMortalDesk } from '../support/desk/mortal-desk.ts'
+import { LINUX, program, skipWithout } from '../support/programs/needs.ts'
 import { aFullDisk } from '../support/storage/full-disk.ts'
 import { prepare, STEPS } from './desk-steps.ts'
 import { requireBuild } from './processes.ts'
@@ -31,9 +32,11 @@ async function leftIn(folder: string): Promise<readonly string[]> {
   return names.filter((name) => /(?:^|\/)\.[0-9a-f-]{36}$|\.new-/.test(name))
 }
 
-describe('a desk whose disk is full', function () {
-  this.timeout(600_000)
-  before(requireBuild)
+describe('a desk whose disk is full @long', () => {
+  before(function () {
+    requireBuild()
+    skipWithout(this, LINUX, program('prlimit'))
+  })
 
   it('says so in every step, leaves nothing half written, and goes on when there is room', () => {
     const desk = aMortalDesk()

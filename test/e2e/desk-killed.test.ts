@@ -8,8 +8,7 @@ import { aMortalDesk } from '../support/desk/mortal-desk.ts'
 import { prepare, STEPS } from './desk-steps.ts'
 import { requireBuild } from './processes.ts'
 
-describe('a desk that is killed', function () {
-  this.timeout(600_000)
+describe('a desk that is killed @long', () => {
   before(requireBuild)
 
   it('goes on where it was, in every step, with nothing doubled or half done', () => {

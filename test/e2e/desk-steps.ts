@@ -149,7 +149,7 @@ export const STEPS: readonly Step[] = [
     act: async (browser, { own: election }) => {
       const isSigned = async (): Promise<true | undefined> =>
         /must sign/.test((await browser.open(`letters?election=${election}`)).text) ? undefined : true
-      await until('the desk reads the signature of the other registrar', isSigned, 20_000)
+      await until('the desk reads the signature of the other registrar', isSigned)
       const settings = { language: 'en', page: 'http://127.0.0.1/vote/', contact: 'Town hall' }
       await browser.send('letters', { election, does: 'settings', ...settings })
       const letters = await browser.open(`letters-file?election=${election}&batch=1`)

@@ -6,8 +6,7 @@ import { text } from 'node:stream/consumers'
 import { inLogInTown, LOG_IN_ELECTION, untilOpen } from '../support/enrolment/log-in-town.ts'
 import { MAIN, requireBuild } from './processes.ts'
 
-describe('the process of an enrolment desk', function () {
-  this.timeout(120_000)
+describe('the process of an enrolment desk', () => {
   before(() => requireBuild())
 
   it('keeps every entry that has a receipt when it is killed, and ends in order when it is stopped', () =>

@@ -5,24 +5,22 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { unwrap } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { auditArchive, readArchive, tracker } from '../../core/election/index.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { beleniosTool } from '../support/programs/belenios-tool.ts'
+import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
+import { has } from '../support/programs/needs.ts'
 import { officialRefusals } from './official-tool.ts'
 import { requireBuild, until } from './processes.ts'
 import { anOpenElection, aTown, DRAFT, type Prepared, statusOf, type Town } from './town.ts'
 
 const VALIDATORS = 4
-const LIMIT_MS = 600_000
 /** Longer than a height takes with every round's timer running out once. */
 const SILENCE_MS = 6000
-/** A round with a dead proposer lasts three seconds; several may follow each other. */
-const FINALITY_MS = 40_000
 
 /** Who is reported final, and for what they voted. */
 type Reported = Map<string, { readonly voter: number; readonly yes: boolean }>
 
-describe('an election whose daemons die', function () {
-  this.timeout(LIMIT_MS)
+describe('an election whose daemons die @long', () => {
   before(requireBuild)
 
   it('finishes with every ballot that was reported final, and all nodes reach one state', () =>
@@ -57,7 +55,7 @@ async function vote(
   yes: boolean,
 ) {
   const answers = [yes ? [1, 0] : [0, 1]]
-  const cast = unwrap(await town.client.vote(uuid, credentials[voter] ?? '', answers, FINALITY_MS))
+  const cast = unwrap(await town.client.vote(uuid, credentials[voter] ?? '', answers, MAX_WAIT_MS))
   reported.set(cast.tracker, { voter, yes })
 }
 
@@ -80,17 +78,13 @@ async function killOneWhileVoting(town: Town, election: Prepared, reported: Repo
 async function catchUp(town: Town, victim: number): Promise<void> {
   await town.start(victim)
   const other = town.homes[(victim + 1) % VALIDATORS] ?? ''
-  await until(
-    `daemon ${victim + 1} catches up`,
-    async () => {
-      const [mine, theirs] = await Promise.all([statusOf(town.homes[victim] ?? ''), statusOf(other)])
-      if (mine.isCatchingUp || mine.height !== theirs.height) return undefined
-      assert.equal(mine.stateRoot, theirs.stateRoot)
-      assert.equal(mine.blockId, theirs.blockId)
-      return true
-    },
-    60_000,
-  )
+  await until(`daemon ${victim + 1} catches up`, async () => {
+    const [mine, theirs] = await Promise.all([statusOf(town.homes[victim] ?? ''), statusOf(other)])
+    if (mine.isCatchingUp || mine.height !== theirs.height) return undefined
+    assert.equal(mine.stateRoot, theirs.stateRoot)
+    assert.equal(mine.blockId, theirs.blockId)
+    return true
+  })
 }
 
 /**
@@ -109,10 +103,8 @@ async function loseTwo(town: Town, election: Prepared, reported: Reported): Prom
   assert.equal(after.height, before.height)
   assert.equal(after.stateRoot, before.stateRoot)
   await town.start(0)
-  await until(
-    'finality returns',
-    async () => ((await statusOf(survivor)).height > after.height + 1 ? true : undefined),
-    FINALITY_MS,
+  await until('finality returns', async () =>
+    (await statusOf(survivor)).height > after.height + 1 ? true : undefined,
   )
   await vote(town, election, reported, 5, true)
   await town.start(2)
@@ -120,7 +112,7 @@ async function loseTwo(town: Town, election: Prepared, reported: Reported): Prom
 
 /** Waits for the result, and compares archive, audit and official tool with what was reported. */
 async function finish(town: Town, { uuid }: Prepared, reported: Reported): Promise<void> {
-  const { record } = unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', 300_000))
+  const { record } = unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS))
   const { archive } = unwrap(await town.client.export(uuid))
   const audit = auditArchive(archive)
   assert.ok(audit.ok, JSON.stringify(audit.checks.filter(({ ok }) => !ok)))
@@ -132,14 +124,10 @@ async function finish(town: Town, { uuid }: Prepared, reported: Reported): Promi
   assert.ok(late === 0 || late === 1)
   const yes = [...last.values()].filter((one) => one).length
   assert.deepEqual(record.result, [[BigInt(yes + late), BigInt(last.size - yes)]])
-  if (beleniosTool !== undefined) assert.deepEqual(officialRefusals(archive, uuid), [])
-  const states = await until(
-    'all nodes at one height',
-    async () => {
-      const all = await Promise.all(town.homes.map(statusOf))
-      return all.every(({ height }) => height === all[0]?.height) ? all : undefined
-    },
-    60_000,
-  )
+  if (has(BELENIOS_TOOL)) assert.deepEqual(officialRefusals(archive, uuid), [])
+  const states = await until('all nodes at one height', async () => {
+    const all = await Promise.all(town.homes.map(statusOf))
+    return all.every(({ height }) => height === all[0]?.height) ? all : undefined
+  })
   assert.equal(new Set(states.map(({ stateRoot }) => stateRoot)).size, 1)
 }

@@ -7,6 +7,7 @@ import { spawn } from 'node:child_process'
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { program, skipWithout } from '../support/programs/needs.ts'
 import { commandsOf } from '../support/source/document-commands.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { inTime } from './in-time.ts'
@@ -20,9 +21,11 @@ const PATIENCE: readonly number[] = [1, 3]
 /** What the commands say if the machine was too busy for those times. */
 const TOO_LATE = /not ready at its opening|opensAt|closed at/
 
-describe('founding a network', function () {
-  this.timeout(PATIENCE.length * LIMIT_MS + 10_000)
-  before(requireBuild)
+describe('founding a network @long', () => {
+  before(function () {
+    requireBuild()
+    skipWithout(this, program('bash'), program('sha256sum'))
+  })
 
   it('as the manual says leads from empty directories to an election that is counted and audited', () =>
     inTime(PATIENCE, (patience) => inTemporaryDirectory((directory) => followManual(directory, patience))))

@@ -9,15 +9,15 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { type Diagnostics, parseSettings } from '../../node/index.ts'
 import { missingMetrics, RELEASED } from '../promises/released.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { hasPrometheus } from '../support/programs/prometheus.ts'
+import { has, LINUX, program } from '../support/programs/needs.ts'
+import { PROMETHEUS } from '../support/programs/prometheus.ts'
 import { MAIN, psephos, requireBuild, until } from './processes.ts'
 import { type Prometheus, startPrometheus } from './prometheus.ts'
 import { aTown, type Town } from './town.ts'
 
 const VALIDATORS = 4
-/** A validator counts as silent after 7 s, a node as stuck after 9 s; machines under load take longer. */
-const NOTICED_MS = 60_000
 
 const HALTED = 'PsephosNetworkHalted'
 const down = (place: number): string => `PsephosValidatorDown node-${place + 1}`
@@ -29,19 +29,18 @@ interface Readiness {
   readonly failing: readonly string[]
 }
 
-describe('daemons that die', function () {
-  this.timeout(280_000)
+describe('daemons that die @long', () => {
   before(requireBuild)
 
   it('are named by those that are left, whose readiness and alerts turn with the quorum and come back', () =>
     inTemporaryDirectory(async (directory) => {
       const town = await aTown(join(directory, 'town'), VALIDATORS)
-      const prometheus = hasPrometheus() ? await startPrometheus(directory, town.http) : undefined
+      const prometheus = has(PROMETHEUS) ? await startPrometheus(directory, town.http) : undefined
       try {
         await untilReady(town, [0, 1, 2, 3])
         await untilFiring(prometheus, [])
         await assertRoutes(town.http[0] ?? '')
-        await topInTerminal(town.homes[0] ?? '')
+        if (has(LINUX, program('script'))) await topInTerminal(town.homes[0] ?? '')
         await town.kill(3)
         await untilSaid(town, 0, /node-4 has not been heard .*The network goes on/)
         assert.deepEqual(await readinessOf(town, 0), { status: 200, failing: [] })
@@ -58,21 +57,16 @@ describe('daemons that die', function () {
               const { status, failing } = await readinessOf(town, place)
               return status === 503 && failing.join() === 'progress,validators' ? true : undefined
             },
-            NOTICED_MS,
           )
         await untilFiring(prometheus, [HALTED, down(2), down(3)])
 
         await Promise.all([town.start(2), town.start(3)])
         await untilReady(town, [0, 1, 2, 3])
         await untilFiring(prometheus, [])
-        await until(
-          'status says nothing of it any more',
-          async () => {
-            const { stdout } = await psephos(['status', '--home', town.homes[0] ?? ''])
-            return /^It waits|have not been heard/m.test(stdout) ? undefined : true
-          },
-          NOTICED_MS,
-        )
+        await until('status says nothing of it any more', async () => {
+          const { stdout } = await psephos(['status', '--home', town.homes[0] ?? ''])
+          return /^It waits|have not been heard/m.test(stdout) ? undefined : true
+        })
       } finally {
         await prometheus?.stop()
         await town.close()
@@ -84,15 +78,11 @@ describe('daemons that die', function () {
 async function untilFiring(prometheus: Prometheus | undefined, expected: readonly string[]): Promise<void> {
   if (prometheus === undefined) return
   const up = VALIDATORS - expected.filter((alert) => alert !== HALTED).length
-  await until(
-    `firing: ${expected.join(', ') || 'nothing'}`,
-    async () => {
-      const scraped = await prometheus.query('psephos_consensus_height')
-      const firing = (await prometheus.firing()).filter((alert) => WATCHED.includes(alert))
-      return (scraped.size === up && firing.join() === [...expected].sort().join()) || undefined
-    },
-    NOTICED_MS,
-  )
+  await until(`firing: ${expected.join(', ') || 'nothing'}`, async () => {
+    const scraped = await prometheus.query('psephos_consensus_height')
+    const firing = (await prometheus.firing()).filter((alert) => WATCHED.includes(alert))
+    return (scraped.size === up && firing.join() === [...expected].sort().join()) || undefined
+  })
 }
 
 /** `psephos top` in a terminal: fills it, shows new frames, and gives it back when q is pressed. */
@@ -106,7 +96,7 @@ async function topInTerminal(home: string): Promise<void> {
     // Once: what is typed after its end the terminal shows.
     if (!child.stdin.writableEnded && shown.split('\x1b[H').length > 2) child.stdin.end('q')
   })
-  const exitCode = await Promise.race([ended, wait(30_000, 'still there', { ref: false })])
+  const exitCode = await Promise.race([ended, wait(MAX_WAIT_MS, 'still there', { ref: false })])
   child.kill('SIGKILL')
   assert.equal(exitCode, 0, shown)
   assert.ok(shown.startsWith('\x1b[?1049h'), shown)
@@ -126,25 +116,19 @@ async function assertRoutes(http: string): Promise<void> {
 
 async function untilReady(town: Town, places: readonly number[]): Promise<void> {
   for (const place of places)
-    await until(
-      `node ${place + 1} is ready`,
-      async () => ((await readinessOf(town, place)).status === 200 ? true : undefined),
-      NOTICED_MS,
+    await until(`node ${place + 1} is ready`, async () =>
+      (await readinessOf(town, place)).status === 200 ? true : undefined,
     )
 }
 
 /** Waits until a node says it, and then looks whether `psephos status` does. */
 async function untilSaid(town: Town, place: number, words: RegExp): Promise<void> {
   const codes = new Set(['silent-validators', 'no-quorum'])
-  await until(
-    `node ${place + 1}: ${words}`,
-    async () => {
-      const { situations } = (await (await fetch(`${urlOf(town, place)}/consensus`)).json()) as Diagnostics
-      const text = situations.filter(({ code }) => codes.has(code)).map((one) => one.text)
-      return words.test(text.join('\n')) ? true : undefined
-    },
-    NOTICED_MS,
-  )
+  await until(`node ${place + 1}: ${words}`, async () => {
+    const { situations } = (await (await fetch(`${urlOf(town, place)}/consensus`)).json()) as Diagnostics
+    const text = situations.filter(({ code }) => codes.has(code)).map((one) => one.text)
+    return words.test(text.join('\n')) ? true : undefined
+  })
   assert.match((await psephos(['status', '--home', town.homes[place] ?? ''])).stdout, words)
 }
 

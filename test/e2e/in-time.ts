@@ -5,7 +5,8 @@
 import { strict as assert } from 'node:assert'
 
 /** Errors of commands that ran too late. */
-const LATE = /too late|not ready at its opening|not-open|not-enrolling|not-final-in-time|wrong-phase/
+export const LATE: RegExp =
+  /too late|not ready at its opening|not-open|not-enrolling|not-final-in-time|wrong-phase/
 
 /**
  * Holds an election with each of these schedules, until one gives everybody enough time. `hold` returns false

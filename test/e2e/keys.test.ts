@@ -16,8 +16,7 @@ import { statusOf, testnet } from './town.ts'
 const PASSPHRASE = 'the passphrase of the town'
 const OTHER = 'the passphrase of the safe'
 
-describe('keys at rest', function () {
-  this.timeout(120_000)
+describe('keys at rest', () => {
   let directory: string
   let passphrase: string
   let other: string
@@ -55,7 +54,7 @@ describe('keys at rest', function () {
     const node = await startNode(home, ['--passphrase-file', passphrase])
     try {
       const height = async (): Promise<number | undefined> => (await statusOf(home)).height || undefined
-      await until('the node finalises', height, 60_000)
+      await until('the node finalises', height)
       const { httpListen } = (await openHome(home, async () => PASSPHRASE)).settings
       const metrics = await (await fetch(`http://${httpListen}/metrics`)).text()
       assert.match(metrics, /^psephos_consensus_height [1-9]/m)
@@ -139,7 +138,7 @@ describe('keys at rest', function () {
     await openHome(home, async () => OTHER)
   })
 
-  it('a kill at any time while keys are rewritten loses none of them', async () => {
+  it('a kill at any time while keys are rewritten loses none of them @long', async () => {
     const town = at('plain')
     await psephosJson(['testnet', town, '--validators', '1'])
     const home = join(town, 'node-1')

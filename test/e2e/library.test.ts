@@ -9,13 +9,14 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { build } from 'esbuild'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { psephosJson, requireBuild } from './processes.ts'
 import { anOpenElection, aTown, DRAFT } from './town.ts'
 
 const run = promisify(execFile)
-const LIMIT = { timeout: 60_000 }
+const LIMIT = { timeout: MAX_WAIT_MS }
 
 /** The programs in the document, in order. */
 function examples(): readonly string[] {
@@ -56,8 +57,7 @@ async function outputOf(program: string, ...words: readonly string[]): Promise<s
   return (await run(process.execPath, ['--import', loader, program, ...words], LIMIT)).stdout
 }
 
-describe('the programs in docs/library.md', function () {
-  this.timeout(180_000)
+describe('the programs in docs/library.md @long', () => {
   before(requireBuild)
 
   it('agree with the types of the package', () =>

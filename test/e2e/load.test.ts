@@ -10,6 +10,7 @@ import { join } from 'node:path'
 import type { Fates, WindowFigures } from '../../apps/cli/load/book.ts'
 import type { Share } from '../../apps/cli/load/offer.ts'
 import { unwrap } from '../../core/base/index.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { expectRefusal, psephos, psephosJson, requireBuild } from './processes.ts'
 import { anOpenElection, aTown, type Prepared, type Town } from './town.ts'
 
@@ -21,8 +22,7 @@ type Report = Fates & {
 
 const VOTERS = 100
 
-describe('a load on two validators', function () {
-  this.timeout(240_000)
+describe('a load on two validators @long', () => {
   let town: Town
   let election: Prepared
   let directory: string
@@ -52,7 +52,7 @@ describe('a load on two validators', function () {
     const made = await psephosJson<{ ballots: number }>([...prepare, '--home', home])
     assert.equal(made.ballots, VOTERS)
     const first = ['--rate', '20', '--seconds', '3', '--warm-up', '1', '--settle', '60']
-    const report = await psephosJson<Report>(run(...first), { limitMs: 120_000 })
+    const report = await psephosJson<Report>(run(...first), { limitMs: MAX_WAIT_MS })
     assert.deepEqual(
       [report.ok, report.offered, report.accepted, report.finalised, report.lost, report.untaken],
       [true, 80, 80, 80, 0, 0],

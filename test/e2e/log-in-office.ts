@@ -9,6 +9,7 @@ import { runCommandLine } from '../../apps/cli/run.ts'
 import { toHex, unwrap } from '../../core/base/index.ts'
 import { auditArchive, credentialSecret, publicCredential } from '../../core/election/index.ts'
 import type { Phase } from '../../core/ledger/index.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { forbiddenIn, type LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
 import {
   anIdentityProvider,
@@ -179,7 +180,7 @@ export async function enrolByCommand(
       },
     },
     stdin: (async function* () {})(),
-    signal: () => AbortSignal.timeout(60_000),
+    signal: () => AbortSignal.timeout(MAX_WAIT_MS),
     self: ['psephos'],
     version: '1.2.3',
   })
@@ -242,7 +243,7 @@ export async function signRoll({ registrars, home }: LogInOffice, uuid: string, 
 
 /** Waits until an election has come to this phase, or is abandoned. */
 export async function settled({ town }: LogInOffice, uuid: string, phase: Phase): Promise<Phase> {
-  const read = await town.client.waitFor(uuid, (record) => record.phase === phase, 600_000)
+  const read = await town.client.waitFor(uuid, (record) => record.phase === phase, 2 * MAX_WAIT_MS)
   if (!read.ok) assert.match(read.error.detail, /abandoned/)
   return read.ok ? phase : 'abandoned'
 }

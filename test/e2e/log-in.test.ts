@@ -44,7 +44,7 @@ const timesFor = (patience: number): LogInTimes => ({
   vote: [88 * patience, 98 * patience],
 })
 
-describe('an election whose voters log in', function () {
+describe('an election whose voters log in @long', function () {
   this.timeout(900_000)
   before(function () {
     requireBuild()

@@ -14,7 +14,6 @@ import { anOpenElection, aTown, DRAFT, statusOf } from './town.ts'
  * others everybody has to approve.
  */
 const AHEAD: readonly number[] = [18, 60, 120]
-const CHANGED_MS = 90_000
 
 interface Motion {
   readonly motion: string
@@ -43,8 +42,7 @@ async function decide(homes: readonly string[], proposal: readonly string[]): Pr
   return assert.fail('nothing was decided in time')
 }
 
-describe('institutions that join and leave', function () {
-  this.timeout(400_000)
+describe('institutions that join and leave @long', () => {
   before(requireBuild)
 
   it('do so by their cards while ballots are cast, and clients follow from the genesis file', () =>
@@ -74,27 +72,19 @@ describe('institutions that join and leave', function () {
         const [one = '', two = '', three = '', four = ''] = town.homes
         const joins = await decide([one, two, three], ['join', join(home, 'card.json')])
         await vote(1)
-        await until(
-          'five validators',
-          async () => {
-            const { height, validators: all } = await statusOf(two)
-            return height >= joins && all.length === 5 ? all : undefined
-          },
-          CHANGED_MS,
-        )
+        await until('five validators', async () => {
+          const { height, validators: all } = await statusOf(two)
+          return height >= joins && all.length === 5 ? all : undefined
+        })
         // Four of five decide now: without one of the founders it takes the newcomer's vote.
         await town.kill(3)
         await vote(2)
         await town.start(3)
         const leaves = await decide([two, three, four, home], ['leave', 'node-1'])
-        const status = await until(
-          'an observer',
-          async () => {
-            const now = await statusOf(one)
-            return now.height > leaves && now.role === 'observer' ? now : undefined
-          },
-          CHANGED_MS,
-        )
+        const status = await until('an observer', async () => {
+          const now = await statusOf(one)
+          return now.height > leaves && now.role === 'observer' ? now : undefined
+        })
         assert.deepEqual(
           status.validators.map(({ name }) => name),
           ['node-2', 'node-3', 'node-4', 'The theatre'],

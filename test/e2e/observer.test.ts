@@ -8,6 +8,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { unwrap } from '../../core/base/index.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { reservePorts } from './ports.ts'
 import {
   expectRefusal,
@@ -19,8 +20,6 @@ import {
   until,
 } from './processes.ts'
 import { anOpenElection, aTown, statusOf, type Town } from './town.ts'
-
-const FINALITY_MS = 60_000
 
 interface Head {
   readonly height: number
@@ -37,22 +36,17 @@ interface Synced {
 /** Waits until a node has all that another has finalised by now. */
 async function reaches(home: string, other: string): Promise<void> {
   const { height } = await statusOf(other)
-  await until(
-    `${home} reaches height ${height}`,
-    async () => {
-      const mine = await statusOf(home)
-      return mine.height >= height && !mine.isCatchingUp ? true : undefined
-    },
-    FINALITY_MS,
-  )
+  await until(`${home} reaches height ${height}`, async () => {
+    const mine = await statusOf(home)
+    return mine.height >= height && !mine.isCatchingUp ? true : undefined
+  })
 }
 
 async function addressOf(home: string): Promise<string> {
   return (await statusOf(home)).addresses[0] ?? assert.fail(`${home} has an address`)
 }
 
-describe('without a vote', function () {
-  this.timeout(300_000)
+describe('without a vote @long', () => {
   let directory: string
   let town: Town
   before(async () => {
@@ -95,7 +89,7 @@ describe('without a vote', function () {
     const { role, isTrustee, height } = await statusOf(home)
     assert.deepEqual([role, isTrustee], ['observer', false])
     const follows = async () => ((await statusOf(home)).height > height + 2 ? true : undefined)
-    await until('it follows', follows, FINALITY_MS)
+    await until('it follows', follows)
     const { validators } = await statusOf(town.homes[0] ?? '')
     // It may have voted on the block after its last one before it was stopped.
     assert.ok((validators[3]?.lastHeard?.height ?? 0) <= height + 1, 'nobody hears it')
@@ -111,7 +105,7 @@ describe('without a vote', function () {
 
   it('T28 a node follows and serves everything from a genesis file and one address', async () => {
     const { uuid, credentials } = await anOpenElection(town, 2)
-    unwrap(await town.client.vote(uuid, credentials[0] ?? '', [[1, 0]], FINALITY_MS))
+    unwrap(await town.client.vote(uuid, credentials[0] ?? '', [[1, 0]], MAX_WAIT_MS))
     const home = join(directory, 'observer')
     const observer = await firstStart(town, home)
     await serves(town, home, uuid, join(directory, 'archive.bel'))
@@ -134,14 +128,10 @@ async function firstStart(town: Town, home: string): Promise<NodeProcess> {
     assert.equal(existsSync(join(home, name)), false, name)
   const status = await statusOf(home)
   assert.deepEqual([status.role, status.isTrustee, status.name], ['observer', false, 'observer'])
-  await until(
-    'the proofs are verified',
-    async () => {
-      const { height, proofsVerifiedTo } = await statusOf(home)
-      return height === proofsVerifiedTo ? true : undefined
-    },
-    FINALITY_MS,
-  )
+  await until('the proofs are verified', async () => {
+    const { height, proofsVerifiedTo } = await statusOf(home)
+    return height === proofsVerifiedTo ? true : undefined
+  })
   return observer
 }
 
@@ -157,7 +147,7 @@ async function serves(town: Town, home: string, uuid: string, out: string): Prom
 /** The addresses of the other validators are in the genesis file. */
 async function outlivesItsPeer(town: Town, home: string, credential: string, uuid: string): Promise<void> {
   await town.kill(0)
-  unwrap(await town.client.vote(uuid, credential, [[0, 1]], FINALITY_MS))
+  unwrap(await town.client.vote(uuid, credential, [[0, 1]], MAX_WAIT_MS))
   await reaches(home, town.homes[1] ?? '')
 }
 

@@ -23,10 +23,7 @@ interface OpenDemo {
   }
 }
 
-const LIMIT_MS = 300_000
-
-describe('psephos demo --open', function () {
-  this.timeout(LIMIT_MS)
+describe('psephos demo --open @long', () => {
   before(requireBuild)
 
   it('lets people vote by a link and see the count, and removes everything after Ctrl+C', () =>
@@ -67,7 +64,7 @@ describe('psephos demo --open', function () {
           await voter.cast({ election, credential, answers })
           const voted = async (): Promise<true | undefined> =>
             (await voter.election(election)).voted > 1 || undefined
-          await until('a neighbour votes, too', voted, 120_000)
+          await until('a neighbour votes, too', voted)
         } finally {
           await voter.close()
         }

@@ -28,7 +28,7 @@ function aProject(directory: string): string {
   return join(directory, 'verify.ts')
 }
 
-describe('the web pages of a node', function () {
+describe('the web pages of a node @long', function () {
   this.timeout(240_000)
   before(requireBuild)
 

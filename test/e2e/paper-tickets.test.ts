@@ -32,7 +32,7 @@ async function reaches({ client }: Town, uuid: string, phase: 'open' | 'tallied'
   return record
 }
 
-describe('a voter on paper whose credential nobody knows', function () {
+describe('a voter on paper whose credential nobody knows @long', function () {
   this.timeout(900_000)
   before(requireBuild)
 

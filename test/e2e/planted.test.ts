@@ -12,7 +12,7 @@ import { runPlanted } from '../simulator/planted/run.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
-describe('a planted bug', () => {
+describe('a planted bug @long', () => {
   it('is convicted by the checker that is there for it', () =>
     inTemporaryDirectory(async (directory) => {
       const [name, checker] = ['another-block-committed', 'agreement']
@@ -26,7 +26,7 @@ describe('a planted bug', () => {
       )
       assert.match(lines.join('\n'), new RegExp(`^${name}: convicted by ${checker} with seed \\d+ in`))
       assert.deepEqual(await readdir(directory), [])
-    })).timeout(180_000)
+    }))
 
   it('leaves nothing behind when it is interrupted', () =>
     inTemporaryDirectory(async (directory) => {
@@ -40,5 +40,5 @@ describe('a planted bug', () => {
       child.kill('SIGINT')
       assert.deepEqual(await exit, [130, null])
       assert.deepEqual(await copies(), [])
-    })).timeout(60_000)
+    }))
 })

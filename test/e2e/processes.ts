@@ -10,6 +10,7 @@ import { createInterface } from 'node:readline'
 import { setTimeout as wait } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { assertFields } from '../promises/json-fields.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { runCommand } from '../unit/cli/command-line.ts'
 
 /** The executable of the build. */
@@ -66,7 +67,7 @@ function runAlone(args: readonly string[], options: RunOptions): Promise<Command
       options.onStderr?.(stderr, child)
     })
     child.stdin.on('error', () => {}).end(options.stdin ?? '')
-    const limitMs = options.limitMs ?? 60_000
+    const limitMs = options.limitMs ?? MAX_WAIT_MS
     const timer = setTimeout(() => {
       child.kill('SIGKILL')
       reject(new Error(`psephos ${args.join(' ')} took longer than ${limitMs} ms\n${stdout}\n${stderr}`))
@@ -173,7 +174,7 @@ export async function startProcess(
   const first = await Promise.race([
     ready,
     ended.then((code) => `ended with ${code}`),
-    wait(60_000, 'not ready in a minute', { ref: false }),
+    wait(MAX_WAIT_MS, 'not ready in time', { ref: false }),
   ])
   assert.match(first, /"ready":true/, `${home}: ${first}\n${log}`)
   return {
@@ -196,14 +197,14 @@ export async function startProcess(
 export async function until<T>(
   what: string,
   ask: () => Promise<T | undefined>,
-  limitMs: number,
+  limitMs: number = MAX_WAIT_MS,
   everyMs = 300,
 ): Promise<T> {
-  const deadline = Date.now() + limitMs
+  const deadline = performance.now() + limitMs
   for (;;) {
     const answer = await ask()
     if (answer !== undefined) return answer
-    assert.ok(Date.now() < deadline, `${what}: not within ${limitMs} ms`)
+    assert.ok(performance.now() < deadline, `${what}: not within ${limitMs} ms`)
     await wait(everyMs)
   }
 }

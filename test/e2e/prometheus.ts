@@ -52,17 +52,13 @@ export async function startPrometheus(directory: string, nodes: readonly string[
     assert.ok(answer.ok, `${path}: ${answer.status}`)
     return ((await answer.json()) as { readonly data: T }).data
   }
-  await until(
-    'Prometheus answers',
-    async () => {
-      assert.equal(child.exitCode, null, log)
-      return fetch(`http://127.0.0.1:${port}/-/ready`).then(
-        ({ ok }) => ok || undefined,
-        () => undefined,
-      )
-    },
-    30_000,
-  )
+  await until('Prometheus answers', async () => {
+    assert.equal(child.exitCode, null, log)
+    return fetch(`http://127.0.0.1:${port}/-/ready`).then(
+      ({ ok }) => ok || undefined,
+      () => undefined,
+    )
+  })
   return {
     query: async (expression) => {
       const path = `/api/v1/query?query=${encodeURIComponent(expression)}`

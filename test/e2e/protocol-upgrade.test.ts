@@ -6,6 +6,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { expectRefusal, psephos, psephosJson, requireBuild, until } from './processes.ts'
 import { someOffices, statusOf } from './town.ts'
@@ -36,18 +37,13 @@ async function upgrade(home: string): Promise<void> {
   }
   const holds = async (): Promise<true | undefined> =>
     (await statusOf(home)).protocol.version === NEWEST_VERSION ? true : undefined
-  await until('the newest version holds', holds, 90_000)
+  await until('the newest version holds', holds)
   // Commands read the version from the last block, which has to be one of that version.
   const { height } = await statusOf(home)
-  await until(
-    'a block has it',
-    async () => ((await statusOf(home)).height > height ? true : undefined),
-    30_000,
-  )
+  await until('a block has it', async () => ((await statusOf(home)).height > height ? true : undefined))
 }
 
-describe('an upgrade of the protocol that a daemon does not know', function () {
-  this.timeout(180_000)
+describe('an upgrade of the protocol that a daemon does not know @long', () => {
   before(requireBuild)
 
   it('is announced by status, stops the daemon in order at its height, and leaves the home whole', () =>
@@ -61,15 +57,11 @@ describe('an upgrade of the protocol that a daemon does not know', function () {
       const genesis = join(home, 'genesis.json')
       const file = JSON.parse(readFileSync(genesis, 'utf8'))
       writeFileSync(genesis, JSON.stringify({ ...file, parameters: { noticeBlocks: 2 } }))
-      const daemon = psephos(['start', '--home', home], { limitMs: 150_000 })
-      await until(
-        'it finalises',
-        async () => {
-          const status = await statusOf(home).catch(() => undefined)
-          return status === undefined || status.height === 0 ? undefined : status.height
-        },
-        60_000,
-      )
+      const daemon = psephos(['start', '--home', home], { limitMs: MAX_WAIT_MS })
+      await until('it finalises', async () => {
+        const status = await statusOf(home).catch(() => undefined)
+        return status === undefined || status.height === 0 ? undefined : status.height
+      })
       await upgrade(home)
       const at = (await statusOf(home)).height + BLOCKS_FOR_COMMANDS
       const propose = [

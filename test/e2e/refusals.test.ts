@@ -11,11 +11,11 @@ import { choiceElectionOf, encodeTransaction } from '../../core/ledger/index.ts'
 import { decodeOutcomes, encodeTransactionBatch } from '../../network/index.ts'
 import { systemRandom } from '../../node/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { expectRefusal, psephos, psephosJson, requireBuild } from './processes.ts'
 import { anOpenElection, aTown, DRAFT, draft, type Prepared, statusOf, type Town } from './town.ts'
 
-describe('bad input', function () {
-  this.timeout(180_000)
+describe('bad input @long', () => {
   let town: Town
   let election: Prepared
   let directory: string
@@ -173,7 +173,7 @@ describe('bad input', function () {
 
   it('a signature under the roll of an election that was abandoned meanwhile', async () => {
     const uuid = await draft(town, { ...DRAFT, opensAt: '+2s' })
-    unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'abandoned', 60_000))
+    unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'abandoned', MAX_WAIT_MS))
     const late = ['roll', 'sign', uuid, election.roll, '--key', town.registrarKeys[1], '--home', home]
     await expectRefusal(late, 'refused', /was abandoned: .*; it needs a new draft/)
   })

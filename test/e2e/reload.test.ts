@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { reservePorts } from './ports.ts'
 import { type NodeProcess, psephosJson, requireBuild, startNode, until } from './processes.ts'
@@ -12,7 +13,7 @@ interface Status {
   readonly peerId: string
 }
 
-describe('a daemon at SIGHUP', () => {
+describe('a daemon at SIGHUP @long', () => {
   before(requireBuild)
 
   it('dials and drops peers and changes its log level without a restart, and keeps on with a broken file', () =>
@@ -42,7 +43,7 @@ describe('a daemon at SIGHUP', () => {
           process.kill(one.pid, 'SIGHUP')
         }
         const logged = (pattern: RegExp): Promise<unknown> =>
-          until(`${pattern}`, async () => (pattern.test(one.log()) ? true : undefined), 20_000, 50)
+          until(`${pattern}`, async () => (pattern.test(one.log()) ? true : undefined), MAX_WAIT_MS, 50)
 
         assert.doesNotMatch(one.log(), new RegExp(`"level":"debug"|${peerId}`))
         change(
@@ -62,5 +63,5 @@ describe('a daemon at SIGHUP', () => {
       } finally {
         for (const node of started.reverse()) assert.equal(await node.stop(), 0)
       }
-    })).timeout(120_000)
+    }))
 })

@@ -8,6 +8,7 @@ import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { expectRefusal, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
 import { aTown, statusOf, type Town } from './town.ts'
 
@@ -57,8 +58,7 @@ const BREAKS: readonly Break[] = [
   },
 ]
 
-describe('a validator', function () {
-  this.timeout(280_000)
+describe('a validator @long', () => {
   let directory: string
   let town: Town
   before(async () => {
@@ -97,7 +97,7 @@ describe('a validator', function () {
     const repaired = await startNode(copy)
     try {
       const votes = async () => ((await heardHeight(town)) > barrier ? true : undefined)
-      await until('it votes again', votes, 90_000)
+      await until('it votes again', votes)
     } finally {
       assert.equal(await repaired.stop(), 0)
     }
@@ -149,14 +149,10 @@ async function votesAgain(town: Town): Promise<void> {
   const other = town.homes[OTHER] ?? ''
   const { height } = await statusOf(other)
   await town.start(VICTIM)
-  await until(
-    'the validator votes again',
-    async () => {
-      const heard = (await statusOf(other)).validators[VICTIM]?.lastHeard
-      return heard !== undefined && heard.height > height + 1 ? true : undefined
-    },
-    60_000,
-  )
+  await until('the validator votes again', async () => {
+    const heard = (await statusOf(other)).validators[VICTIM]?.lastHeard
+    return heard !== undefined && heard.height > height + 1 ? true : undefined
+  })
 }
 
 async function expectNoContradiction(town: Town): Promise<void> {
@@ -190,7 +186,7 @@ function listenElsewhere(home: string): void {
 }
 
 async function expectInUse(home: string): Promise<void> {
-  const run = await psephos(['start', '--home', home], { limitMs: 60_000 })
+  const run = await psephos(['start', '--home', home], { limitMs: MAX_WAIT_MS })
   assert.equal(run.exitCode, 1, run.stderr)
   assert.match(run.stderr, /^error: key-in-use: .*psephos repair --home DIR --signed-up-to HEIGHT/m)
 }
@@ -210,5 +206,5 @@ async function highest(town: Town): Promise<number> {
 
 async function finaliseMore(town: Town, blocks: number): Promise<void> {
   const target = (await highest(town)) + blocks
-  await until('more blocks', async () => ((await highest(town)) >= target ? true : undefined), 60_000)
+  await until('more blocks', async () => ((await highest(town)) >= target ? true : undefined))
 }

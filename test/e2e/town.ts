@@ -12,7 +12,9 @@ import { unwrap } from '../../core/base/index.ts'
 import { type ElectionRecord, networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
 import { createLibp2pTransport, type Transport } from '../../network/index.ts'
 import { type Diagnostics, readHome } from '../../node/index.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { createClient } from '../support/client/client.ts'
+import { LATE } from './in-time.ts'
 import { reservePorts } from './ports.ts'
 import { type NodeProcess, psephosJson, type RunOptions, startNode, until } from './processes.ts'
 
@@ -140,11 +142,7 @@ export async function aStartedTown(offices: Offices, programs: readonly string[]
   }
   await Promise.all(homes.map((_, place) => town.start(place)))
   for (const home of homes)
-    await until(
-      `${home} finalises`,
-      async () => ((await statusOf(home)).height > 0 ? true : undefined),
-      60_000,
-    )
+    await until(`${home} finalises`, async () => ((await statusOf(home)).height > 0 ? true : undefined))
   return town
 }
 
@@ -202,6 +200,10 @@ export interface Prepared {
   readonly roll: string
 }
 
+export interface OpenElection extends Prepared {
+  readonly closesAt: number
+}
+
 /** Drafts an election with the commands. */
 export async function draft(town: Offices, file: object = DRAFT): Promise<string> {
   const path = join(town.directory, 'draft.json')
@@ -214,7 +216,7 @@ export async function draft(town: Offices, file: object = DRAFT): Promise<string
  * Seconds until an election opens, tried one after the other: on a busy machine ceremony and roll take
  * longer, and it is abandoned.
  */
-const OPENS_IN: readonly number[] = [10, 40, 120]
+const OPENS_IN: readonly number[] = [10, 40, 120, 360]
 
 /**
  * Drafts an election, makes credentials, publishes the roll with the commands, and waits until it is open: as
@@ -226,17 +228,18 @@ export async function anOpenElection(
   voters: number,
   file: object = DRAFT,
   openFor?: number,
-): Promise<Prepared> {
-  for (const seconds of OPENS_IN) {
-    const closing = openFor === undefined ? {} : { closesAt: `+${seconds + openFor}s` }
-    const uuid = await draft(town, { ...file, opensAt: `+${seconds}s`, ...closing })
-    const prepared = await aRoll(town, uuid, voters).catch((error: unknown) => {
-      if (!/abandoned/.test(String(error))) throw error
-    })
-    const isSettled = ({ phase }: ElectionRecord): boolean => phase === 'open' || phase === 'abandoned'
-    const { record } = unwrap(await town.client.waitFor(uuid, isSettled, (seconds + 60) * 1000))
-    if (prepared !== undefined && record.phase === 'open') return prepared
-  }
+): Promise<OpenElection> {
+  for (const seconds of OPENS_IN)
+    try {
+      const closing = openFor === undefined ? {} : { closesAt: `+${seconds + openFor}s` }
+      const uuid = await draft(town, { ...file, opensAt: `+${seconds}s`, ...closing })
+      const prepared = await aRoll(town, uuid, voters)
+      const isSettled = ({ phase }: ElectionRecord): boolean => phase !== 'draft' && phase !== 'frozen'
+      const { record } = unwrap(await town.client.waitFor(uuid, isSettled, seconds * 1000 + MAX_WAIT_MS))
+      if (record.phase === 'open') return { ...prepared, closesAt: record.draft.closesAt }
+    } catch (error) {
+      if (!LATE.test(String(error)) && !/abandoned/.test(String(error))) throw error
+    }
   return assert.fail('this machine is too busy for an election')
 }
 
@@ -265,4 +268,9 @@ export async function publish(town: Offices, uuid: string, roll: string): Promis
   const published = await sign('publish', first)
   assert.deepEqual([published.accepted, published.signatures], [false, 1], 'one of two has signed')
   assert.equal((await sign('sign', second)).accepted, true)
+}
+
+/** Waits until an election has its key and its roll, so that a test may skip to its opening. */
+export async function untilFrozen({ client }: Offices, uuid: string): Promise<void> {
+  unwrap(await client.waitFor(uuid, ({ phase }) => phase === 'frozen', MAX_WAIT_MS))
 }

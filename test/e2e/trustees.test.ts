@@ -10,6 +10,7 @@ import { unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
 import { readHome } from '../../node/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { officialRefusals } from './official-tool.ts'
@@ -34,7 +35,6 @@ import {
   type TrusteeHome,
 } from './town.ts'
 
-const LIMIT_MS = 900_000
 /**
  * Seconds until the election opens, tried one after the other: on a busy machine its ceremony takes longer.
  */
@@ -65,8 +65,7 @@ interface Trustees {
   start(name: Name): Promise<void>
 }
 
-describe('an election whose trustees die', function () {
-  this.timeout(LIMIT_MS)
+describe('an election whose trustees die @long', () => {
   before(function () {
     requireBuild()
     requireBeleniosTool(this)
@@ -169,7 +168,7 @@ async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> 
   // Its key may be there long before it opens.
   const openMs = 1000 * (Math.max(...OPENS_IN) + 60)
   unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', openMs))
-  const casts = credentials.map((credential) => town.client.vote(uuid, credential, [[1, 0]], 60_000))
+  const casts = credentials.map((credential) => town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS))
   for (const cast of await Promise.all(casts)) unwrap(cast)
 }
 
@@ -179,7 +178,7 @@ async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> 
  */
 async function waitForThreshold(town: Town, { homes }: Trustees, uuid: string): Promise<void> {
   const home = town.homes[0] ?? ''
-  unwrap(await town.client.waitFor(uuid, ({ decryptions }) => decryptions.length === 3, 60_000))
+  unwrap(await town.client.waitFor(uuid, ({ decryptions }) => decryptions.length === 3, MAX_WAIT_MS))
   const shown = await psephosJson<Shown>(['election', 'show', uuid, '--home', home])
   assert.equal(shown.phase, 'decrypting')
   assert.deepEqual([shown.ceremony.attempt, shown.ceremony.step, shown.trusteeThreshold], [1, 'done', 3])
@@ -205,14 +204,10 @@ async function waitForThreshold(town: Town, { homes }: Trustees, uuid: string): 
   assert.match(text, /^waiting +waits for 1 more partial decryption of: Paper, Notary$/m)
   assert.match(text, /^ *outside trustee “Notary” +member 4 of the ceremony +partial decryption awaited$/m)
   // A busy machine may finalise nothing for some seconds, which a node tells first.
-  const status = await until(
-    'a node waits for nothing else',
-    async () => {
-      const now = await statusOf(home)
-      return now.waiting === `election ${uuid}: ${shown.waiting}` ? now : undefined
-    },
-    60_000,
-  )
+  const status = await until('a node waits for nothing else', async () => {
+    const now = await statusOf(home)
+    return now.waiting === `election ${uuid}: ${shown.waiting}` ? now : undefined
+  })
   assert.deepEqual(
     status.waitingElections.map((one) => [one.uuid, one.phase, one.missing]),
     [[uuid, 'decrypting', ['Paper', 'Notary']]],
@@ -231,7 +226,7 @@ async function waitForThreshold(town: Town, { homes }: Trustees, uuid: string): 
 /** The result comes by itself; our audit and the official tool accept the archive. */
 async function tally(town: Town, uuid: string): Promise<void> {
   const isTallied = ({ phase }: { readonly phase: string }): boolean => phase === 'tallied'
-  const { record } = unwrap(await town.client.waitFor(uuid, isTallied, 60_000))
+  const { record } = unwrap(await town.client.waitFor(uuid, isTallied, MAX_WAIT_MS))
   assert.deepEqual(record.result, [[2n, 0n]])
   const { archive } = unwrap(await town.client.export(uuid))
   const audit = auditArchive(archive)

@@ -8,6 +8,7 @@ import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { MAIN, psephosJson, requireBuild } from './processes.ts'
 import { testnet } from './town.ts'
@@ -31,14 +32,13 @@ async function endBy(
   let stderr = ''
   child.stderr?.setEncoding('utf8').on('data', (text: string) => (stderr += text))
   child.stdout?.once('data', () => child.kill(defect))
-  const timer = setTimeout(() => child.kill('SIGKILL'), 60_000)
+  const timer = setTimeout(() => child.kill('SIGKILL'), MAX_WAIT_MS)
   const [exitCode] = await once(child, 'close')
   clearTimeout(timer)
   return { exitCode, stderr }
 }
 
-describe('an error that nothing caught', function () {
-  this.timeout(120_000)
+describe('an error that nothing caught', () => {
   before(requireBuild)
 
   it('ends a node and a trustee with exit code 75 and one line that names the cause and its place', () =>

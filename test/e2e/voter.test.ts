@@ -15,7 +15,7 @@ import { aTown, DRAFT, draft, publish, type Town } from './town.ts'
  */
 const OTHER_WAYS = / --log-in | credentials exchange /
 
-describe('a voter who follows the document', function () {
+describe('a voter who follows the document @long', function () {
   this.timeout(180_000)
   let directory: string
   let town: Town

@@ -6,21 +6,21 @@ import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 
 const path = (specifier: string): string => fileURLToPath(import.meta.resolve(specifier))
 
-describe('libp2p over WebSockets', () => {
-  it('does all that the suite asks, in a Node.js that dials WebSockets', async function () {
-    this.timeout(300_000)
+describe('libp2p over WebSockets @long', () => {
+  it('does all that the suite asks, in a Node.js that dials WebSockets', async () => {
     const args = [
       path('mocha/bin/mocha.js'),
       '--import=tsx',
       '--no-config',
-      '--timeout=20000',
+      `--timeout=${MAX_WAIT_MS}`,
       path('../contract/transport-websocket-suite.ts'),
     ]
     const env = { ...process.env, NODE_OPTIONS: '--experimental-websocket' }
-    const { stdout } = await promisify(execFile)(process.execPath, args, { env, timeout: 290_000 }).catch(
+    const { stdout } = await promisify(execFile)(process.execPath, args, { env, timeout: MAX_WAIT_MS }).catch(
       ({ stdout, message }: Error & { readonly stdout: string }) => assert.fail(`${message}\n${stdout}`),
     )
     const passing = Number(/(\d+) passing/.exec(stdout)?.[1])

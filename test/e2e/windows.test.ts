@@ -37,5 +37,5 @@ describe('psephos on Windows', () => {
       assert.doesNotMatch(run('keys', 'create', '--out', key, ...who), /^error/m)
       assert.ok(existsSync(key))
       assert.match(run('start', '--home', directory), /^error: unsupported-platform: /)
-    })).timeout(30_000)
+    }))
 })

@@ -89,8 +89,7 @@ const toolAccepts = (directory: ToolDirectory, ballot: Ballot): boolean => {
   return directory.run(['election', 'verify-ballot', '--ballot', 'ballot.json']).ok
 }
 
-describe('ballots and the official tool', function () {
-  this.timeout(120_000)
+describe('ballots and the official tool', () => {
   before(function () {
     requireBeleniosTool(this)
   })
@@ -107,7 +106,7 @@ describe('ballots and the official tool', function () {
     })
   })
 
-  it('we accept its ballots, made with our credentials, and give them its trackers', () => {
+  it('we accept its ballots, made with our credentials, and give them its trackers @long', () => {
     inToolDirectory((directory) => {
       const { election, voters } = prepare(directory, questionsJson(QUESTIONS))
       for (const [index, answers] of ANSWERS.entries()) {

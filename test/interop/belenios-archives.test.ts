@@ -66,8 +66,7 @@ function audited(options: ToolElectionOptions): {
   })
 }
 
-describe('the audit accepts', function () {
-  this.timeout(120_000)
+describe('the audit accepts @long', () => {
   before(function () {
     requireBeleniosTool(this)
   })

@@ -23,8 +23,7 @@ import { inToolDirectory, requireBeleniosTool } from '../support/programs/beleni
 
 const QUESTIONS = [{ answers: ['A', 'B', 'C'], min: 0, max: 2, question: 'Which?' }]
 
-describe('a threshold key ceremony with the official tool', function () {
-  this.timeout(120_000)
+describe('a threshold key ceremony with the official tool', () => {
   before(function () {
     requireBeleniosTool(this)
   })
@@ -41,7 +40,7 @@ describe('a threshold key ceremony with the official tool', function () {
       })
   })
 
-  it('T20 makes the key of an election that the tool decrypts, with our member as one of its own', () => {
+  it('T20 makes the key of an election that the tool decrypts, with our member as one of its own @long', () => {
     const random = seeded('mixed election')
     const { archives, result } = inToolDirectory((directory) =>
       runToolElection(directory, {
@@ -64,7 +63,7 @@ describe('a threshold key ceremony with the official tool', function () {
     assert.deepEqual(refusedByTool(archives.at(-1)!), [])
   })
 
-  it('T18 is stopped by the tool at every wrong message of ours', () => {
+  it('T18 is stopped by the tool at every wrong message of ours @long', () => {
     const stopped = (faults: MixedFaults): string => {
       try {
         inToolDirectory((directory) => {
@@ -81,7 +80,7 @@ describe('a threshold key ceremony with the official tool', function () {
     assert.match(stopped({ key: true }), /verification key 2 is incorrect/)
   })
 
-  it('keeps its secrets in messages of members to themselves, which we open', () => {
+  it('keeps its secrets in messages of members to themselves, which we open @long', () => {
     inToolDirectory((directory) => {
       const ids = runCeremony(directory, { size: 2, threshold: 1 })
       const files = ['--certs', 'certs.jsons', '--key', `${ids[0]}.key`]

@@ -11,7 +11,7 @@ const ELECTIONS = Number(process.env.PSEPHOS_ELECTIONS ?? 15)
 const AT_ONCE = 4
 
 describe('counting like belenios-tool method', function () {
-  this.timeout(60_000 + ELECTIONS * 1000)
+  if (process.env.PSEPHOS_ELECTIONS !== undefined) this.timeout(0)
   before(function () {
     requireBeleniosTool(this)
   })

@@ -63,8 +63,7 @@ const VOTES = [
   },
 ]
 
-describe('archives of the official tool', function () {
-  this.timeout(120_000)
+describe('archives of the official tool', () => {
   before(function () {
     requireBeleniosTool(this)
   })
@@ -93,14 +92,14 @@ describe('archives of the official tool', function () {
     assert.equal(result, '{"result":[[0,1],[0,1,1,1]]}')
   })
 
-  it('pass the audit with weights on both sides of 2^30', () => {
+  it('pass the audit with weights on both sides of 2^30 @long', () => {
     // The tool takes many seconds for a result with such weights: in the first election only the other voter
     // votes.
     run({ questions: QUESTIONS, weights: [2n ** 30n, 1n], votes: VOTES.slice(1, 2), singles: 1 })
     run({ questions: QUESTIONS, weights: [2n ** 30n - 1n, 1n], votes: VOTES, singles: 1 })
   })
 
-  it('pass the audit with a threshold of trustees and a mandatory one', () => {
+  it('pass the audit with a threshold of trustees and a mandatory one @long', () => {
     run({
       questions: QUESTIONS,
       weights: [undefined, undefined],
@@ -116,8 +115,7 @@ describe('archives of the official tool', function () {
   })
 })
 
-describe('our archives', function () {
-  this.timeout(120_000)
+describe('our archives', () => {
   before(function () {
     requireBeleniosTool(this)
   })
@@ -140,7 +138,7 @@ describe('our archives', function () {
     }
   })
 
-  it('are accepted with weights on both sides of 2^30, one trustee or four, and without ballots', () => {
+  it('are accepted with weights on both sides of 2^30, one trustee or four, and without ballots @long', () => {
     for (const options of [
       { weights: [2n ** 30n - 2n, 1n], votes: VOTES, trustees: 1 },
       { weights: [2n ** 30n - 1n, 1n], votes: VOTES, trustees: 4 },

@@ -42,8 +42,7 @@ describe('an exchange and its election, before the official tool', () => {
     requireBeleniosTool(this)
   })
 
-  it('are accepted, and the credentials of the one are the voters of the other', async function () {
-    this.timeout(120_000)
+  it('are accepted, and the credentials of the one are the voters of the other', async () => {
     const chain = aChain(aGenesis({ protocolVersion: 2 }))
     const { election, exchanges } = draftExchanges(chain)
     const exchange = exchanges[0]!

@@ -130,8 +130,7 @@ describe('an election that the ledger ran, before the official tool', () => {
     ['in which nobody voted', { voters: 2 }, [], { result: [[0, 0]] }],
   ]
   for (const [what, options, ballots, result] of cases)
-    it(`is accepted at every height, ${what}`, async function () {
-      this.timeout(120_000)
+    it(`is accepted at every height, ${what}`, async () => {
       const { uuid, chain, all } = await archives(options, ballots)
       assert.deepEqual(
         JSON.parse(JSON.stringify({ result: recordOf(chain, uuid).result }, asNumbers)),
@@ -153,8 +152,7 @@ describe('an election that the ledger ran, before the official tool', () => {
       })
     })
 
-  it('is accepted as an electorate of a poll like any other, each by itself', async function () {
-    this.timeout(120_000)
+  it('is accepted as an electorate of a poll like any other, each by itself', async () => {
     const chain = aChain()
     const { uuids } = aTalliedPoll(chain)
     const archives = await Promise.all(uuids.map((uuid) => archiveOf(chain, uuid)))
@@ -164,8 +162,7 @@ describe('an election that the ledger ran, before the official tool', () => {
     })
   })
 
-  it('is accepted when voters were struck off who had voted, some of them twice', async function () {
-    this.timeout(120_000)
+  it('is accepted when voters were struck off who had voted, some of them twice', async () => {
     const chain = aChain()
     const uuid = anOpenElection(chain, { voters: 4, weights: [1n, 20n, 300n, 4000n] })
     const election = beleniosOf(chain, uuid)
@@ -198,8 +195,7 @@ describe('an election that the ledger ran, before the official tool', () => {
     })
   })
 
-  it('T25 is no update of an archive when a ballot was dropped from it', async function () {
-    this.timeout(120_000)
+  it('T25 is no update of an archive when a ballot was dropped from it', async () => {
     const { uuid, all } = await archives({ voters: 2 }, [
       [0, [[1, 0]]],
       [1, [[1, 0]]],
@@ -253,8 +249,7 @@ async function thresholdArchive(
   return archiveOf(chain, uuid)
 }
 
-describe('an election whose key came out of a ceremony on the ledger', function () {
-  this.timeout(120_000)
+describe('an election whose key came out of a ceremony on the ledger', () => {
   before(function () {
     requireBeleniosTool(this)
   })

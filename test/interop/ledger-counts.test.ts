@@ -60,8 +60,7 @@ describe('rankings and grades of the ledger', () => {
     requireBeleniosTool(this)
   })
 
-  it('have the winners that the official tool finds', async function () {
-    this.timeout(120_000)
+  it('have the winners that the official tool finds', async () => {
     const chain = aChain(aGenesis(), WITH_ALL_QUESTIONS)
     const questions = QUESTIONS.map(([question]) => question)
     const draft = { questions, ...thresholdTrustees(3, 2) }

@@ -7,7 +7,8 @@ import { anEnrolmentDesk } from '../support/enrolment/enrolment-desk.ts'
 import { forbiddenIn, type LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
 import { anIdentityProvider, logInByForm } from '../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
-import { type Nginx, requireNginx, serverBlocks, startNginx } from '../support/programs/nginx.ts'
+import { skipWithout } from '../support/programs/needs.ts'
+import { NGINX, type Nginx, serverBlocks, startNginx } from '../support/programs/nginx.ts'
 
 /** Universities put long lists into their tokens. */
 const GROUPS = Array.from({ length: 300 }, (_, i) => `students of the department ${i}`)
@@ -15,7 +16,7 @@ const [DESK_BLOCK = ''] = serverBlocks('log-in.md')
 
 describe('nginx with the configuration of the manual', () => {
   before(function () {
-    requireNginx(this)
+    skipWithout(this, NGINX)
   })
 
   /** Enrols a voter at a desk behind nginx, which is away at the end. Returns what must be in no log. */

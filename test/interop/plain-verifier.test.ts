@@ -274,9 +274,7 @@ function itRefuses(falsifications: readonly Falsification[], held: () => Held): 
     })
 }
 
-describe('the plain verifier', function () {
-  this.timeout(120_000)
-
+describe('the plain verifier', () => {
   it('imports only @noble/* and its own files', () => {
     const specifiers = sourceFiles(['test/plain-verifier'])
       .flatMap(importsOf)

@@ -4,12 +4,12 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { DASHBOARD_FILES, expressionsIn } from '../support/node/watching.ts'
-import { ALERTS, promtool, requirePrometheus } from '../support/programs/prometheus.ts'
+import { skipWithout } from '../support/programs/needs.ts'
+import { ALERTS, PROMETHEUS, promtool } from '../support/programs/prometheus.ts'
 
-describe('promtool', function () {
-  this.timeout(60_000)
+describe('promtool', () => {
   before(function () {
-    requirePrometheus(this)
+    skipWithout(this, PROMETHEUS)
   })
 
   it('takes the alerts and the example of a configuration', () => {
@@ -17,7 +17,7 @@ describe('promtool', function () {
     assert.equal(promtool('check', 'config', join(ALERTS, '../prometheus.yml')), '')
   })
 
-  it('sees each alert fire when it should, and none when all is well', () => {
+  it('sees each alert fire when it should, and none when all is well @long', () => {
     assert.equal(promtool('test', 'rules', join(ALERTS, '../alerts.test.yml')), '')
   })
 

@@ -10,15 +10,14 @@ import { arithmeticSuite } from '../contract/arithmetic-suite.ts'
 import { proofBatchSuite } from '../contract/proof-batch-suite.ts'
 
 for (const kind of ['fused', 'simd'] as const)
-  describe(`the bounds of the ${kind} kernel`, () => {
+  describe(`the bounds of the ${kind} kernel @long`, () => {
     let memory: KernelMemory | undefined
     const checking = (): ReturnType<typeof createKernelArithmetic> => {
       if (memory === undefined) throw new Error('the kernel is compiled before its tests')
       return createKernelArithmetic(memory)
     }
 
-    before(async function () {
-      this.timeout(60_000)
+    before(async () => {
       const binary = await compileKernel(kind, ['--use', 'CHECK_BOUNDS=ASC_TARGET', HARDLY_OPTIMISED])
       memory = new KernelMemory(new WebAssembly.Module(binary), kind)
     })

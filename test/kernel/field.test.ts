@@ -83,12 +83,11 @@ const lane = (form: Form): fc.Arbitrary<readonly number[]> =>
   fc.array(part, { minLength: form.limbs.length, maxLength: form.limbs.length })
 
 for (const kind of KERNEL_KINDS)
-  describe(`the field of the ${kind} kernel`, () => {
+  describe(`the field of the ${kind} kernel @long`, () => {
     const form = FORMS[kind]
     let field: FieldFunctions
     let view: DataView
-    before(async function () {
-      this.timeout(60_000)
+    before(async () => {
       const binary = await compileKernel(
         kind,
         ['--use', 'CHECK_BOUNDS=ASC_TARGET', HARDLY_OPTIMISED],
@@ -287,9 +286,8 @@ for (const kind of KERNEL_KINDS)
     })
   })
 
-describe('an engine that rounds a multiply-add twice', () => {
-  it('does not get the fused kernel, which would compute wrongly there', async function () {
-    this.timeout(60_000)
+describe('an engine that rounds a multiply-add twice @long', () => {
+  it('does not get the fused kernel, which would compute wrongly there', async () => {
     const binary = await compileKernel('fused', ['--use', 'ROUND_TWICE=ASC_TARGET', HARDLY_OPTIMISED])
     assert.equal(createKernelMemory('fused', binary), undefined)
     const memory = new KernelMemory(new WebAssembly.Module(binary), 'fused')
@@ -297,7 +295,7 @@ describe('an engine that rounds a multiply-add twice', () => {
   })
 })
 
-describe('an engine without the instructions of a build', () => {
+describe('an engine without the instructions of a build @long', () => {
   it('does not get it', () => {
     assert.equal(createKernelMemory('fused', new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0, 1])), undefined)
   })

@@ -63,11 +63,10 @@ class Trace {
 
 const SCALARS = [0n, 1n, 16n, 2n ** 252n, ORDER - 1n, ORDER / 3n, ORDER / 1_000_003n]
 
-describe('the kernel for secrets', () => {
+describe('the kernel for secrets @long', () => {
   let binary: Uint8Array<ArrayBuffer>
   let text: string
-  before(async function () {
-    this.timeout(180_000)
+  before(async () => {
     const directory = mkdtempSync(join(tmpdir(), 'psephos-test-'))
     const file = join(directory, 'kernel.wat')
     binary = await compileKernel('simd', ['--textFile', file], SECRETS_ENTRY)
@@ -75,8 +74,7 @@ describe('the kernel for secrets', () => {
     rmSync(directory, { recursive: true })
   })
 
-  it('takes the same steps at the same addresses for every scalar', async function () {
-    this.timeout(180_000)
+  it('takes the same steps at the same addresses for every scalar', async () => {
     const trace = new Trace()
     const reporting = await compileKernel('simd', REPORTING, SECRETS_ENTRY)
     const memory = new SecretMemory(new WebAssembly.Module(reporting), TABLES_BYTES, trace.imports)
@@ -99,8 +97,7 @@ describe('the kernel for secrets', () => {
     for (const one of seen) assert.deepEqual(one, seen[0])
   })
 
-  it('would be told apart from code whose steps depend on the scalar', async function () {
-    this.timeout(180_000)
+  it('would be told apart from code whose steps depend on the scalar', async () => {
     const trace = new Trace()
     const reporting = await compileKernel('simd', REPORTING, 'digits.ts')
     const instance = new WebAssembly.Instance(new WebAssembly.Module(reporting), trace.imports)
@@ -146,10 +143,9 @@ describe('the kernel for secrets', () => {
   })
 })
 
-describe('the bounds of the kernel for secrets', () => {
+describe('the bounds of the kernel for secrets @long', () => {
   let sums: SecretSums | undefined
-  before(async function () {
-    this.timeout(180_000)
+  before(async () => {
     const binary = await compileKernel(
       'simd',
       ['--use', 'CHECK_BOUNDS=ASC_TARGET', HARDLY_OPTIMISED],

@@ -1,5 +1,5 @@
 /**
- * All tests of this folder as one, for `npm run test:slow`: in one process, they share a compiler, whose
+ * Loads all tests of this folder into one process, for `test/all.cjs`. There they share a compiler, whose
  * first compilation takes longest.
  */
 import { readdirSync } from 'node:fs'

@@ -33,7 +33,7 @@ function accelerators(
   ]
 }
 
-describe('the verification with accelerators, whatever the election', () => {
+describe('the verification with accelerators, whatever the election @long', () => {
   it('takes every valid ballot, alone and among others, also with components of small order', () => {
     fc.assert(
       fc.property(aCase, fc.nat(7), ({ questions, dice }, torsion) => {
@@ -54,7 +54,7 @@ describe('the verification with accelerators, whatever the election', () => {
       }),
       { numRuns: 6 },
     )
-  }).timeout(60_000)
+  })
 
   it('agrees with the exact verification on every damaged ballot, whatever comes beside it', () => {
     fc.assert(
@@ -78,5 +78,5 @@ describe('the verification with accelerators, whatever the election', () => {
       }),
       { numRuns: 10 },
     )
-  }).timeout(60_000)
+  })
 })

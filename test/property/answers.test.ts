@@ -237,7 +237,7 @@ describe('an answer', () => {
     )
   })
 
-  it('T26 is refused with a bit of any byte of it flipped', () => {
+  it('T26 is refused with a bit of any byte of it flipped @long', () => {
     // Each run takes other bytes.
     const first = randomInt(STEP)
     for (const { name, bytes, verify } of QUESTIONS) {
@@ -247,7 +247,7 @@ describe('an answer', () => {
         assert.equal(verify(flipped, root).ok, false, `${name}, byte ${place}`)
       }
     }
-  }).timeout(60_000)
+  })
 
   it('stays small', () => {
     for (const { name, bytes } of QUESTIONS)

@@ -17,7 +17,7 @@ const ARITHMETICS: readonly Arithmetic[] = [
 ]
 
 describe('the id of a ballot out of its compact form', () => {
-  it('is the hash of its JSON, valid or not, whatever election it is said to be of', () => {
+  it('is the hash of its JSON, valid or not, whatever election it is said to be of @long', () => {
     let [records, others] = [0, 0]
     fc.assert(
       fc.property(aCase, aCase, ({ questions, dice }, another) => {
@@ -44,7 +44,7 @@ describe('the id of a ballot out of its compact form', () => {
       { numRuns: 20 },
     )
     assert.ok(records > 0 && others > 0, 'both ways were taken')
-  }).timeout(60_000)
+  })
 
   it('has numbers of every length, with as many zeros as there are', () => {
     const election = anElection({})

@@ -19,7 +19,7 @@ import { aBallot, anElection, aVoter } from '../support/election/builders.ts'
 import { aCase, DAMAGE } from '../support/election/random-ballots.ts'
 
 describe('a ballot that stays in its compact form', () => {
-  it('is the ballot that the decoder reads, or is left to the decoder, whichever byte is changed', () => {
+  it('is the ballot that the decoder reads, or is left to the decoder, whichever byte is changed @long', () => {
     const election = anElection({})
     const encoded = encodeBallot(aBallot(election, aVoter(election, 'one')))
     let [read, left] = [0, 0]
@@ -36,7 +36,7 @@ describe('a ballot that stays in its compact form', () => {
         assert.deepEqual([encodeAnyBallot(ballot), ballotId(ballot)], [bytes, ballotId(decoded)])
       }
     assert.ok(read > 0 && left > 0, 'both ways were taken')
-  }).timeout(60_000)
+  })
 
   it('is left to the decoder if it is cut, too long, of an unknown election, or has a scalar near the order', () => {
     const election = anElection({})
@@ -70,7 +70,7 @@ describe('a ballot that stays in its compact form', () => {
       }),
       { numRuns: 5 },
     )
-  }).timeout(60_000)
+  })
 
   it("adds the same to a tally with its accelerator, with another ballot's, and without one", () => {
     fc.assert(
@@ -86,5 +86,5 @@ describe('a ballot that stays in its compact form', () => {
       }),
       { numRuns: 10 },
     )
-  }).timeout(60_000)
+  })
 })

@@ -83,7 +83,7 @@ describe('the merge after log-ins at the desk that cheats', () => {
     assert.deepEqual(outcome.faults.find(({ code }) => code === 'key-shared')?.people, ['ada', 'max'])
   })
 
-  it('harms no voter in silence, also with groups and reserves', () =>
+  it('harms no voter in silence, also with groups and reserves @long', () =>
     fc.assert(
       fc.asyncProperty(PLANS, async (plan) => assert.deepEqual(broken(await play(town, plan)), [])),
       { numRuns: 20 },

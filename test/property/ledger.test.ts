@@ -157,7 +157,7 @@ const WHOLE = [
 ]
 
 describe('any history of an election', () => {
-  it('gives the same state from the image, from building and from executing, and counts right', () => {
+  it('gives the same state from the image, from building and from executing, and counts right @long', () => {
     let tallied = 0
     fc.assert(
       fc.property(fc.boolean(), fc.array(STEP, { minLength: 3, maxLength: 9 }), (isPrepared, steps) => {

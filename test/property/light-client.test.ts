@@ -88,7 +88,7 @@ describe('a light client, whatever happens', () => {
     )
   })
 
-  it('takes no header of another chain that f validators of each set and any number of others sign', () => {
+  it('takes no header of another chain that f validators of each set and any number of others sign @long', () => {
     const forged = fc.record({
       chain: chains,
       from: fc.nat({ max: LENGTH - 1 }),

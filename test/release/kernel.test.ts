@@ -5,9 +5,8 @@ import { join } from 'node:path'
 import { kernelBinaries } from '../../scripts/build-kernel.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
-describe('the kernel in the repository', () => {
-  it('is what its source compiles to (else: npm run build:kernel)', async function () {
-    this.timeout(180_000)
+describe('the kernel in the repository @long', () => {
+  it('is what its source compiles to (else: npm run build:kernel)', async () => {
     for (const [name, text] of Object.entries(await kernelBinaries()))
       assert.ok(text === readFileSync(join(ROOT, 'crypto/kernel', name), 'utf8'), name)
   })

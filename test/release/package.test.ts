@@ -38,8 +38,7 @@ console.log(refusal instanceof PsephosError, validators, typeof createBallot, ty
 const run = async (cwd: string, command: string, ...args: readonly string[]): Promise<string> =>
   (await promisify(execFile)(command, args, { cwd, timeout: 300_000, maxBuffer: 1 << 24 })).stdout
 
-describe('the package', function () {
-  this.timeout(600_000)
+describe('the package @long', () => {
   let directory = ''
   let packed = ''
 

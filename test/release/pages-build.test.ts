@@ -12,6 +12,7 @@ import { ROOT, SOURCE_FOLDERS } from '../support/source/source-files.ts'
 
 const BUILD = `
 import { buildPages } from './scripts/build/pages.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 await buildPages()`
 
 /** Copies the source to a new directory, and builds the pages there. */
@@ -22,7 +23,7 @@ async function buildIn(checkout: string): Promise<void> {
   await symlink(join(ROOT, 'node_modules'), join(checkout, 'node_modules'))
   const loader = pathToFileURL(join(ROOT, 'node_modules/tsx/dist/loader.mjs')).href
   const program = ['--import', loader, '--input-type=module', '--eval', BUILD]
-  await promisify(execFile)(process.execPath, program, { cwd: checkout, timeout: 120_000 })
+  await promisify(execFile)(process.execPath, program, { cwd: checkout, timeout: MAX_WAIT_MS })
 }
 
 /** Returns the built files of a checkout by name. */
@@ -35,9 +36,7 @@ async function pagesIn(checkout: string): Promise<ReadonlyMap<string, string>> {
   return new Map(await Promise.all(contents))
 }
 
-describe('the build of the web pages', function () {
-  this.timeout(250_000)
-
+describe('the build of the web pages @long', () => {
   before(requireBuild)
 
   it("has the voters' page in four scripts, because browsers load only six files at once, and at most 200 kB", async () => {

@@ -23,7 +23,7 @@ interface Caller {
   readonly peers: readonly string[]
 }
 
-describe('the released version and this one', function () {
+describe('the released version and this one @long', function () {
   this.timeout(240_000)
   let released: string
   before(function () {

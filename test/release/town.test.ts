@@ -7,9 +7,9 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { MAIN, requireBuild } from '../e2e/processes.ts'
 import { missingParts } from '../promises/answers.ts'
+import { type SetHour, withShiftedClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { releasedFiles } from '../support/releases/old-database.ts'
-import { type SetHour, withShiftedClock } from './shifted-clock.ts'
 import { carryOn } from './town/carry-on.ts'
 import { prepare } from './town/prepare.ts'
 import { type Observer, Stage } from './town/stage.ts'
@@ -34,8 +34,7 @@ function play(hour: number, part: (stage: Stage, setHour: SetHour) => Promise<vo
   )
 }
 
-describe('the town of 30508cf', function () {
-  this.timeout(900_000)
+describe('the town of 30508cf', () => {
   before(requireBuild)
 
   it('comes to the results of its open elections, with its old homes, desks, letters and evidence', () =>
@@ -44,5 +43,5 @@ describe('the town of 30508cf', function () {
       return carryOn(stage, setHour)
     }))
 
-  it('can be founded and led to open elections by the same commands and forms', () => play(0, prepare))
+  it('can be founded and led to open elections by the same commands and forms @long', () => play(0, prepare))
 })

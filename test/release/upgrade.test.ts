@@ -7,12 +7,13 @@ import { readFileSync } from 'node:fs'
 import { officialRefusals } from '../e2e/official-tool.ts'
 import { MAIN, psephos, requireBuild, until } from '../e2e/processes.ts'
 import { statusOf, testnet } from '../e2e/town.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { type SetHour, withShiftedClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { requireReleased } from '../support/releases/released.ts'
-import { type SetHour, withShiftedClock } from './shifted-clock.ts'
 import { DRAFTS, HOME, letterOf, REGISTRAR, voting } from './town/plan.ts'
-import { type Drafted, Stage, WAIT_MS } from './town/stage.ts'
+import { type Drafted, Stage } from './town/stage.ts'
 
 const SECOND = '--home ./town/node-2'
 /**
@@ -31,8 +32,7 @@ interface Releases {
 /** The elections of the test. `early` ends before the upgrade. */
 type Ids = Readonly<Record<'early' | 'ranked' | 'exchanged' | 'exchange', string>>
 
-describe('30508cf and this release', function () {
-  this.timeout(900_000)
+describe('30508cf and this release @long', () => {
   let released: string
   before(function () {
     requireBuild()
@@ -82,7 +82,7 @@ async function openElections({ old, young, setHour }: Releases): Promise<Ids> {
     await until(
       'there is a block',
       async () => (await statusOf(young.path(home))).height > 0 || undefined,
-      WAIT_MS,
+      MAX_WAIT_MS,
     )
   const draft = (by: Stage, name: string, file: object): Promise<Drafted> => {
     by.write(`${name}.json`, { name, ...file })
@@ -132,7 +132,7 @@ async function upgrade(stage: Stage): Promise<void> {
     await psephos(stage.words(`governance approve ${JSON.parse(proposed.stdout).motion} ${SECOND}`))
     const { upgrade: decided, version } = (await status()).protocol
     if (decided === undefined && version < 4) continue
-    await until('version 4 has begun', async () => (await status()).height > at || undefined, WAIT_MS)
+    await until('version 4 has begun', async () => (await status()).height > at || undefined)
     return assert.equal((await status()).protocol.version, 4)
   }
   assert.fail('this machine is too busy to decide on an upgrade')
@@ -140,7 +140,10 @@ async function upgrade(stage: Stage): Promise<void> {
 
 async function assertOldClientStops(old: Stage, { ranked }: Ids): Promise<void> {
   const errorOf = async (line: string): Promise<string> => {
-    const { exitCode, stderr } = await psephos(old.words(line), { program: old.program, limitMs: WAIT_MS })
+    const { exitCode, stderr } = await psephos(old.words(line), {
+      program: old.program,
+      limitMs: MAX_WAIT_MS,
+    })
     assert.equal(exitCode, 1, stderr)
     return stderr
   }

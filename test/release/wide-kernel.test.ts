@@ -6,12 +6,18 @@ import { promisify } from 'node:util'
 import { WIDE_KERNEL_FILE } from '../../core/crypto/kernel/wide-kernel.ts'
 import { ROOT } from '../../scripts/build/settings.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { WIDE_COMPILER } from '../support/election/kernels.ts'
 import { aWholeElection } from '../support/election/whole-election.ts'
+import { skipWithout } from '../support/programs/needs.ts'
 
 /** Makes a process name the libraries that it has loaded when it ends. */
 const NAMING = "process.on('exit', () => console.error(process.report.getReport().sharedObjects.join()))"
 
-describe('the built program', () => {
+describe('the built program @long', () => {
+  before(function () {
+    skipWithout(this, WIDE_COMPILER)
+  })
+
   it('loads the wide kernel for an audit, and comes to the same result without its file', () =>
     inTemporaryDirectory(async (directory) => {
       const program = join(directory, 'dist/program')
@@ -33,5 +39,5 @@ describe('the built program', () => {
       assert.match(text, /All checks passed: 3 ballots/)
       await rm(join(program, WIDE_KERNEL_FILE))
       assert.deepEqual(await audit(), [false, text])
-    })).timeout(60_000)
+    }))
 })

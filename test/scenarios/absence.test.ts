@@ -13,10 +13,8 @@ import {
   nameOf,
 } from '../support/node/node-network.ts'
 
-describe('absent validators', function () {
-  this.timeout(120_000)
-
-  it('lets three of four go on, and the fourth catches up to the same state root', async () => {
+describe('absent validators', () => {
+  it('lets three of four go on, and the fourth catches up to the same state root @long', async () => {
     const network = await aRunningNetwork(4)
     const { uuid } = await anOpenElection(network, 3)
     await castThrough(network, 0, uuid, 0, [[1, 0]])

@@ -49,9 +49,7 @@ function votersAt(network: NodeNetwork, uuid: string): readonly number[] {
   return [0, 1, 2].map((index) => network.record(index, uuid)?.ballots ?? 0)
 }
 
-describe('a block by reference in a network', function () {
-  this.timeout(120_000)
-
+describe('a block by reference in a network', () => {
   it('is made whole by a validator that heard of none of its ballots', async () => {
     const { network, uuid } = await threeOfFour(6, 2)
     for (let voter = 0; voter < 6; voter++) await castThrough(network, voter % 2, uuid, voter, [[1, 0]])

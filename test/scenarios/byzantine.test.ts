@@ -121,9 +121,7 @@ async function beset({ network }: Siege, name: string, seed = 'run', uuid?: stri
   })
 }
 
-describe('T30 one faulty validator of four', function () {
-  this.timeout(120_000)
-
+describe('T30 one faulty validator of four', () => {
   it('T30 equivocator: two camps agree on one block, and it is accused', async () => {
     const siege = await aSiege()
     await beset(siege, 'equivocator')
@@ -204,11 +202,9 @@ describe('T30 one faulty validator of four', function () {
   })
 })
 
-describe('T30 one faulty validator of four during an election', function () {
-  this.timeout(120_000)
-
+describe('T30 one faulty validator of four during an election', () => {
   for (const name of ['replayer', 'invalid-blocks', 'censor']) {
-    it(`T30 ${name}: every ballot is final once, the last of a voter counts, and the result is right`, async () => {
+    it(`T30 ${name}: every ballot is final once, the last of a voter counts, and the result is right @long`, async () => {
       const siege = await aSiege()
       const { network } = siege
       await network.start(PUPPET)

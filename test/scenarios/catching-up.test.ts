@@ -51,9 +51,7 @@ function isConnected(to: TestNode, name: string): boolean {
   return to.transport.peers().some(({ id }) => id === name)
 }
 
-describe('a node far behind', function () {
-  this.timeout(120_000)
-
+describe('a node far behind', () => {
   it('fetches ranges from several peers at once, each from one, and no block twice', async () => {
     const { network, made } = aStage()
     const asked: { name: string; from: number; to: number }[] = []
@@ -244,9 +242,7 @@ const ATTACKS: Readonly<Record<string, Attack>> = {
   },
 }
 
-describe('a node far behind, one honest peer, and three that send', function () {
-  this.timeout(120_000)
-
+describe('a node far behind, one honest peer, and three that send', () => {
   for (const [what, { serve, claimed, isPunished }] of Object.entries(ATTACKS)) {
     it(`${what}: it reaches the head`, async () => {
       const { network, made } = aStage()
@@ -290,9 +286,7 @@ function overheard(transport: Transport, said: number[], height: () => number): 
   })
 }
 
-describe('a validator that is back after 500 blocks', function () {
-  this.timeout(120_000)
-
+describe('a validator that is back after 500 blocks', () => {
   it('signs nothing before the head, though most of its peers lie, and signs there', async () => {
     const { network, made } = aStage(500)
     for (const what of [
@@ -362,9 +356,7 @@ describe('a validator that is back after 500 blocks', function () {
   })
 })
 
-describe('a network that begins', function () {
-  this.timeout(120_000)
-
+describe('a network that begins', () => {
   it('T32 is not kept from its first blocks by many that claim heights and say nothing', async () => {
     const { network, made } = aStage()
     const silent = ATTACKS['T32 a stream that never says anything']!.serve(made, network)

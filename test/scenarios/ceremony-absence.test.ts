@@ -36,9 +36,7 @@ function overheard(network: NodeNetwork, index: number): { transport: Transport;
   return { transport: { ...quick, request }, kinds }
 }
 
-describe('T24 a trustee whose daemon was away', function () {
-  this.timeout(120_000)
-
+describe('T24 a trustee whose daemon was away', () => {
   it('T24 takes part as soon as it has caught up, if its step is still open', async () => {
     const network = await aRunningNetwork(4)
     await network.stop(2)

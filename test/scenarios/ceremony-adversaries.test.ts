@@ -73,9 +73,7 @@ const CAUGHT: readonly (readonly [string, Adversary, string, string])[] = [
   ['T20 publishes no key share', silentIn('ceremonyKey'), 'no-key', 'neither published its key share nor'],
 ]
 
-describe('a dishonest trustee in the key ceremony', function () {
-  this.timeout(120_000)
-
+describe('a dishonest trustee in the key ceremony', () => {
   for (const [what, adversary, fault, reason] of CAUGHT) {
     it(`${what}, is left out by name, and the others go on if they are enough`, async () => {
       const network = await aScene(adversary)
@@ -162,9 +160,7 @@ describe('a dishonest trustee in the key ceremony', function () {
   })
 })
 
-describe('a dishonest trustee at the tally', function () {
-  this.timeout(120_000)
-
+describe('a dishonest trustee at the tally', () => {
   it('T19 decrypts wrongly, is refused by name, and the tally goes on with any threshold of right ones', async () => {
     const told: SubmitOutcome[] = []
     const network = await aScene(wrongDecryptor(told))

@@ -90,9 +90,7 @@ const proposerAfter = (height: number): number => {
   return isMember(round0) ? round0 : proposerOf(height, 1, 4)
 }
 
-describe('T23 daemons that are killed in the middle of a ceremony and start again', function () {
-  this.timeout(120_000)
-
+describe('T23 daemons that are killed in the middle of a ceremony and start again', () => {
   const begins: readonly Moment[] = ['begins', 'handed in', 'begins', 'handed in']
   const handedIn: readonly Moment[] = ['handed in', 'begins', 'handed in', 'begins']
   const roles: readonly (readonly [string, Victims, readonly (readonly Moment[])[]])[] = [
@@ -105,7 +103,7 @@ describe('T23 daemons that are killed in the middle of a ceremony and start agai
   for (const [who, victims, orders] of roles) {
     for (const moments of orders) {
       const first = moments[0] === 'begins' ? 'the block that begins it' : 'it has handed in its part'
-      it(`T23 bring it to the same keys: ${who}, killed in each step, in the first after ${first}`, async () => {
+      it(`T23 bring it to the same keys: ${who}, killed in each step, in the first after ${first} @long`, async () => {
         const network = aNodeNetwork(4)
         const nodes = mortalNodes(network)
         for (const index of ALL) await nodes.start(index)

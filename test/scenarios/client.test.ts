@@ -100,9 +100,7 @@ async function askEverything(
   assert.equal(nothing.ok ? '' : nothing.error.code, 'unknown-election')
 }
 
-describe('clients and nodes', function () {
-  this.timeout(120_000)
-
+describe('clients and nodes', () => {
   it('vote, hold receipts, export half-way and at the end, and the audit finds nothing wrong', async () => {
     const lines: string[] = []
     const stream = new Writable({

@@ -21,9 +21,7 @@ function clockOf({ clock }: NodeNetwork, now: () => number): Clock {
   }
 }
 
-describe('the closing time', function () {
-  this.timeout(60_000)
-
+describe('the closing time', () => {
   it('T30 is not moved by a validator that dates a block before it ten minutes later', async () => {
     const network = aNodeNetwork(4)
     const { clock } = network
@@ -53,7 +51,7 @@ describe('the closing time', function () {
     await network.stopAll()
   })
 
-  it('comes, and ballots become final until then, while two of four clocks are a minute ahead', async () => {
+  it('comes, and ballots become final until then, while two of four clocks are a minute ahead @long', async () => {
     const network = aNodeNetwork(4)
     const { clock } = network
     let aheadMs = 0
@@ -73,7 +71,7 @@ describe('the closing time', function () {
     await network.stopAll()
   })
 
-  it('comes, and so do blocks until then, although all clocks were set back by 20 seconds', async () => {
+  it('comes, and so do blocks until then, although all clocks were set back by 20 seconds @long', async () => {
     const network = aNodeNetwork(4)
     let behindMs = 0
     const clock = clockOf(network, () => network.clock.now() - behindMs)

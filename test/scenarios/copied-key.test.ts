@@ -69,9 +69,7 @@ function assertInUse({ failures }: TestNode): void {
   assert.equal(failures[0].code, 'key-in-use')
 }
 
-describe('a validator key on two machines', function () {
-  this.timeout(120_000)
-
+describe('a validator key on two machines', () => {
   it('T31 the copy of an hour ago is refused before its first word, and the original goes on', async () => {
     const scene = await aScene()
     const { network, original } = scene
@@ -159,9 +157,7 @@ describe('a validator key on two machines', function () {
   })
 })
 
-describe('what peers say that they heard of a validator', function () {
-  this.timeout(120_000)
-
+describe('what peers say that they heard of a validator', () => {
   for (const [what, author, height] of [
     ['a signature of somebody else', 0, 10 ** 6],
     ['a true statement of another validator', 1, 10 ** 6],

@@ -87,10 +87,8 @@ async function cutAt(moment: number, lost: Lost = 'nothing'): Promise<Outcome> {
   return { checker, convicted, spokeTooEarly, moments: moments(), wasCut: isDead() }
 }
 
-describe('T31 a validator whose power is cut', function () {
-  this.timeout(120_000)
-
-  it('T31 never contradicts itself, at whichever moment of a height the cut comes', async () => {
+describe('T31 a validator whose power is cut', () => {
+  it('T31 never contradicts itself, at whichever moment of a height the cut comes @long', async () => {
     const uncut = await cutAt(Number.POSITIVE_INFINITY)
     assert.ok(uncut.moments > 40, 'a height has many moments')
     assert.deepEqual(uncut.spokeTooEarly, [])
@@ -104,7 +102,7 @@ describe('T31 a validator whose power is cut', function () {
   })
 
   for (const lost of ['journal', 'last-signed record'] as const) {
-    it(`T31 does not contradict itself when it has lost its ${lost}: each guard is enough`, async () => {
+    it(`T31 does not contradict itself when it has lost its ${lost}: each guard is enough @long`, async () => {
       for (let moment = 8; moment < 30; moment += 2) {
         const { checker, convicted } = await cutAt(moment, lost)
         assert.deepEqual(checker.contradictions, [], `cut at moment ${moment}`)
@@ -141,9 +139,7 @@ async function firstBlockId({ database }: Disk, networkId: Uint8Array): Promise<
   return toHex(blockId(unwrap(decodeBlock(stored.block)).header))
 }
 
-describe('a validator alone whose power is cut', function () {
-  this.timeout(120_000)
-
+describe('a validator alone whose power is cut', () => {
   it('finalises the block that it had proposed, and none other', async () => {
     let cuts = 0
     for (let moment = 0; moment < 30; moment++) {

@@ -21,9 +21,7 @@ async function untilAll(
   await network.runUntil(isThere, limitMs, `all are ${phase}`)
 }
 
-describe('elections at the same time', function () {
-  this.timeout(120_000)
-
+describe('elections at the same time @long', () => {
   it('get every ballot final and every result right, each with its own roll and key', async () => {
     const network = await aRunningNetwork(4)
     const { trustees } = network.genesis

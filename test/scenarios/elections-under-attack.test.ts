@@ -11,9 +11,7 @@ import { ROOT } from '../support/source/source-files.ts'
 /** A run with this trick takes as long as dozens of others. */
 const COSTLY = 'draft-flood'
 
-describe('whole elections under attack', function () {
-  this.timeout(600_000)
-
+describe('whole elections under attack @long', () => {
   it('violate nothing in fifty seeds, which have every kind of election', async () => {
     let stdout = ''
     const streams = {

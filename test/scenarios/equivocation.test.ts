@@ -153,9 +153,7 @@ async function assertServed(network: NodeNetwork, { evidence, validator }: Convi
   assert.ok(verifyTransaction(anyState, transaction).ok)
 }
 
-describe('T30 a validator that contradicts itself', function () {
-  this.timeout(120_000)
-
+describe('T30 a validator that contradicts itself', () => {
   for (const kind of ['proposal', 'prepare', 'commit'] as const)
     it(`T30 is convicted on everybody's chain by two statements of kind ${kind}, and nobody else is`, async () => {
       const network = await aNetworkWith(kind)

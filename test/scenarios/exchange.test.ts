@@ -150,10 +150,8 @@ function dyingMixer(nodes: MortalNodes): Mixer {
 const faultsOf = (network: NodeNetwork, { uuid }: ElectionDraft): readonly string[] =>
   network.record(anyNode(network), uuid)!.mixing!.faults.map(({ owner, kind }) => `${owner} ${kind}`)
 
-describe('an exchange of tickets for credentials, in a network', function () {
-  this.timeout(240_000)
-
-  it('makes the roll of an election although a trustee is killed while it shuffles', async () => {
+describe('an exchange of tickets for credentials, in a network', () => {
+  it('makes the roll of an election although a trustee is killed while it shuffles @long', async () => {
     const network = aNetwork()
     const nodes = mortalNodes(network)
     await nodes.start(0, { mixer: dyingMixer(nodes) })
@@ -178,7 +176,7 @@ describe('an exchange of tickets for credentials, in a network', function () {
     await network.stopAll()
   })
 
-  it('is held in reserve if the first one is abandoned', async () => {
+  it('is held in reserve if the first one is abandoned @long', async () => {
     const network = aNetwork()
     for (const index of VALIDATORS.keys()) await network.start(index)
     const { election, first, reserve, voters } = await draftAll(network)

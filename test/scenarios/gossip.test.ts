@@ -61,9 +61,7 @@ async function aLoneNode(): Promise<{ network: NodeNetwork; node: TestNode }> {
 
 const isCutOff = ({ transport }: TestNode): boolean => !transport.peers().some(({ id }) => id === 'stranger')
 
-describe('gossip at a node', function () {
-  this.timeout(120_000)
-
+describe('gossip at a node', () => {
   it('T27 offers again what is not final after a while, so that gossip takes it for news', async () => {
     const { network } = await aLoneNode()
     const stranger = await aStranger(network)

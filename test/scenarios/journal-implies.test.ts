@@ -29,9 +29,7 @@ function overheard(record: LastSigned, onSigned: (signed: SignedSlot) => void): 
   }
 }
 
-describe('the last-signed record out of the journal', function () {
-  this.timeout(120_000)
-
+describe('the last-signed record out of the journal', () => {
   it('T31 is the one that is kept, or the one that is about to be, whenever a node signs', async () => {
     const network = aNodeNetwork(N)
     const steps = new Set<number>()

@@ -90,9 +90,7 @@ describe('T45 a voter who casts without end', () => {
   })
 })
 
-describe('T45 an administrator', function () {
-  this.timeout(300_000)
-
+describe('T45 an administrator', () => {
   it('cannot take all places for live elections', () => {
     const chain = aNewestChain({ administrators: 2 })
     addDrafts(chain, 3072, 100 * 365 * DAY_MS)

@@ -85,8 +85,7 @@ function aBoard(chain: TestChain, client: Client): ReturnType<typeof createClien
   })
 }
 
-describe('a list with more ended elections than a client reads', function () {
-  this.timeout(600_000)
+describe('a list with more ended elections than a client reads', () => {
   let chain: TestChain
   let uuid: string
 

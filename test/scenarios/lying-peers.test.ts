@@ -31,8 +31,7 @@ const LIARS: Readonly<Record<string, (scene: Scene) => Liar>> = {
   'T32 answers without end': endless,
 }
 
-describe('a client of a peer that', function () {
-  this.timeout(60_000)
+describe('a client of a peer that', () => {
   const scene = aScene()
   let right: Awaited<ReturnType<typeof honestAnswers>>
 

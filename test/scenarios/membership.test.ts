@@ -54,10 +54,8 @@ async function decide(network: NodeNetwork, change: OfficeChange): Promise<void>
   await network.runUntil(() => leastHeight(network) >= from, BLOCKS_MS, 'the height of the change')
 }
 
-describe('a network whose validators change', function () {
-  this.timeout(300_000)
-
-  it('grows from four to seven, rotates a key and shrinks to five while ballots flow', async () => {
+describe('a network whose validators change', () => {
+  it('grows from four to seven, rotates a key and shrinks to five while ballots flow @long', async () => {
     const network = aNodeNetwork(4, undefined, undefined, { noticeBlocks: NOTICE })
     for (let index = 0; index < 4; index++) await network.start(index)
     const { uuid } = await anOpenElection(network, VOTERS, 4, 3_600_000)

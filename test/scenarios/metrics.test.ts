@@ -14,9 +14,7 @@ function valueIn(text: string, name: string, label?: string): number | undefined
   return found[0]?.value
 }
 
-describe('the metrics of a node', function () {
-  this.timeout(120_000)
-
+describe('the metrics of a node', () => {
   it('show which validator is missing, what it missed, and that the network stands without a quorum', async () => {
     const network = aNodeNetwork(4)
     const scrape = await startMetered(network, 0)

@@ -63,9 +63,7 @@ async function outcome(network: NodeNetwork, draft: ElectionDraft): Promise<obje
   }
 }
 
-describe('an election with rankings, in a network', function () {
-  this.timeout(120_000)
-
+describe('an election with rankings, in a network', () => {
   it('goes on without a trustee that is killed while it shuffles, and names it', async () => {
     const network = aNetwork()
     const nodes = mortalNodes(network)

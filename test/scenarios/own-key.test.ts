@@ -138,9 +138,7 @@ async function expectRefusal(network: NodeNetwork, disk: Disk, transport: Transp
   await network.stop(VICTIM)
 }
 
-describe('T31 a copied key', function () {
-  this.timeout(120_000)
-
+describe('T31 a copied key', () => {
   it('T31 a copy of a home that runs says nothing and stops, and the first one goes on', async () => {
     const { network, home, original, checker, transport } = await aStage()
     const copy = await home.copy()

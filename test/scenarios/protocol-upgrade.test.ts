@@ -109,9 +109,7 @@ async function aClient(network: NodeNetwork): Promise<{
   return { transport, ask }
 }
 
-describe('an upgrade of the protocol', function () {
-  this.timeout(60_000)
-
+describe('an upgrade of the protocol', () => {
   it('goes on without the one of four that has the old release, which follows when it has the new one', async () => {
     const stage = await aDecidedUpgrade([true, true, true, false])
     const { network, from } = stage

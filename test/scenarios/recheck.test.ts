@@ -71,9 +71,7 @@ function withForgedProof(transaction: Transaction): Transaction {
 
 const verifiedTo = ({ node }: TestNode): number => node.diagnostics().proofsVerifiedTo
 
-describe('the proofs of ballots that came with a certificate', function () {
-  this.timeout(120_000)
-
+describe('the proofs of ballots that came with a certificate', () => {
   it('are verified to the head also if a block is stored while their progress is saved', async () => {
     const { network, made } = await aStage()
     const { database } = network.disks[VALIDATOR]!

@@ -43,9 +43,7 @@ async function stopped(): Promise<{ readonly network: NodeNetwork; readonly head
   return { network, head }
 }
 
-describe('a validator after a repair', function () {
-  this.timeout(120_000)
-
+describe('a validator after a repair', () => {
   it('T31 says nothing at the heights of the barrier, and votes again above it: the journal alone', async () => {
     const { network, head } = await stopped()
     const barrier = head + 3

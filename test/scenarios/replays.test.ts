@@ -45,9 +45,7 @@ function waitForTurn(chain: TestChain, uuid: string, turn: number): void {
   while (recordOf(chain, uuid).mixing?.turn !== turn) extend(chain, [], chain.state.head.time + 1000)
 }
 
-describe('T44 a stranger who sends a signed transaction again', function () {
-  this.timeout(300_000)
-
+describe('T44 a stranger who sends a signed transaction again', () => {
   it('cannot bring back a roll that its registrar has replaced', () => {
     const chain = aNewestChain()
     const uuid = anElectionWithoutRoll(chain)

@@ -210,9 +210,7 @@ async function copyOf(database: Database): Promise<Database> {
   return copy
 }
 
-describe('T31 a validator that was restored from a backup', function () {
-  this.timeout(120_000)
-
+describe('T31 a validator that was restored from a backup', () => {
   // Each of these moments is one at which a validator that forgets contradicts itself, or next to one.
   it('T31 never contradicts what the old machine signed, at whichever moment that died', async () => {
     const { before, moments } = await restoredAfter(NEVER, marked())
@@ -232,7 +230,7 @@ describe('T31 a validator that was restored from a backup', function () {
     assert.notDeepEqual(found, [])
   })
 
-  it('T31 goes first of two, and contradicts neither itself nor a final block, at whichever moment both machines died', async () => {
+  it('T31 goes first of two, and contradicts neither itself nor a final block, at whichever moment both machines died @long', async () => {
     const { before, moments } = await bothRestoredAfter(NEVER)
     assert.ok(moments > before + 30, 'heights after the backup have many moments')
     for (let moment = before + 6; moment < before + 30; moment += 3) {

@@ -31,10 +31,8 @@ async function command(...words: readonly string[]): Promise<{
   return { code, ...streams }
 }
 
-describe('the simulator', function () {
-  this.timeout(240_000)
-
-  it('violates nothing in twelve seeds', async () => {
+describe('the simulator', () => {
+  it('violates nothing in twelve seeds @long', async () => {
     const { code, stdout } = await command('--seeds', '12', '--jobs', '1', '--json')
     const report = JSON.parse(stdout) as Report
     assert.deepEqual(report.failures, [])
@@ -45,13 +43,13 @@ describe('the simulator', function () {
     for (const [fault, times] of Object.entries(report.faults)) assert.ok(times > 0, `${fault} came to pass`)
   })
 
-  it('violates nothing where the protocol changes its version and some have the old release', async () => {
+  it('violates nothing where the protocol changes its version and some have the old release @long', async () => {
     const { code, stdout } = await command('--profile', 'upgrade', '--seeds', '3', '--jobs', '1', '--json')
     assert.deepEqual((JSON.parse(stdout) as Report).failures, [])
     assert.equal(code, 0)
   })
 
-  it('violates nothing where validators join, leave and rotate keys', async () => {
+  it('violates nothing where validators join, leave and rotate keys @long', async () => {
     const { code, stdout } = await command('--profile', 'membership', '--seeds', '4', '--jobs', '1', '--json')
     const { failures, changes } = JSON.parse(stdout) as Report
     assert.deepEqual(failures, [])
@@ -59,13 +57,13 @@ describe('the simulator', function () {
     assert.ok(changes.inForce >= 3 && changes.decided > changes.inForce, JSON.stringify(changes))
   })
 
-  it('violates nothing where voters vote on paper, and trustees open their tickets', async () => {
+  it('violates nothing where voters vote on paper, and trustees open their tickets @long', async () => {
     const { code, stdout } = await command('--profile', 'paper', '--seeds', '2', '--jobs', '1', '--json')
     assert.deepEqual((JSON.parse(stdout) as Report).failures, [])
     assert.equal(code, 0)
   })
 
-  it('gives the same trace for the same seed, again and in another process', async () => {
+  it('gives the same trace for the same seed, again and in another process @long', async () => {
     const once = await run({ seed: SEED, checkers: CHECKERS, adversaries: ADVERSARIES })
     const again = await run({ seed: SEED, checkers: {}, adversaries: ADVERSARIES })
     assert.equal(again.hash, once.hash)

@@ -33,9 +33,7 @@ async function copyOf(
   return copy
 }
 
-describe('a node whose storage fails', function () {
-  this.timeout(120_000)
-
+describe('a node whose storage fails', () => {
   it('stops with the error, and its peers go on', async () => {
     const network = aNodeNetwork(4)
     for (const index of [0, 1, 2]) await network.start(index)

@@ -86,9 +86,7 @@ async function strike(network: NodeNetwork, expected = 'accepted'): Promise<void
     assert.equal(await network.submit(0, aTicketStrike(network, name, [0])), expected)
 }
 
-describe('voters struck off by their tickets, in a network', function () {
-  this.timeout(120_000)
-
+describe('voters struck off by their tickets, in a network', () => {
   it('need protocol version 3, on which the validators decide while people vote', async () => {
     const network = aNodeNetwork(4, SILENT, undefined, { protocolVersion: 2, noticeBlocks: 5 })
     for (const index of [0, 1, 2]) await network.start(index)
@@ -118,7 +116,7 @@ describe('voters struck off by their tickets, in a network', function () {
     await network.stopAll()
   })
 
-  it('are struck off without the trustees of a node that has died', async () => {
+  it('are struck off without the trustees of a node that has died @long', async () => {
     const network = aNodeNetwork(4, SILENT, undefined, { protocolVersion: 3 })
     for (const index of [0, 1, 2, 3]) await network.start(index)
     const draft = await vote(network)

@@ -109,10 +109,8 @@ async function anElection(network: NodeNetwork, names: readonly string[]): Promi
   return uuid
 }
 
-describe('trustees that run alone', function () {
-  this.timeout(120_000)
-
-  it('T20 T23 go through a ceremony and decrypt, restarted, cut off from some peers, and without one of them', async () => {
+describe('trustees that run alone', () => {
+  it('T20 T23 go through a ceremony and decrypt, restarted, cut off from some peers, and without one of them @long', async () => {
     const network = await aRunningNetwork(VALIDATORS)
     const ceremony = (): Ceremony => {
       const state = network.running.get(0)?.node.chain.state()

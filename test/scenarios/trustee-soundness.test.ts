@@ -101,9 +101,7 @@ async function look(
   return log.lines.filter((line) => /"level":"(warn|error)"/.test(line))
 }
 
-describe('trustees that run alone', function () {
-  this.timeout(60_000)
-
+describe('trustees that run alone', () => {
   it('T22 decrypt a tally that they have recounted, without ballots that were replaced or whose voters were struck off', async () => {
     const stage = await aStage([0, 1, 2])
     const { network, uuid, closesAt, ballots } = stage
@@ -228,9 +226,7 @@ describe('trustees that run alone', function () {
   })
 })
 
-describe('trustees inside daemons', function () {
-  this.timeout(60_000)
-
+describe('trustees inside daemons', () => {
   it('T22 wait for the closing by their own clock, and decrypt one tally of an election', async () => {
     const { network, other, closesAt, ballots } = await aStage([0, 1, 2])
     await network.extend(casts(ballots.slice(0, 2)))

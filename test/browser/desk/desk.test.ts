@@ -15,11 +15,9 @@ import { requireChromium, startChromium } from '../chromium.ts'
 import { aTownWithPages } from '../town.ts'
 import { aClerk, bringVoters, close, NAME, openDesk, PASSPHRASE, publish, settle } from './clerk.ts'
 
-describe('a clerk at the desk', function () {
-  this.timeout(600_000)
-
-  before(() => {
-    requireChromium()
+describe('a clerk at the desk', () => {
+  before(function () {
+    requireChromium(this)
     requireBuild()
   })
 

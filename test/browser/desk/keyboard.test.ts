@@ -18,9 +18,7 @@ async function opened(page: Page, { host, place, cookie }: Browser): Promise<voi
 /** Days whose month has the same number, because browsers differ in which comes first. */
 const DAYS = ['0202', '0303'].map((day) => `${day}${new Date().getFullYear() + 1}`)
 
-describe('a clerk without a mouse', function () {
-  this.timeout(300_000)
-
+describe('a clerk without a mouse', () => {
   it('writes an election, publishes it and brings the list of voters', () =>
     atADesk(async ({ browser: other, folder }) => {
       const browser = await startChromium()

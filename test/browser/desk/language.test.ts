@@ -6,9 +6,10 @@ import { atADesk } from '../../support/desk/desk.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { openTab } from './clerk.ts'
 
-describe('a clerk who changes the language', function () {
-  this.timeout(180_000)
-  before(() => void requireChromium())
+describe('a clerk who changes the language', () => {
+  before(function () {
+    requireChromium(this)
+  })
 
   it('keeps what is typed in a form, but no passphrase', () =>
     atADesk(async ({ browser, folder }) => {

@@ -90,9 +90,10 @@ async function faultsAt(page: Page, origin: string, { name, hasAxe }: Chosen): P
   return [...wide, ...(hasAxe ? await faultsOf(page) : [])].map((fault) => `${name}: ${fault}`)
 }
 
-describe('the pages of the desk', function () {
-  this.timeout(600_000)
-  before(() => void requireChromium())
+describe('the pages of the desk', () => {
+  before(function () {
+    requireChromium(this)
+  })
 
   it('have no fault that axe finds, and fit on a telephone, in every state and language', () =>
     inTemporaryDirectory(async (temporary) => {

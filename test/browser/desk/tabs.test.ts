@@ -30,9 +30,10 @@ async function bringList(page: Page, names: string): Promise<void> {
   await press(page, 'Continue')
 }
 
-describe('a clerk who has the desk open twice', function () {
-  this.timeout(300_000)
-  before(() => void requireChromium())
+describe('a clerk who has the desk open twice', () => {
+  before(function () {
+    requireChromium(this)
+  })
 
   it('does each step once, in whichever tab, and loses nothing that the other tab has saved', () =>
     atADesk(async ({ browser, chain }) => {

@@ -7,8 +7,7 @@ import { requireChromium } from '../chromium.ts'
 /** Returns the body of a test. */
 export function holdSmall(hold: (size: Size) => Promise<void>, scale: number): Mocha.AsyncFunc {
   return function () {
-    this.timeout(900_000)
-    requireChromium()
+    requireChromium(this)
     requireBuild()
     return hold({ scale, validators: 1 })
   }

@@ -27,8 +27,7 @@ const TIMES = [
 const VOTERS = ['ada', 'bo'] as const
 const LETTERS = 3
 
-describe("the voters' page for an election with an exchange", function () {
-  this.timeout(900_000)
+describe("the voters' page for an election with an exchange", () => {
   let stage: EnrolmentStage
   onEnrolmentStage((started) => {
     stage = started

@@ -91,19 +91,17 @@ export function onEnrolmentStage(take: (stage: EnrolmentStage) => void): void {
   const directory = mkdtempSync(join(tmpdir(), 'psephos-test-enrolment-'))
   let stage: EnrolmentStage | undefined
   before(async function () {
-    this.timeout(400_000)
+    requireChromium(this)
     stage = await start(directory)
     take(stage)
   })
-  after(async function () {
-    this.timeout(60_000)
+  after(async () => {
     await stage?.close()
     rmSync(directory, { recursive: true, force: true })
   })
 }
 
 async function start(directory: string): Promise<EnrolmentStage> {
-  requireChromium()
   requireBuild()
   const ports = await freePorts(2)
   const addresses = ports.map((port) => `http://127.0.0.1:${port}/`)

@@ -39,15 +39,13 @@ async function takeUpEarlierKey(page: Page, earlier: { readonly code: string }):
   assert.equal((await storedKey(page)).code, earlier.code)
 }
 
-describe('enrolment in trouble', function () {
-  this.timeout(180_000)
+describe('enrolment in trouble', () => {
   let stage: EnrolmentStage
   let election: Enrolling
   onEnrolmentStage((started) => {
     stage = started
   })
-  before(async function () {
-    this.timeout(60_000)
+  before(async () => {
     election = await stage.anElection('The park', '+2h')
   })
 

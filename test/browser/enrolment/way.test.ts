@@ -28,8 +28,7 @@ function watched(page: Page): readonly string[] {
   return sent
 }
 
-describe("the voters' page for elections with a log-in", function () {
-  this.timeout(300_000)
+describe("the voters' page for elections with a log-in", () => {
   let stage: EnrolmentStage
   onEnrolmentStage((started) => {
     stage = started

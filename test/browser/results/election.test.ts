@@ -30,8 +30,7 @@ async function aPoll({ directory, administratorKey, homes }: PagesTown): Promise
   return (await psephosJson<{ poll: string }>(draft)).poll
 }
 
-describe('the observers’ pages of an election', function () {
-  this.timeout(600_000)
+describe('the observers’ pages of an election', () => {
   const directory = mkdtempSync(join(tmpdir(), 'psephos-test-results-'))
   let browser: Browser
   let town: PagesTown
@@ -40,8 +39,8 @@ describe('the observers’ pages of an election', function () {
   let short: Prepared
   let page: Page
 
-  before(async () => {
-    requireChromium()
+  before(async function () {
+    requireChromium(this)
     requireBuild()
     ;[browser, town] = await Promise.all([startChromium(), aTownWithPages(join(directory, 'town'), 1)])
     page = await browser.newPage({ viewport: { width: 320, height: 640 }, locale: 'en-GB' })

@@ -33,8 +33,7 @@ async function servePages({ networkId, genesis }: TestChain, peers: readonly Web
   )
 }
 
-describe('the pages of a network with an exchange', function () {
-  this.timeout(300_000)
+describe('the pages of a network with an exchange', () => {
   const chain = aChain(aGenesis({ protocolVersion: 2 }))
   let browser: Browser
   let peers: readonly WebPeer[]
@@ -42,8 +41,8 @@ describe('the pages of a network with an exchange', function () {
   let page: Page
   let town: TestExchanges
 
-  before(async () => {
-    requireChromium()
+  before(async function () {
+    requireChromium(this)
     town = draftExchanges(chain)
     const [exchange] = town.exchanges
     assert.ok(exchange)

@@ -22,8 +22,7 @@ import type { Site } from '../site.ts'
 import { assertEveryLanguage } from '../vote/screen.ts'
 import { serveOffline } from './offline-site.ts'
 
-describe('the recount of a file in a page', function () {
-  this.timeout(120_000)
+describe('the recount of a file in a page', () => {
   const { archive } = aWholeElection({
     seed: 'recount',
     questions: [aQuestion({ question: 'Which <b>colour</b>?', answers: ['Red', 'Blue'], min: 1, max: 1 })],

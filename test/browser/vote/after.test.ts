@@ -10,8 +10,7 @@ import { aBrowser, onStage, type Stage, savedWith, toCheck } from './stage.ts'
 
 const CAST = { name: 'Cast my ballot' }
 
-describe("the checks of the voters' page", function () {
-  this.timeout(180_000)
+describe("the checks of the voters' page", () => {
   let stage: Stage
   onStage((started) => {
     stage = started

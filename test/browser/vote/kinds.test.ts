@@ -17,12 +17,11 @@ const COLOUR = 'Which colour shall the boathouse have?'
 const DAYS = 'How good are these days for the regatta?'
 const CHECK = 'Check your choices, then cast your ballot'
 
-describe("the voters' page of an election with rankings, grades and lists", function () {
-  this.timeout(180_000)
+describe("the voters' page of an election with rankings, grades and lists", () => {
   let browser: Browser
 
-  before(async () => {
-    requireChromium()
+  before(async function () {
+    requireChromium(this)
     requireBuild()
     browser = await startChromium()
   })

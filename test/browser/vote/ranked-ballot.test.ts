@@ -31,10 +31,9 @@ const CLUB_VOTE = {
 /** Enough to vote, even on a busy machine. */
 const OPEN_S = 90
 
-describe('a ballot with a ranking, grades and a list', function () {
-  this.timeout(400_000)
-  before(() => {
-    requireChromium()
+describe('a ballot with a ranking, grades and a list', () => {
+  before(function () {
+    requireChromium(this)
     requireBuild()
   })
 

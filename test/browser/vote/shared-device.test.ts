@@ -8,8 +8,7 @@ import { aBrowser, onStage, type Stage, toCheck } from './stage.ts'
 const START = { name: 'Start', exact: true }
 const textOf = (page: Page): Promise<string> => page.locator('main').innerText()
 
-describe('a device that voters share', function () {
-  this.timeout(180_000)
+describe('a device that voters share', () => {
   let stage: Stage
   onStage((started) => {
     stage = started

@@ -72,12 +72,11 @@ export function onStage(take: (stage: Stage) => void): void {
   const directory = mkdtempSync(join(tmpdir(), 'psephos-test-vote-'))
   let stage: Stage | undefined
   before(async function () {
-    this.timeout(400_000)
+    requireChromium(this)
     stage = await start(directory)
     take(stage)
   })
-  after(async function () {
-    this.timeout(60_000)
+  after(async () => {
     await stage?.browser.close()
     await stage?.town.close()
     rmSync(directory, { recursive: true, force: true })
@@ -85,7 +84,6 @@ export function onStage(take: (stage: Stage) => void): void {
 }
 
 async function start(directory: string): Promise<Stage> {
-  requireChromium()
   requireBuild()
   const [browser, town] = await Promise.all([startChromium(), aTownWithPages(join(directory, 'town'), 1)])
   const open = await anOpenElection(town, 40, TOWN_VOTE)

@@ -17,15 +17,13 @@ import {
 const CAST = { name: 'Cast my ballot' }
 const CONTINUE = { name: 'Continue' }
 
-describe("the voters' page in trouble", function () {
-  this.timeout(180_000)
+describe("the voters' page in trouble", () => {
   let stage: Stage
   let others: OtherVotes
   onStage((started) => {
     stage = started
   })
-  before(async function () {
-    this.timeout(400_000)
+  before(async () => {
     others = await makeOtherVotes(stage)
   })
 

@@ -6,8 +6,7 @@ import { press, tabTo } from './keyboard.ts'
 import { assertEveryLanguage, assertScreen, atHeading } from './screen.ts'
 import { aBrowser, onStage, type Stage, savedWith, toCheck } from './stage.ts'
 
-describe("the voters' page", function () {
-  this.timeout(180_000)
+describe("the voters' page", () => {
   let stage: Stage
   onStage((started) => {
     stage = started

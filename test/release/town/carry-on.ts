@@ -2,11 +2,11 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync } from 'node:fs'
 import { until } from '../../e2e/processes.ts'
+import type { SetHour } from '../../support/basics/shifted-clock.ts'
 import type { Browser } from '../../support/desk/desk.ts'
-import type { SetHour } from '../shifted-clock.ts'
 import { ANSWERS, addressOf, HOME, type Ids, letterOf, REGISTRAR, START_NOTARY, voting } from './plan.ts'
 import { theDesk, theProvider } from './prepare.ts'
-import { type Stage, WAIT_MS } from './stage.ts'
+import type { Stage } from './stage.ts'
 
 /** The electronic results. Ada voted on paper in one election, and has five votes in another one. */
 const RESULTS = {
@@ -74,7 +74,7 @@ async function exchange(stage: Stage, ids: Ids, setHour: SetHour): Promise<void>
   setHour(7.9)
   const hasCast = async (): Promise<true | undefined> =>
     /state="on-board"\} 2/.test(await (await fetch(`${addressOf('metrics')}metrics`)).text()) || undefined
-  await until('the enrolment desk casts the ballots of the exchange', hasCast, WAIT_MS)
+  await until('the enrolment desk casts the ballots of the exchange', hasCast)
   setHour(8.5)
   await stage.reach(HOME, 'tallied', ids.lettersExchange, ids.logInExchange)
   const names = ['letters', 'logIn'] as const
@@ -128,7 +128,7 @@ async function askEverything(stage: Stage, ids: Ids): Promise<void> {
   // A busy machine can make a node unready for a moment.
   const readiness = (): Promise<string | undefined> =>
     stage.get('node /readyz', `${addressOf('http')}readyz`).catch(() => undefined)
-  await until('the node is ready', readiness, WAIT_MS)
+  await until('the node is ready', readiness)
   for (const route of ['livez', 'status', 'consensus', 'metrics'])
     await stage.get(`node /${route}`, addressOf('http') + route)
   const [translations = ''] = readdirSync(stage.path('town/node-1/translations'))

@@ -2,7 +2,7 @@
  * A town with one validator, a notary as a second trustee, a clerk's desk and an enrolment desk. `prepare.ts`
  * leads it to hour 4, when elections of each kind are open. `carry-on.ts` leads them to their results.
  */
-import { atHour } from '../shifted-clock.ts'
+import { atHour } from '../../support/basics/shifted-clock.ts'
 
 /** Fixed, because the files of the town name them. They are below the ports that other tests reserve. */
 export const PORTS = {

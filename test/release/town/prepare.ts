@@ -2,6 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { mkdirSync, readFileSync } from 'node:fs'
 import { psephos } from '../../e2e/processes.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import { aBrowser, type Browser } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
 import {
@@ -10,7 +12,6 @@ import {
   type IdentityProvider,
   logInByForm,
 } from '../../support/enrolment/identity-provider.ts'
-import { atHour, type SetHour } from '../shifted-clock.ts'
 import {
   ANSWERS,
   addressOf,
@@ -25,7 +26,7 @@ import {
   VOTERS,
   voting,
 } from './plan.ts'
-import { type Drafted, type Stage, WAIT_MS } from './stage.ts'
+import type { Drafted, Stage } from './stage.ts'
 
 /** Starts the identity provider of the town. */
 export function theProvider(): Promise<IdentityProvider> {
@@ -205,7 +206,7 @@ async function logInAs(stage: Stage, name: string, election: string): Promise<vo
   const options = `--election ${election} --log-in ${addressOf('enrolment')} --out ./logIn-${name}.txt ${HOME}`
   const run = await psephos(stage.words(`credentials enrol ${options}`), {
     program: stage.program,
-    limitMs: WAIT_MS,
+    limitMs: MAX_WAIT_MS,
     onStderr,
   })
   await browsing

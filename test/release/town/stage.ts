@@ -6,9 +6,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { MAIN, type NodeProcess, psephosJson, startProcess, until } from '../../e2e/processes.ts'
-
-/** How long a test waits for anything before it fails. */
-export const WAIT_MS = 240_000
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 
 /** Gets the name of a command or a route, and its answer: an object for JSON, otherwise the text. */
 export type Observer = (name: string, answer: unknown) => void
@@ -67,7 +65,7 @@ export class Stage {
    * tells the observer of answers that have other fields, such as those about another kind of election.
    */
   async run<T>(line: string, variant?: string): Promise<T> {
-    const options = this.program === MAIN ? {} : { program: this.program, limitMs: WAIT_MS }
+    const options = this.program === MAIN ? {} : { program: this.program, limitMs: MAX_WAIT_MS }
     const printed = await psephosJson<T>(this.words(line), options)
     this.#observe(variant === undefined ? nameOf(line) : `${nameOf(line)}: ${variant}`, printed)
     return printed
@@ -110,7 +108,7 @@ export class Stage {
         assert.notEqual(shown.phase, 'abandoned', JSON.stringify(shown))
         return (goal === 'key' ? shown.ceremony?.step === 'done' : shown.phase === goal) || undefined
       }
-      await until(`${uuid} reaches "${goal}"`, isThere, WAIT_MS, 500)
+      await until(`${uuid} reaches "${goal}"`, isThere, MAX_WAIT_MS, 500)
     }
   }
 }

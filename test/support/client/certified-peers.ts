@@ -3,7 +3,7 @@
  * certificates. Peers can also lie: each lie changes an honest answer.
  */
 
-import { encodeCertificate, quorum, statementBytes } from '../../../consensus/index.ts'
+import { encodeCertificate, quorum } from '../../../consensus/index.ts'
 import { equalBytes, fromHex, toHex, unwrap } from '../../../core/base/index.ts'
 import { type ArchiveEntry, writeArchive } from '../../../core/election/index.ts'
 import {
@@ -12,7 +12,6 @@ import {
   type Block,
   type BlockHeader,
   type BoardGrowthProof,
-  blockId,
   boardEntries,
   decodeBlock,
   decodeTransaction,
@@ -74,7 +73,8 @@ import {
   type SubmitOutcome,
   type Transport,
 } from '../../../network/index.ts'
-import { signAs, type TestChain } from '../ledger/ledger-builders.ts'
+import { aCertificate } from '../ledger/certificates.ts'
+import type { TestChain } from '../ledger/ledger-builders.ts'
 import { createMemoryHub, type MemoryHub } from '../network/memory-hub.ts'
 
 /**
@@ -83,17 +83,10 @@ import { createMemoryHub, type MemoryHub } from '../network/memory-hub.ts'
  */
 export function certify(chain: TestChain, header: BlockHeader, signers?: readonly number[]): CertifiedHead {
   const { validators } = genesisAt(chain.state, header.height)
-  const id = toHex(blockId(header))
-  const statement = { kind: 'commit', height: header.height, round: 0, blockId: id } as const
-  const bytes = statementBytes(chain.networkId, statement)
-  const signatures = (signers ?? Array.from({ length: quorum(validators.length) }, (_, i) => i)).map(
-    (validator) => ({
-      validator,
-      signature: signAs(validators[validator]?.name ?? '', bytes),
-    }),
-  )
-  const certificate = encodeCertificate({ height: header.height, round: 0, blockId: id, signatures })
-  return { header: encodeHeader(header), certificate }
+  const firstQuorum = Array.from({ length: quorum(validators.length) }, (_, i) => i)
+  const nameOf = (validator: number): string => validators[validator]?.name ?? ''
+  const certificate = aCertificate(chain.networkId, { header }, signers ?? firstQuorum, nameOf)
+  return { header: encodeHeader(header), certificate: encodeCertificate(certificate) }
 }
 
 /** Returns a copy of the chain that can be extended independently. */

@@ -1,5 +1,6 @@
-/** Every build of the kernel that runs on this machine. The wide kernel needs a C compiler. */
+/** Every build of the kernel that runs on this machine. */
 import { strict as assert } from 'node:assert'
+import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { mkdir, readdir, readFile, rename } from 'node:fs/promises'
@@ -10,6 +11,17 @@ import { KERNEL_KINDS } from '../../../core/crypto/kernel/kinds.ts'
 import { loadWideKernel, type WideKernel } from '../../../core/crypto/kernel/wide-kernel.ts'
 import { ROOT } from '../../../scripts/build/settings.ts'
 import { compileWideKernel } from '../../../scripts/build/wide-kernel.ts'
+import { has, type Need } from '../programs/needs.ts'
+
+export const WIDE_COMPILER: Need = {
+  name: 'Linux on x64 and GCC 12 or newer, to compile the wide kernel',
+  isMet: process.platform === 'linux' && process.arch === 'x64' && compilerVersion() >= 12,
+}
+
+/** Returns the major version of the C compiler; 0 if there is none. */
+function compilerVersion(): number {
+  return Number.parseInt(spawnSync('cc', ['-dumpversion'], { encoding: 'utf8' }).stdout || '0', 10)
+}
 
 /** Whether Linux says that the processor has the instructions of the wide kernel. */
 export const HAS_WIDE_INSTRUCTIONS: boolean =
@@ -40,9 +52,11 @@ export async function aWideKernel(isPortable: boolean): Promise<WideKernel> {
 }
 
 /**
- * The wide builds by their names: the portable one, and the real one if the processor has its instructions.
+ * Returns the wide builds by their names: the portable one, and the real one if the processor has its
+ * instructions. Without a compiler there are none.
  */
 export async function wideKernels(): Promise<ReadonlyMap<string, WideKernel>> {
+  if (!has(WIDE_COMPILER)) return new Map()
   const real = HAS_WIDE_INSTRUCTIONS ? [['wide', await aWideKernel(false)] as const] : []
   return new Map([...real, ['portable wide', await aWideKernel(true)]])
 }

@@ -4,7 +4,7 @@
  *
  * Like most providers, it puts `email` and `name` into a token only if the client asks for them.
  */
-import { generateKeyPairSync } from 'node:crypto'
+import { generateKeyPairSync, type KeyObject } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -45,13 +45,17 @@ export interface IdentityProvider {
 
 export const CLIENT_SECRET = 'known to every desk of a test'
 
+/** The keys of providers that have stopped. New providers reuse them, because making one is slow. */
+const spareKeys = new Set<KeyObject>()
+
 /** Starts a provider, by default on any free port. */
 export async function anIdentityProvider(
   people: People,
   clients: readonly string[] = ['desk-1', 'desk-2', 'desk-3'],
   wantedPort = 0,
 ): Promise<IdentityProvider> {
-  const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
+  const [privateKey = generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey] = spareKeys
+  spareKeys.delete(privateKey)
   const key: JWK = { ...(privateKey.export({ format: 'jwk' }) as JWK), kid: 'of-the-test', alg: 'RS256' }
   let server = await listen(wantedPort)
   const { port } = server.address() as AddressInfo
@@ -88,8 +92,10 @@ export async function anIdentityProvider(
       server.close()
       server.closeAllConnections()
       await closed
+      spareKeys.add(privateKey)
     },
     restart: async () => {
+      spareKeys.delete(privateKey)
       server = await listen(port)
       server.on('request', answer)
     },

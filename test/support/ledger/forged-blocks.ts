@@ -21,6 +21,8 @@ import { encodeCertifiedBlock, encodeEnvelope } from '../../../network/index.ts'
 import { nameOf } from '../node/node-network.ts'
 import { signAs } from './ledger-builders.ts'
 
+export { aCertificate } from './certificates.ts'
+
 /**
  * Creates the next block on a state with these transactions, without verifying their proofs. Fails if the
  * ledger's cheap rules refuse one.
@@ -47,27 +49,6 @@ export function aProposal(networkId: Uint8Array, validator: number, block: Block
     prepares: [],
   })
   return encodeEnvelope({ message, block: encodeBlock(block) })
-}
-
-/** Creates a certificate for a block with the commits of these validators, in the given order. */
-export function aCertificate(
-  networkId: Uint8Array,
-  block: Block,
-  validators: readonly number[],
-): Certificate {
-  const id = toHex(blockId(block.header))
-  const { height } = block.header
-  const statement = { kind: 'commit' as const, height, round: 0, blockId: id }
-  const bytes = statementBytes(networkId, statement)
-  return {
-    height,
-    round: 0,
-    blockId: id,
-    signatures: validators.map((validator) => ({
-      validator,
-      signature: signAs(nameOf(validator), bytes),
-    })),
-  }
 }
 
 /** Encodes a block and its certificate for sending. */

@@ -20,7 +20,7 @@ import { Pool, type PoolOptions } from '../../../node/pool/pool.ts'
 import type { BallotVerifier } from '../../../node/verifier/verifier.ts'
 import { type ChainStore, openChainStore } from '../../../storage/index.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
-import { aCertificate } from '../ledger/forged-blocks.ts'
+import { aCertificate } from '../ledger/certificates.ts'
 import {
   aBallot,
   aDraft,
@@ -83,8 +83,7 @@ export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeCh
       const at = time ?? Math.max(clock.now(), chain.state().head.time + 1)
       if (at > clock.now()) await clock.advance(at - clock.now())
       const { block } = await chain.build(transactions.map(identified), at)
-      const forBlock = { header: block.header, transactions: transactions.map(encodeTransaction) }
-      await chain.commit(block, aCertificate(networkId, forBlock, signers))
+      await chain.commit(block, aCertificate(networkId, block, signers))
     },
   }
 }

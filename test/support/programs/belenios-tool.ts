@@ -1,32 +1,25 @@
 /**
  * Runs the official `belenios-tool` in a temporary directory.
- *
- * The tool is searched in BELENIOS_TOOL, then on PATH, then in /opt/belenios/bin. A suite that needs it calls
- * {@link requireBeleniosTool} in a `before` hook. If the tool is missing, the suite is skipped and stderr
- * says so. If PSEPHOS_REQUIRE_INTEROP=1 is set, as in CI, the suite fails instead.
+ * The tool is searched in BELENIOS_TOOL, then on PATH, then in /opt/belenios/bin.
  */
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { join } from 'node:path'
+import { findProgram, type Need, skipWithout } from './needs.ts'
 
 /** The path of the executable; undefined if it is missing. */
-export const beleniosTool: string | undefined = findTool()
+export const beleniosTool: string | undefined =
+  process.env.BELENIOS_TOOL || findProgram('belenios-tool', '/opt/belenios/bin')
 
-/**
- * For `before(function () { requireBeleniosTool(this) })`: skips the suite and warns on stderr if the tool is
- * missing.
- */
+export const BELENIOS_TOOL: Need = {
+  name: 'belenios-tool, which scripts/install-belenios-tool installs',
+  isMet: beleniosTool !== undefined,
+}
+
+/** Skips a test, or the suite of a `before` hook, if the tool is missing. */
 export function requireBeleniosTool(context: Mocha.Context): void {
-  if (beleniosTool !== undefined) return
-  if (process.env.PSEPHOS_REQUIRE_INTEROP === '1') {
-    throw new Error('belenios-tool was not found, and PSEPHOS_REQUIRE_INTEROP=1 forbids skipping')
-  }
-  process.stderr.write(
-    '\n*** SKIPPED: belenios-tool was not found (BELENIOS_TOOL, PATH, /opt/belenios/bin).\n' +
-      '*** The interoperability tests did NOT run.\n\n',
-  )
-  context.skip()
+  skipWithout(context, BELENIOS_TOOL)
 }
 
 /** The outcome of a run of the tool. */
@@ -92,13 +85,4 @@ function toolDirectory(path: string): ToolDirectory {
     readBytes: (name) => new Uint8Array(readFileSync(join(path, name))),
     list: () => readdirSync(path).sort(),
   }
-}
-
-function findTool(): string | undefined {
-  const named = process.env.BELENIOS_TOOL
-  if (named !== undefined && named !== '') return named
-  const directories = (process.env.PATH ?? '').split(delimiter).filter((directory) => directory !== '')
-  return [...directories, '/opt/belenios/bin']
-    .map((directory) => join(directory, 'belenios-tool'))
-    .find(existsSync)
 }

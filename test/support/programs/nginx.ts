@@ -1,30 +1,18 @@
-/**
- * nginx, from Debian's package of this name, with the configurations that the manual shows. If it is missing,
- * suites that need it are skipped and stderr says so. If PSEPHOS_REQUIRE_INTEROP=1 is set, as in CI, the
- * suites fail instead.
- */
+/** Runs nginx with the configurations that the manual shows. */
 import { strict as assert } from 'node:assert'
-import { spawn, spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { freePorts } from '../../../apps/cli/ports.ts'
 import { ROOT } from '../source/source-files.ts'
+import { findProgram, type Need } from './needs.ts'
 
 /** Debian installs it in a directory that is only on the path of root. */
-const PROGRAM = ['nginx', '/usr/sbin/nginx'].find((name) => spawnSync(name, ['-v']).status === 0)
+const PROGRAM = findProgram('nginx', '/usr/sbin')
 
-/** For `before(function () { requireNginx(this) })`. */
-export function requireNginx(context: Mocha.Context): void {
-  if (PROGRAM !== undefined) return
-  if (process.env.PSEPHOS_REQUIRE_INTEROP === '1')
-    throw new Error('nginx was not found, and PSEPHOS_REQUIRE_INTEROP=1 forbids skipping')
-  process.stderr.write(
-    "\n*** SKIPPED: nginx was not found (Debian's package nginx).\n*** The manual's configurations of it were NOT tried.\n\n",
-  )
-  context.skip()
-}
+export const NGINX: Need = { name: "Debian's package nginx", isMet: PROGRAM !== undefined }
 
 /** Returns the server blocks for nginx on a page of the manual. */
 export function serverBlocks(page: string): readonly string[] {

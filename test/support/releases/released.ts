@@ -5,6 +5,7 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
+import { skipWithout } from '../programs/needs.ts'
 import { ROOT } from '../source/source-files.ts'
 
 export type ReleaseName = '105071f' | '30508cf'
@@ -72,14 +73,9 @@ export function releasedProgram(name: ReleaseName): string | undefined {
  * why.
  */
 export function requireReleased(context: Mocha.Context, name: ReleaseName): string {
-  context.timeout(2 * LIMIT_MS)
   const program = releasedProgram(name)
-  if (program !== undefined) return program
-  process.stderr.write(
-    `\n*** SKIPPED: git has no commit ${name} here (no checkout, or a shallow one).\n` +
-      '*** Whether this release works with the released one was NOT tested.\n\n',
-  )
-  return context.skip()
+  skipWithout(context, { name: `a git history with the commit ${name}`, isMet: program !== undefined })
+  return program!
 }
 
 function hasCommit(commit: string): boolean {

@@ -107,7 +107,7 @@ describe('the bound on the size of an archive', () => {
         for (const trustee of ['trustee 1', 'trustee 2'])
           await leavesRoom(`the work of ${trustee}`, () => extend(chain, publish(chain, uuid, trustee)))
       assert.equal(recordOf(chain, uuid).phase, 'tallied')
-    }).timeout(60_000)
+    })
 
   it('has room for the most trustees, a draft in which every byte is escaped, and the greatest weight', () => {
     const { setup, voter } = ARCHIVE_PART_BYTES

@@ -138,8 +138,7 @@ function aNode({ chain, clock }: NodeChain, options: PoolOptions = {}, maxJobs =
 
 describe('an election or office holder with little waiting', () => {
   let world: Awaited<ReturnType<typeof aWorld>>
-  before(async function () {
-    this.timeout(120_000)
+  before(async () => {
     world = await aWorld()
   })
 
@@ -230,5 +229,5 @@ describe('an election or office holder with little waiting', () => {
       assert.ok(pool.candidates(64, MAX_BLOCK_BYTES).some((one) => one.id === id))
     })
     await fc.assert(holds, { seed: 1, numRuns: 25, endOnFailure: true })
-  }).timeout(120_000)
+  })
 })

@@ -7,6 +7,7 @@ import { PROTOCOL_LIMITS, type Transport } from '../../../network/index.ts'
 import { createAdmission } from '../../../network/requests/admission.ts'
 import { libp2p } from '../../contract/transport-libp2p.ts'
 import { eventually } from '../../contract/transport-suite.ts'
+import { LINUX, skipWithout } from '../../support/programs/needs.ts'
 
 describe('a host that has all places for requests', () => {
   const harness = libp2p('tcp', '/ip4/127.0.0.1/tcp/0')
@@ -25,7 +26,7 @@ describe('a host that has all places for requests', () => {
 
   it('cannot keep out a client at another address', async function () {
     // Other systems have only one address for themselves.
-    if (process.platform !== 'linux') this.skip()
+    skipWithout(this, LINUX)
     const all = await harness.create(3)
     const [node, stranger, voter] = all as [Transport, Transport, Transport]
     const { streams, streamsPerPeer } = PROTOCOL_LIMITS['left-out']

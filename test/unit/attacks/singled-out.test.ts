@@ -23,9 +23,7 @@ function batchSizes(voters: number, version: number): readonly (readonly number[
   return [early, openBatches(chain).map(({ tickets }) => tickets.length)]
 }
 
-describe('a voter whom one registrar leaves out of a list of tickets', function () {
-  this.timeout(60_000)
-
+describe('a voter whom one registrar leaves out of a list of tickets', () => {
   it('is opened with all others if they are too few for two batches', () => {
     assert.deepEqual(batchSizes(30, 4), [[], [30]])
   })

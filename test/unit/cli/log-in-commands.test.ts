@@ -24,6 +24,7 @@ import {
 } from '../../support/enrolment/answering-desk.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/ledger/exchange-builders.ts'
 import { aPreparation, aRoll, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { skipWithout } from '../../support/programs/needs.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 const { uuid } = ENROLLED
@@ -283,7 +284,8 @@ describe('psephos credentials enrol --log-in', () => {
 
   it('takes the address at which the browser of another device has ended', function () {
     // On a desktop, the command waits for its own page only.
-    if (desktopOpener(process.platform, process.env) !== undefined) this.skip()
+    const isMet = desktopOpener(process.platform, process.env) === undefined
+    skipWithout(this, { name: 'a machine without a desktop', isMet })
     return inTown([], async (town) => {
       let door = ''
       const asked: string[] = []

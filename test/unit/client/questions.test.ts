@@ -261,7 +261,7 @@ describe('the list of all elections', () => {
     const few = await listed(ELECTIONS_PIECE_MIN - 1)
     assert.ok(!few.ok && few.error.code === 'untrusted-answer')
     assert.match(few.error.detail, /leaves out the rest/)
-  }).timeout(20_000)
+  })
 
   it('T26 may leave out nothing, repeat nothing and have nothing in another place', async () => {
     const { chain, view } = aLongList(6)

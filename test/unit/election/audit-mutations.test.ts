@@ -144,14 +144,14 @@ describe('the audit of archives', () => {
     })
 
     it(`refuses ${name} with any field changed and all hashes made right again`, function () {
-      this.timeout(ALL ? 3_600_000 : 120_000)
+      if (ALL) this.timeout(0)
       const mutations = share(changes(files), fixture % 4, 4)
       assert.deepEqual(accepted(mutations), [])
       assert.ok(mutations.length > 30, `${mutations.length} mutations are too few`)
     })
 
     it(`refuses ${name} with anything left out and all hashes made right again`, function () {
-      this.timeout(ALL ? 3_600_000 : 120_000)
+      if (ALL) this.timeout(0)
       const mutations = share(omissions(files), fixture, 8)
       assert.deepEqual(accepted(mutations), [])
       assert.ok(mutations.length > 20, `${mutations.length} mutations are too few`)

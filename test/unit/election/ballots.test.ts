@@ -361,7 +361,7 @@ describe('the verification of a ballot', () => {
           )
         }
       }
-  }).timeout(30_000)
+  })
 
   it('takes re-signed ballots: the damage above is found by the proofs, not by the signature', () => {
     assert.equal(refusal(signedBy(ballot, voter.secret)), 'accepted')

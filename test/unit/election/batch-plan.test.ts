@@ -62,5 +62,5 @@ describe('the plan of a batch', () => {
     const sent = anAcceleratedBallot(anElection({ questions }))
     for (const tools of [KERNEL, TOOLS])
       assert.deepEqual(outcomes([sent, sent], tools), ['valid right', 'valid right'])
-  }).timeout(30_000)
+  })
 })

@@ -70,7 +70,7 @@ describe("libp2p's private members", () => {
         await dialler.stop()
         await listener.stop()
       }
-    }).timeout(60_000)
+    })
 
   it('are reached only in patches/, and only through the check', () => {
     const names = readdirSync(join(ROOT, 'network'), { recursive: true, encoding: 'utf8' })

@@ -70,10 +70,7 @@ export async function openSite(
     const { validators } = genesisAt(node.chain.state(), block.header.height)
     const signers = Array.from({ length: quorum(validators.length) }, (_, index) => index)
     for (const one of block.transactions) final.set(one.id, one)
-    await node.chain.commit(
-      block,
-      aCertificate(networkId, { header: block.header, transactions: [] }, signers),
-    )
+    await node.chain.commit(block, aCertificate(networkId, block, signers))
     return block.transactions
   }
   return { genesis, networkId, node, answer, final, extend, ask: (address) => ask(node, reading, address) }

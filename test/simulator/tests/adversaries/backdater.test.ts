@@ -16,9 +16,7 @@ async function closingBlock(hands: Hands): Promise<Block> {
   return unwrap(decodeBlock(bytes))
 }
 
-describe('the backdater', function () {
-  this.timeout(30_000)
-
+describe('the backdater', () => {
   it('dates a block that would close the election before the closing, with a ballot of its friend, and votes for it', async () => {
     const stage = aStage()
     const { hands } = stage.hands(SELF)

@@ -6,9 +6,7 @@ import { createDice } from '../../../simulator/dice.ts'
 import type { Gossiped } from '../../../simulator/types.ts'
 import { aStage, proposalOf, saying, seatOf, voteOf } from './stage.ts'
 
-describe('the censor', function () {
-  this.timeout(30_000)
-
+describe('the censor', () => {
   it('neither hears nor says transactions', async () => {
     const stage = aStage()
     const { hands } = stage.hands(3)

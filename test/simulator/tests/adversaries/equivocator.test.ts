@@ -17,9 +17,7 @@ function stories(
   return [0, 1, 2, 3].filter((index) => index !== self).map((index) => toldTo(stage, seatOf(index), sendings))
 }
 
-describe('the equivocator', function () {
-  this.timeout(30_000)
-
+describe('the equivocator', () => {
   it('proposes two valid blocks, one to each camp, with its votes for both', async () => {
     const stage = aStage()
     const { hands } = stage.hands(3)

@@ -89,9 +89,7 @@ function digest(turns: readonly (readonly Sending[])[]): string {
   return texts.join('\n')
 }
 
-describe('every kind of adversary', function () {
-  this.timeout(60_000)
-
+describe('every kind of adversary', () => {
   for (const [name, kind] of Object.entries(ADVERSARIES)) {
     it(`${name}: does the same with the same dice, and no more than it may`, async () => {
       const stage = aStage()

@@ -20,9 +20,7 @@ async function bursts(stage: Stage, seed: string): Promise<readonly (readonly Se
 const isMess = (burst: readonly Sending[]): boolean =>
   burst.some((sending) => sending.topic !== 'transactions' && read(sending) === undefined)
 
-describe('the flooder', function () {
-  this.timeout(60_000)
-
+describe('the flooder', () => {
   it('comes in bursts of authentic messages for far rounds and heights, of large blocks, of forged ballots', async () => {
     const stage = aStage()
     const seed = ['1', '2', '3', '4', '5'].find((one) => !createDice(one).chance(0.3))!

@@ -25,9 +25,7 @@ async function forgeries(stage: Stage): Promise<{ heard: readonly Gossiped[]; fo
   return { heard, forged }
 }
 
-describe('the forger', function () {
-  this.timeout(30_000)
-
+describe('the forger', () => {
   it('forges in every way, each time for few, and passes on what its puppet says', async () => {
     const stage = aStage()
     const { forged } = await forgeries(stage)

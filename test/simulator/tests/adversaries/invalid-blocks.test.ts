@@ -15,9 +15,7 @@ import { read, write } from '../../../simulator/adversaries/speech.ts'
 import { createDice } from '../../../simulator/dice.ts'
 import { aStage, blocksOf, proposalOf, saying, seatOf, toldTo, voteOf } from './stage.ts'
 
-describe('blocks with one flaw', function () {
-  this.timeout(30_000)
-
+describe('blocks with one flaw', () => {
   it('do not execute, whatever the flaw is', () => {
     const stage = aStage()
     const dice = createDice('flaws')
@@ -48,9 +46,7 @@ describe('blocks with one flaw', function () {
   })
 })
 
-describe('the proposer of invalid blocks', function () {
-  this.timeout(60_000)
-
+describe('the proposer of invalid blocks', () => {
   it('proposes them, and votes for them, too, when its puppet votes for the good one', async () => {
     const stage = aStage()
     const block = stage.block([0])

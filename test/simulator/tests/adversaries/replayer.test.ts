@@ -6,9 +6,7 @@ import { write } from '../../../simulator/adversaries/speech.ts'
 import { createDice } from '../../../simulator/dice.ts'
 import { aStage, proposalOf, saying, seatOf, voteOf } from './stage.ts'
 
-describe('the replayer', function () {
-  this.timeout(30_000)
-
+describe('the replayer', () => {
   it("says its own and others' messages again, the same under another envelope", async () => {
     const stage = aStage()
     const { hands } = stage.hands(3)

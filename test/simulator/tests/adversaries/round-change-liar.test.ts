@@ -35,9 +35,7 @@ async function claims(stage: Stage): Promise<readonly (Message & { kind: 'roundC
   return all
 }
 
-describe('the liar in round changes', function () {
-  this.timeout(60_000)
-
+describe('the liar in round changes', () => {
   it('hides what it prepared, claims without or with too few or repeated prepares, and asks for far rounds', async () => {
     const stage = aStage()
     const all = await claims(stage)

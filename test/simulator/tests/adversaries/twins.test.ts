@@ -13,9 +13,7 @@ function linksAt(reaches: Reaches, atMs: number): string {
   return SEATS.map((from) => SEATS.map((to) => (reaches(from, to, atMs) ? '1' : '0')).join('')).join(' ')
 }
 
-describe('twins', function () {
-  this.timeout(30_000)
-
+describe('twins', () => {
   it('follow a schedule that is a function of the dice alone', () => {
     const times = Array.from({ length: 300 }, (_, i) => 1_700_000_000_000 + i * 97)
     const [first, same, other] = ['a seed', 'a seed', 'another seed'].map((seed) =>

@@ -3,9 +3,7 @@ import { withholder } from '../../../simulator/adversaries/withholder.ts'
 import { createDice } from '../../../simulator/dice.ts'
 import { aStage, blocksOf, proposalOf, saying, seatOf, toldTo, voteOf } from './stage.ts'
 
-describe('the withholder', function () {
-  this.timeout(30_000)
-
+describe('the withholder', () => {
   it('gives a commit, a proposal, or everything to some only, and the rest to all', async () => {
     const stage = aStage()
     const block = stage.block([0])

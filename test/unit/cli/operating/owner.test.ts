@@ -2,13 +2,14 @@ import { strict as assert } from 'node:assert'
 import { chownSync } from 'node:fs'
 import { join } from 'node:path'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { skipWithout } from '../../../support/programs/needs.ts'
 import { runCommand } from '../command-line.ts'
 
 const NOBODY = 65_534
 
 describe('a home of another user', () => {
   before(function () {
-    if (process.getuid?.() !== 0) this.skip()
+    skipWithout(this, { name: 'the user root', isMet: process.getuid?.() === 0 })
   })
 
   const withHome = (use: (home: string, directory: string) => Promise<void>): Promise<void> =>

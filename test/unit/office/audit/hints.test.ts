@@ -31,7 +31,7 @@ describe('the hints of an archive', () => {
       ]
       assert.deepEqual(audits[0]!.report, audits[1]!.report)
       assert.ok(audits[0]!.report.ok)
-    })).timeout(60_000)
+    }))
 
   it('are not written for rankings, whose ballots have no accelerators', () =>
     inTemporaryDirectory(async (directory) => {

@@ -49,7 +49,7 @@ describe('an audit on several threads', () => {
         progress.toSorted((a, b) => a - b),
       )
     }
-  }).timeout(30_000)
+  })
 
   it('reports the same of a file that every thread reads for itself', () =>
     inTemporaryDirectory(async (directory) => {
@@ -61,13 +61,13 @@ describe('an audit on several threads', () => {
       } finally {
         closeSync(file.file)
       }
-    })).timeout(30_000)
+    }))
 
   it('stops its threads and ends when it is told to', async () => {
     const stop = new AbortController()
     const stopped = auditWith(threads(1), archive, () => stop.abort(), stop.signal)
     await assert.rejects(stopped, { name: 'AbortError' })
-  }).timeout(30_000)
+  })
 
   it('examines itself what a thread had taken that failed', async () => {
     let stopped = 0

@@ -4,7 +4,7 @@
  */
 import { renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { inTemporaryDirectory } from './temporary-directory.ts'
 
 const START = Date.parse('2026-06-01T00:00:00Z')
 const HOOK = new URL('./shifted-date.mjs', import.meta.url)
@@ -17,25 +17,42 @@ export function atHour(hour: number): string {
 /** Sets the clock to an hour, from which it runs on. */
 export type SetHour = (hour: number) => void
 
+/** Sets the clock to a time in Unix milliseconds, from which it runs on. */
+export type SkipTo = (time: number) => void
+
 /** Calls `use` while the clock is shifted. It begins at `firstHour`. */
 export function withShiftedClock<T>(firstHour: number, use: (setHour: SetHour) => Promise<T>): Promise<T> {
+  return withSkippingClock((skipTo) => {
+    const setHour: SetHour = (hour) => skipTo(Date.parse(atHour(hour)))
+    setHour(firstHour)
+    return use(setHour)
+  })
+}
+
+/** Calls `use` with a clock that begins at the real time. */
+function withSkippingClock<T>(use: (skipTo: SkipTo) => Promise<T>): Promise<T> {
   return inTemporaryDirectory(async (directory) => {
     const file = join(directory, 'shift')
     const { now } = Date
-    const setHour: SetHour = (hour) => {
-      writeFileSync(`${file}.new`, `${Date.parse(atHour(hour)) - now()}`)
+    const skipTo: SkipTo = (time) => {
+      writeFileSync(`${file}.new`, `${time - now()}`)
       renameSync(`${file}.new`, file)
     }
-    setHour(firstHour)
+    writeFileSync(file, '0')
     const { shiftDate } = (await import(HOOK.href)) as { shiftDate(file: string): () => void }
     const undo = shiftDate(file)
     const { NODE_OPTIONS: options = '' } = process.env
     process.env.NODE_OPTIONS = `${options} --import=${HOOK.href}?file=${encodeURIComponent(file)}`
     try {
-      return await use(setHour)
+      return await use(skipTo)
     } finally {
       process.env.NODE_OPTIONS = options
       undo()
     }
   })
+}
+
+/** Calls `use` with a temporary directory, and with a clock that begins at the real time. */
+export function withDirectoryAndClock<T>(use: (directory: string, skipTo: SkipTo) => Promise<T>): Promise<T> {
+  return inTemporaryDirectory((directory) => withSkippingClock((skipTo) => use(directory, skipTo)))
 }

@@ -4,9 +4,9 @@
  *
  * The length of a ballot does not depend on the answers: points have one length, and that of a scalar in
  * decimal varies at random. What remains: the time to find the point for a ranking or grades depends on them
- * (`core/election/any/numbers.ts`), by microseconds on the kernel, and by milliseconds in a page that could
- * not load it. Who sees when a device sends its ballot could measure that, if the voter casts it without a
- * pause.
+ * (`core/election/numbers/points.ts`), by microseconds on the kernel, and by milliseconds in a page that
+ * could not load it. Who sees when a device sends its ballot could measure that, if the voter casts it
+ * without a pause.
  */
 import type { Refusal, Result } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'

@@ -5,7 +5,7 @@
  *
  * An accelerator holds one eighth of each point that the exact verification decodes or recomputes, as affine
  * coordinates, in this order: the credential; the commitment of the signature; for each question, alpha and
- * beta of every choice, then A and B of every branch of every proof (`answer-proofs.ts`). So its length
+ * beta of every choice, then A and B of every branch of every proof (`homomorphic/proofs.ts`). So its length
  * depends only on the questions.
  */
 import { assert, concatAll, ok, type Result } from '../base/index.ts'
@@ -17,11 +17,12 @@ import {
   eighthOf,
   GOOD_POINT,
 } from '../crypto/index.ts'
-import { type AnswerStatement, answerStatements } from './answer-proofs.ts'
-import { checkShape, refuseBallot } from './ballot-shape.ts'
+import { pointCode, refuseBallot } from './ballot-refusal.ts'
+import { checkShape } from './ballot-shape.ts'
+import { type AnswerStatement, answerStatements } from './homomorphic/proofs.ts'
+import { ciphertextGroup } from './homomorphic/verify.ts'
 import { choiceCount } from './questions.ts'
 import type { Ballot, BallotRefusal, Election, EncryptedAnswer, Proof, Question } from './types.ts'
-import { ciphertextGroup, pointCode } from './verify-ballot.ts'
 
 export interface AcceleratorLayout {
   readonly answers: readonly AnswerLayout[]

@@ -1,47 +1,57 @@
-/**
- * The first checks of a ballot, which cost almost nothing: its election, and the shape that its questions
- * require.
- */
-import { equalBytes, ok, type Result, refuse } from '../base/index.ts'
-import { BLANK_BRANCHES, overallBranches } from './answer-proofs.ts'
+/** The first checks of a ballot, which cost almost nothing: its election, and the shape of its answers. */
+import { equalBytes, ok, type Result } from '../base/index.ts'
+import { answerFault, refuseBallot } from './ballot-refusal.ts'
+import { BLANK_BRANCHES, overallBranches } from './homomorphic/proofs.ts'
+import {
+  type AnyAnswer,
+  type AnyBallot,
+  type AnyElection,
+  type AnyQuestion,
+  isLists,
+  isListsAnswer,
+  isNumbers,
+  isNumbersAnswer,
+  type ListsAnswer,
+  type ListsQuestion,
+} from './question-types.ts'
 import { choiceCount } from './questions.ts'
-import type { Ballot, BallotRefusal, BallotRefusalCode, Election, Place, Question } from './types.ts'
+import type { BallotRefusal, EncryptedAnswer, Place, Question } from './types.ts'
+
+type Checked = Result<void, BallotRefusal>
 
 /**
- * Checks that a ballot is for this election and has the right numbers of answers, choices, proofs and
- * branches. Does not check points.
+ * Checks that a ballot is for this election and has the right types and numbers of answers, choices, proofs
+ * and branches. Does not check points.
  */
-export function checkShape(election: Election, ballot: Ballot): Result<void, BallotRefusal> {
-  const frame = checkFrame(election, ballot)
-  if (!frame.ok) return frame
-  for (const [index, question] of election.questions.entries()) {
-    const shape = checkAnswer(question, ballot.answers[index]!, { question: index })
+export function checkShape({ uuid, hash, questions }: AnyElection, ballot: AnyBallot): Checked {
+  if (ballot.uuid !== uuid || !equalBytes(ballot.electionHash, hash))
+    return refuseBallot('wrong-election', 'made for another election', {})
+  const { answers } = ballot
+  if (answers.length !== questions.length)
+    return refuseBallot('wrong-shape', `${answers.length} answers to ${questions.length} questions`, {})
+  for (const [index, question] of questions.entries()) {
+    const shape = checkAnswer(question, answers[index]!, index)
     if (!shape.ok) return shape
   }
   return ok(undefined)
 }
 
-/** Checks that a ballot is for this election and has an answer to each question, of any type. */
-export function checkFrame(
-  { uuid, hash, questions }: Pick<Election, 'uuid' | 'hash'> & { readonly questions: readonly unknown[] },
-  ballot: Pick<Ballot, 'uuid' | 'electionHash'> & { readonly answers: readonly unknown[] },
-): Result<void, BallotRefusal> {
-  if (ballot.uuid !== uuid || !equalBytes(ballot.electionHash, hash))
-    return refuseBallot('wrong-election', 'made for another election', {})
-  if (ballot.answers.length !== questions.length)
-    return refuseBallot(
-      'wrong-shape',
-      `${ballot.answers.length} answers to ${questions.length} questions`,
-      {},
-    )
-  return ok(undefined)
+function checkAnswer(question: AnyQuestion, answer: AnyAnswer, index: number): Checked {
+  const wrong = (detail: string): Checked => ({ ok: false, error: answerFault(index, 'wrong-shape', detail) })
+  if (isNumbers(question)) return isNumbersAnswer(answer) ? ok(undefined) : wrong('not an answer of numbers')
+  if (isLists(question)) {
+    const problem = isListsAnswer(answer) ? listsProblem(question, answer) : 'not an answer about lists'
+    return problem === undefined ? ok(undefined) : wrong(problem)
+  }
+  if (isListsAnswer(answer) || isNumbersAnswer(answer)) return wrong('not a homomorphic answer')
+  return checkChoices(question, answer, { question: index })
 }
 
-export function checkAnswer(
+function checkChoices(
   question: Question,
-  { choices, individualProofs, overallProof, blankProof }: Ballot['answers'][number],
+  { choices, individualProofs, overallProof, blankProof }: EncryptedAnswer,
   place: Place,
-): Result<void, BallotRefusal> {
+): Checked {
   const expected = choiceCount(question)
   if (choices.length !== expected)
     return refuseBallot('wrong-shape', `${choices.length} choices, not ${expected}`, place)
@@ -63,16 +73,15 @@ export function checkAnswer(
   return ok(undefined)
 }
 
-export function refuseBallot(
-  code: BallotRefusalCode,
-  detail: string,
-  place: Place,
-): { readonly ok: false; readonly error: BallotRefusal } {
-  const where = [
-    ...(place.question === undefined ? [] : [`question ${place.question + 1}`]),
-    ...(place.choice === undefined ? [] : [`choice ${place.choice + 1}`]),
-    ...(place.proof === undefined ? [] : [place.proof]),
-  ].join(', ')
-  const { error } = refuse(code, where === '' ? detail : `${where}: ${detail}`)
-  return { ok: false, error: { ...error, place } }
+function listsProblem({ answers }: ListsQuestion, answer: ListsAnswer): string | undefined {
+  const shape = (rows: readonly (readonly unknown[])[]): string => rows.map((row) => row.length).join(',')
+  const expected = shape(answers)
+  for (const [what, rows] of [
+    ['ciphertexts', answer.choices],
+    ['0/1 proofs', answer.individualProofs],
+  ] as const)
+    if (shape(rows) !== expected) return `lists of ${shape(rows)} ${what}, not ${expected}`
+  return answer.listProofs.length === answers.length
+    ? undefined
+    : `${answer.listProofs.length} proofs for ${answers.length} lists`
 }

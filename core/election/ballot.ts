@@ -1,10 +1,10 @@
 /** The ids and trackers of ballots (specification 4.17). */
 import { toBase64 } from '../base/index.ts'
 import { arithmetic, sha256 } from '../crypto/index.ts'
-import { anyBallotJson } from './any/ballot-json.ts'
-import { type AnyBallot, type AnyElection, isHomomorphic } from './any/types.ts'
 import { ballotPlan, isRecord } from './batch-plan.ts'
 import type { EncodedBallot } from './encoded-ballot.ts'
+import { anyBallotJson } from './formats/ballot-json.ts'
+import { type AnyBallot, type AnyElection, isHomomorphic } from './question-types.ts'
 
 /** Cache of ids by ballot, because they are needed often and each one takes a hash of kilobytes. */
 const ids = new WeakMap<AnyBallot, Uint8Array>()

@@ -1,10 +1,12 @@
 /**
- * Encrypts and signs ballots (specification 4.11.1, 4.16, 4.17). All choices take the same steps, random
- * bytes and lengths (T35). Only the signature, which comes last, needs the secret credential. Until then the
- * voter can have the ballot opened instead of cast (`opening.ts`). The accelerator needs the eighth of each
- * point, so the code computes that and doubles it three times.
+ * Encrypts and signs ballots with questions of any type (specification 4.11, 4.16, 4.17).
+ *
+ * All answers to a question take the same steps, random bytes and lengths (T35), except that the time to
+ * encode rankings and grades varies slightly (`numbers/points.ts`). Only the signature, which comes last,
+ * needs the secret credential. Until then the voter can have the ballot opened instead of cast
+ * (`opening.ts`).
  */
-import { fromHex, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
+import { assert, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import {
   eighthOf,
   encodeCoordinates,
@@ -14,30 +16,49 @@ import {
   multiplySecrets,
   octupled,
   type Point,
-  pointsToHex,
   pointToHex,
   precompute,
   type Random,
   randomScalar,
-  type SecretSum,
 } from '../crypto/index.ts'
-import { answerOf, answerStatements, ballotText, firstCounted, statementTexts } from './answer-proofs.ts'
-import { signatureText } from './ballot-json.ts'
 import { publicCredential } from './credentials.ts'
-import { draftDisjunction, type Witness } from './disjunction.ts'
-import { choiceCount } from './questions.ts'
-import type { Ballot, Election, EncryptedAnswer, Question, UnsignedBallot } from './types.ts'
+import { signatureText } from './formats/ballot-json.ts'
+import { byList } from './formats/rows.ts'
+import { choicesProblem, encryptChoices } from './homomorphic/encrypt.ts'
+import { ballotText } from './homomorphic/proofs.ts'
+import { encryptLists, listsProblem } from './lists/encrypt.ts'
+import { encryptNumbers, numbersProblem } from './numbers/encrypt.ts'
+import { encodeNumbers } from './numbers/points.ts'
+import {
+  type AnyAnswer,
+  type AnyBallot,
+  type AnyElection,
+  type AnyQuestion,
+  isLists,
+  isNumbers,
+  type UnsignedAnyBallot,
+} from './question-types.ts'
+import { proveKnowledge } from './schnorr.ts'
+import type { Ballot, Election, UnsignedBallot } from './types.ts'
+
+type Created<T> = Result<T, Refusal<'answers-invalid'>>
 
 export interface AcceleratedBallot {
   readonly ballot: Ballot
   readonly accelerator: Uint8Array
 }
 
-/** A plaintext and the randomness with which it is encrypted. */
-export interface Secret {
-  readonly randomness: bigint
-  readonly plaintext: number
+/** An unsigned ballot, with the eighths of its ciphertexts and commitments for the accelerator. */
+export interface EncryptedBallot {
+  readonly unsigned: UnsignedBallot
+  readonly eighths: readonly Point[]
 }
+
+/**
+ * A voter's answer to one question: a 0 or 1 for each choice, or a number for each answer. With lists, each
+ * list's own 0 or 1 comes before those of its candidates, and each list may have its own row.
+ */
+export type PlainAnswer = readonly number[] | readonly (readonly number[])[]
 
 /**
  * Encrypts and signs a ballot. `answers` has a 0 or 1 for each choice of each question. If blank is allowed,
@@ -66,18 +87,46 @@ export function createAcceleratedBallot(
   return encrypted.ok ? ok(signBallot(encrypted.value, secret, random)) : encrypted
 }
 
-/** An unsigned ballot, with the eighths of its ciphertexts and commitments for the accelerator. */
-export interface EncryptedBallot {
-  readonly unsigned: UnsignedBallot
-  readonly eighths: readonly Point[]
+/** Encrypts and signs a ballot with questions of any type. The answers must be allowed. */
+export function createAnyBallot(
+  election: AnyElection,
+  secret: bigint,
+  answers: readonly PlainAnswer[],
+  random: Random,
+): AnyBallot {
+  const flat = answers.map((answer) => answer.flat())
+  const encrypted = encryptAnyBallot(election, publicCredential(secret), flat, random)
+  assert(encrypted.ok, 'the answers of a ballot are allowed')
+  return signAnyBallot(encrypted.value, secret, random)
 }
 
+/** Encrypts a ballot whose questions are all homomorphic, and keeps the points for its accelerator. */
 export function encryptBallot(
   election: Election,
   credential: Uint8Array,
   answers: readonly (readonly number[])[],
   random: Random,
 ): Result<EncryptedBallot, Refusal<'answers-invalid'>> {
+  return encrypt(election, credential, answers, random) as Created<EncryptedBallot>
+}
+
+/** Encrypts a ballot with questions of any type. `answers` has a flat row for each question. */
+export function encryptAnyBallot(
+  election: AnyElection,
+  credential: Uint8Array,
+  answers: readonly (readonly number[])[],
+  random: Random,
+): Created<UnsignedAnyBallot> {
+  const encrypted = encrypt(election, credential, answers, random)
+  return encrypted.ok ? ok(encrypted.value.unsigned) : encrypted
+}
+
+function encrypt(
+  election: AnyElection,
+  credential: Uint8Array,
+  answers: readonly (readonly number[])[],
+  random: Random,
+): Created<{ readonly unsigned: UnsignedAnyBallot; readonly eighths: readonly Point[] }> {
   const { questions, uuid, hash: electionHash } = election
   if (answers.length !== questions.length)
     return refuse('answers-invalid', `${answers.length} answers to ${questions.length} questions`)
@@ -96,7 +145,30 @@ export function encryptBallot(
   })
 }
 
-/** Signs an encrypted ballot (Schnorr, 4.16). `secret` must belong to its public credential. */
+function answerProblem(question: AnyQuestion, answer: readonly number[]): string | undefined {
+  if (isLists(question)) return listsProblem(question, answer)
+  return isNumbers(question) ? numbersProblem(question, answer) : choicesProblem(question, answer)
+}
+
+/** Encrypts one answer. Only homomorphic answers have eighths, because only they have accelerators. */
+function encryptAnswer(
+  key: Point,
+  question: AnyQuestion,
+  s0: string,
+  answer: readonly number[],
+  random: Random,
+): { readonly answer: AnyAnswer; readonly eighths: readonly Point[] } {
+  if (isLists(question))
+    return { answer: encryptLists(key, s0, byList(question.answers, answer), random), eighths: [] }
+  if (isNumbers(question))
+    return { answer: encryptNumbers(key, s0, encodeNumbers(answer), random), eighths: [] }
+  return encryptChoices(key, question, s0, answer, random)
+}
+
+/**
+ * Signs an encrypted ballot (Schnorr, 4.16), and completes its accelerator. `secret` must belong to its
+ * public credential.
+ */
 export function signBallot(
   { unsigned, eighths }: EncryptedBallot,
   secret: bigint,
@@ -114,79 +186,8 @@ export function signBallot(
   }
 }
 
-/** Says why an answer is not allowed; undefined if it is. */
-export function answerProblem(question: Question, answer: readonly number[]): string | undefined {
-  const choices = choiceCount(question)
-  if (answer.length !== choices)
-    return `${answer.length} numbers for ${choices} choices${question.blank ? ', blank first' : ''}`
-  if (!answer.every((value) => value === 0 || value === 1)) return 'every choice is 0 or 1'
-  const chosen = answer.slice(firstCounted(question)).reduce<number>((sum, value) => sum + value, 0)
-  if (question.blank && answer[0] === 1) return chosen === 0 ? undefined : 'a blank vote has no other choice'
-  return chosen >= question.min && chosen <= question.max
-    ? undefined
-    : `${chosen} chosen, allowed are ${question.min} to ${question.max}`
-}
-
-/** Encrypts an answer. Also returns the eighths of its points in the order of an accelerator. */
-export function encryptAnswer(
-  key: Point,
-  question: Question,
-  s0: string,
-  answer: readonly number[],
-  random: Random,
-): { readonly answer: EncryptedAnswer; readonly eighths: readonly Point[] } {
-  const choices = answer.map((plaintext) => ({ plaintext, randomness: randomScalar(random) }))
-  const sum = sumOfSecrets(choices.slice(firstCounted(question)))
-  const drafts = answerStatements(question).map(({ branches }) => {
-    const witnesses = branches.map(({ of, value }): Witness => {
-      return { ...(of === 'sum' ? sum : choices[of]!), value }
-    })
-    const truth = witnesses.findIndex(({ plaintext, value }) => plaintext === value)
-    return draftDisjunction(key, witnesses, truth, random)
-  })
-  const encryptions = choices.flatMap((choice) => encryptionOf(key, choice))
-  const eighths = multiplySecrets([...encryptions, ...drafts.flatMap((draft) => draft.eighths)])
-  const points = eighths.map(octupled)
-  const texts = pointsToHex(points)
-  const ciphertexts = choices.map((_, i) => `${texts[2 * i]},${texts[2 * i + 1]}`)
-  const sumText = (): string => {
-    const counted = points.slice(2 * firstCounted(question), encryptions.length)
-    const half = (which: number): Point =>
-      counted.filter((_, i) => i % 2 === which).reduce((a, b) => a.add(b))
-    return pointsToHex([half(0), half(1)]).join(',')
-  }
-  const proofTexts = statementTexts(question, s0, ciphertexts, sumText)
-  let at = encryptions.length
-  const proofs = drafts.map((draft, i) => {
-    const commitments = texts.slice(at, at + draft.eighths.length)
-    at += draft.eighths.length
-    return draft.complete(proofTexts[i]! + commitments.join(','))
-  })
-  const encoded = (i: number): Uint8Array => fromHex(texts[i]!)!
-  return {
-    answer: answerOf(
-      choices.map((_, i) => ({ alpha: encoded(2 * i), beta: encoded(2 * i + 1) })),
-      proofs,
-    ),
-    eighths,
-  }
-}
-
-/** Returns the sums that give the eighths of a ciphertext's alpha and beta. */
-export function encryptionOf(key: Point, { randomness, plaintext }: Secret): readonly [SecretSum, SecretSum] {
-  return [
-    [[GENERATOR, eighthOf(randomness)]],
-    [
-      [key, eighthOf(randomness)],
-      [GENERATOR, eighthOf(BigInt(plaintext))],
-    ],
-  ]
-}
-
-/** Returns the plaintext and randomness of a sum of ciphertexts. */
-export function sumOfSecrets(secrets: readonly Secret[]): Secret {
-  return {
-    randomness: modOrder(secrets.reduce((sum, { randomness }) => sum + randomness, 0n)),
-    plaintext: secrets.reduce((sum, { plaintext }) => sum + plaintext, 0),
-  }
+/** Makes the same signature as {@link signBallot}, for a ballot of any type and without an accelerator. */
+export function signAnyBallot(unsigned: UnsignedAnyBallot, secret: bigint, random: Random): AnyBallot {
+  const text = signatureText(unsigned)
+  return { ...unsigned, signature: proveKnowledge(secret, (commitment) => text + commitment, random) }
 }

@@ -19,8 +19,8 @@ import {
   pointToHex,
   type Random,
 } from '../crypto/index.ts'
-import { arrayShape, decodeJson, named, objectShape, type Shape } from './json.ts'
-import { encodedPointShape, proofShape } from './json-values.ts'
+import { arrayShape, decodeJson, named, objectShape, type Shape } from './formats/json.ts'
+import { encodedPointShape, proofShape } from './formats/json-values.ts'
 import { MAX_CHOICES, MAX_DECRYPTION_JSON, MAX_QUESTIONS } from './limits.ts'
 import { proveSamePowers } from './schnorr.ts'
 import type { Election, EncryptedTally, PartialDecryption, Place } from './types.ts'

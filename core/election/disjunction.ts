@@ -11,11 +11,13 @@
  * from g and y alone, even in false branches: A_j = g^(response + r challenge), B_j = y^(same) g^(challenge
  * (m - M_j)). All branches take the same steps with secret scalars.
  */
+import { toHex } from '../base/index.ts'
 import {
   eighthOf,
   GENERATOR,
   hashToScalar,
   modOrder,
+  POINT_BYTES,
   type Point,
   type Random,
   randomScalar,
@@ -73,4 +75,22 @@ export function draftDisjunction(
       })
     },
   }
+}
+
+/**
+ * Whether the challenges add up to the hash of the text and the commitments. `commitments` are encoded
+ * points, one after the other.
+ */
+export function isChallenge(text: string, commitments: Uint8Array, proofs: readonly Proof[]): boolean {
+  let challenges = 0n
+  for (const { challenge } of proofs) challenges += challenge
+  return hashToScalar(text + pointsText(commitments)) === modOrder(challenges)
+}
+
+/** Writes `A0,B0,A1,B1,...` for encoded points, one after the other. There must be at least one. */
+export function pointsText(encoded: Uint8Array): string {
+  let text = toHex(encoded.subarray(0, POINT_BYTES))
+  for (let at = POINT_BYTES; at < encoded.length; at += POINT_BYTES)
+    text += `,${toHex(encoded.subarray(at, at + POINT_BYTES))}`
+  return text
 }

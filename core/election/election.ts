@@ -20,8 +20,8 @@ import {
   parseJson,
   type Shape,
   textShape,
-} from './json.ts'
-import { pointShape } from './json-values.ts'
+} from './formats/json.ts'
+import { pointShape } from './formats/json-values.ts'
 import {
   MAX_DESCRIPTION_LENGTH,
   MAX_ELECTION_JSON,

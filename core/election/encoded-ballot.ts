@@ -8,9 +8,9 @@
  */
 import { concatAll, equalBytes, fromUtf8, unwrap } from '../base/index.ts'
 import { arithmetic, type BatchProof, COORDINATES_BYTES, ORDER, POINT_BYTES } from '../crypto/index.ts'
-import { type AnyElection, isHomomorphic } from './any/types.ts'
-import { CREDENTIAL_AT, decodeBallot, uuidBytesOf } from './ballot-ssz.ts'
 import { type BallotPlan, ballotPlan, isRecord } from './batch-plan.ts'
+import { CREDENTIAL_AT, decodeBallot, uuidBytesOf } from './formats/ballot-ssz.ts'
+import { type AnyElection, isHomomorphic } from './question-types.ts'
 import type { Ballot, Election } from './types.ts'
 
 /**

@@ -15,8 +15,8 @@ import {
   optional,
   type Shape,
   textShape,
-} from './json.ts'
-import { hashShape, naturalShape } from './json-values.ts'
+} from './formats/json.ts'
+import { hashShape, naturalShape } from './formats/json-values.ts'
 import { MAX_ARCHIVE_FILES, MAX_TRUSTEES } from './limits.ts'
 import { MAX_TAR_NUMBER } from './tar.ts'
 import type { BoardHead, EventType } from './types.ts'

@@ -1,18 +1,6 @@
 /** The Belenios protocol, version 1, group Ed25519. Pure, and independent of the chain. */
 
 export { accelerateBallot, acceleratorBytes } from './accelerator.ts'
-export { decodeAnyBallot, encodeAnyBallot, isJsonBallot } from './any/ballot-bytes.ts'
-export {
-  anyBallotCommitment,
-  anyBallotJson,
-  parseAnyBallot,
-  parseUnsignedAnyBallot,
-  unsignedAnyBallotJson,
-} from './any/ballot-json.ts'
-export { createAnyElection, parseAnyElection } from './any/election.ts'
-export { anyQuestionsJson, parseAnyQuestions, questionIn } from './any/questions.ts'
-export * from './any/types.ts'
-export { verifyAnyBallots } from './any/verify-ballot.ts'
 export {
   type ArchiveEntry,
   type ArchivePart,
@@ -30,14 +18,6 @@ export { auditArchive } from './audit/audit.ts'
 export { encodeProofsFile, type FactorProofs, proofsJson } from './audit/proofs-file.ts'
 export type * from './audit/report.ts'
 export { ballotId, ballotIdOf, isEncoded, tracker } from './ballot.ts'
-export {
-  ballotCommitment,
-  ballotJson,
-  parseBallot,
-  parseUnsignedBallot,
-  unsignedBallotJson,
-} from './ballot-json.ts'
-export { decodeBallot, encodeBallot } from './ballot-ssz.ts'
 export {
   ceremonyKeys,
   createCertificate,
@@ -88,7 +68,6 @@ export {
   publicCredentials,
 } from './credentials.ts'
 export { createPartialDecryption, partialDecryptionJson, verifyPartialDecryption } from './decryption.ts'
-export { decodePartialDecryption, encodePartialDecryption } from './decryption-ssz.ts'
 export { createElection, createUuid, isUuid, parseElection } from './election.ts'
 export { EncodedBallot } from './encoded-ballot.ts'
 export {
@@ -111,6 +90,22 @@ export {
   setupJson,
 } from './events.ts'
 export { FACTOR_PROOF_BYTES, proveFactors, verifyCheckedFactors, verifyFactors } from './factor-proof.ts'
+export { decodeAnyBallot, encodeAnyBallot, isJsonBallot } from './formats/ballot-bytes.ts'
+export {
+  anyBallotCommitment,
+  anyBallotJson,
+  ballotCommitment,
+  ballotJson,
+  parseAnyBallot,
+  parseBallot,
+  parseUnsignedAnyBallot,
+  parseUnsignedBallot,
+  unsignedAnyBallotJson,
+  unsignedBallotJson,
+} from './formats/ballot-json.ts'
+export { decodeBallot, encodeBallot } from './formats/ballot-ssz.ts'
+export { decodePartialDecryption, encodePartialDecryption } from './formats/decryption-ssz.ts'
+export { createAnyElection, parseAnyElection } from './formats/election-json.ts'
 export {
   arrayShape,
   decodeJson,
@@ -119,8 +114,9 @@ export {
   objectShape,
   type Shape,
   textShape,
-} from './json.ts'
-export { base64HashShape, base64Shape, hashShape } from './json-values.ts'
+} from './formats/json.ts'
+export { base64HashShape, base64Shape, hashShape } from './formats/json-values.ts'
+export { anyQuestionsJson, parseAnyQuestions, questionIn } from './formats/questions-json.ts'
 export { logInNonce, MAX_TICKETS, SALT_BYTES, type Ticket } from './log-in.ts'
 export {
   encryptionBytes,
@@ -139,6 +135,7 @@ export {
   plainStation,
   verifyPaperCode,
 } from './paper-code.ts'
+export * from './question-types.ts'
 export { choiceCount, choiceNames, isForSeveral, parseQuestions, questionsJson } from './questions.ts'
 export { addCounts, canCombine, computeResult, resultJson } from './result.ts'
 export {
@@ -181,5 +178,5 @@ export {
   verifyAccelerated,
   verifySentBallots,
 } from './verify-accelerated.ts'
-export { verifyBallot, verifyBallots } from './verify-ballot.ts'
+export { verifyAnyBallots, verifyBallot, verifyBallots } from './verify-ballot.ts'
 export { coarserWeights, isTooReadable, readableVotes, weightGroups } from './weight-secrecy.ts'

@@ -3,8 +3,8 @@
  * voter.
  *
  * A ticket is a public credential for a named roll: that of the election itself, or of an exchange
- * (`any/exchange.ts`). The device sends the provider a nonce, which the provider signs into its token. The
- * nonce is a hash of the tickets and of random bytes. So a token is valid for these tickets only, and the
+ * (`exchange/exchange.ts`). The device sends the provider a nonce, which the provider signs into its token.
+ * The nonce is a hash of the tickets and of random bytes. So a token is valid for these tickets only, and the
  * provider learns nothing about them.
  */
 import { assert, toHex } from '../base/index.ts'

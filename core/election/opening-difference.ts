@@ -4,7 +4,7 @@
  */
 import { equalBytes, toHex } from '../base/index.ts'
 import { decodePoint, encodePoint, GENERATOR, type Point } from '../crypto/index.ts'
-import { decodeNumbers, encodeNumbers } from './any/numbers.ts'
+import { decodeNumbers, encodeNumbers } from './numbers/points.ts'
 import {
   type AnyAnswer,
   type AnyBallot,
@@ -12,7 +12,7 @@ import {
   isListsAnswer,
   isNumbersAnswer,
   type NumbersAnswer,
-} from './any/types.ts'
+} from './question-types.ts'
 import type { EncodedCiphertext, Proof } from './types.ts'
 
 type Answers = Pick<AnyBallot, 'answers'>

@@ -7,10 +7,11 @@
  */
 import { assert, concatAll, equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import type { Random } from '../crypto/index.ts'
-import { answerStatements } from './answer-proofs.ts'
-import { anyBallotCommitment } from './any/ballot-json.ts'
-import { encryptAnyBallot } from './any/create-ballot.ts'
-import { listsLayout } from './any/lists-proofs.ts'
+import { encryptAnyBallot } from './create-ballot.ts'
+import { anyBallotCommitment } from './formats/ballot-json.ts'
+import { answerStatements } from './homomorphic/proofs.ts'
+import { listsLayout } from './lists/proofs.ts'
+import { ballotDifference } from './opening-difference.ts'
 import {
   type AnyBallot,
   type AnyElection,
@@ -19,8 +20,7 @@ import {
   isLists,
   isNumbers,
   type UnsignedAnyBallot,
-} from './any/types.ts'
-import { ballotDifference } from './opening-difference.ts'
+} from './question-types.ts'
 import { choiceCount } from './questions.ts'
 
 /**

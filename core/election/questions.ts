@@ -5,11 +5,10 @@
  * Stricter than the specification: every question must have an answer, and min must not be negative. Drafts
  * must also have at least one question, and min <= max <= number of answers, because voters could not answer
  * any other question. These two rules do not apply to archives of other servers, as in the official tool.
- * `any/questions.ts` also has the two other types of question, `Lists` and `NonHomomorphic` (4.9.2, 4.9.3),
- * which this module refuses by name.
+ * `formats/questions-json.ts` also has the two other types of question, `Lists` and `NonHomomorphic` (4.9.2,
+ * 4.9.3), which this module refuses by name.
  */
 import { ok, type Refusal, type Result, refuse } from '../base/index.ts'
-import { type AnyQuestion, isLists, isNumbers } from './any/types.ts'
 import {
   arrayShape,
   booleanShape,
@@ -20,8 +19,9 @@ import {
   optional,
   type Shape,
   textShape,
-} from './json.ts'
+} from './formats/json.ts'
 import { MAX_CHOICES, MAX_QUESTIONS, MAX_TEXT_LENGTH } from './limits.ts'
+import { type AnyQuestion, isLists, isNumbers } from './question-types.ts'
 import type { Question } from './types.ts'
 
 export type QuestionsRefusal = Refusal<'questions-invalid' | 'question-type-unsupported'>

@@ -1,6 +1,6 @@
 /**
  * The result (specification 4.21): combines partial decryptions to [m]G for every ciphertext, and computes
- * the logarithm m.
+ * the logarithm m. For rankings and grades, it reads the numbers in the point instead.
  *
  * For a `Single` item the factor is the trustee's own. For a `Pedersen` item it is interpolated from the
  * factors of the first `threshold` members, in the order of their numbers. Any other members would give the
@@ -8,9 +8,12 @@
  */
 import { assert, concatAll, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import { arithmetic, modOrder, ORDER, type Point } from '../crypto/index.ts'
-import { arrayShape, decodeJson, objectShape, type Shape } from './json.ts'
-import { naturalShape } from './json-values.ts'
+import { arrayShape, decodeJson, objectShape, type Shape } from './formats/json.ts'
+import { naturalShape } from './formats/json-values.ts'
+import type { AnyResult, Decrypted } from './formats/tally-json.ts'
 import { MAX_CHOICES, MAX_QUESTIONS, MAX_TOTAL_WEIGHT } from './limits.ts'
+import { numbersIn } from './numbers/points.ts'
+import { type AnyQuestion, isNumbers } from './question-types.ts'
 import type { Counts, EncryptedTally, PartialDecryption, TrusteeKind } from './types.ts'
 
 /** A VERIFIED partial decryption with its trustee's number, from 1. */
@@ -18,6 +21,8 @@ export interface OwnedDecryption {
   readonly owner: number
   readonly decryption: PartialDecryption
 }
+
+type Counted<T> = Result<T, Refusal<'not-enough-decryptions' | 'logarithm-not-found'>>
 
 const resultShape = (): Shape<{ readonly result: Counts }> =>
   objectShape({
@@ -53,27 +58,63 @@ export function computeResult(
   decryptions: readonly OwnedDecryption[],
   totalWeight: bigint,
 ): Result<Counts, Refusal<'not-enough-decryptions' | 'logarithm-not-found'>> {
+  const placeText = (question: number, choice: number): string =>
+    `question ${question + 1}, choice ${choice + 1}`
+  return decrypt([], trustees, tally, decryptions, totalWeight, placeText) as Counted<Counts>
+}
+
+/** Like {@link computeResult}, for questions of any type. Rankings and grades must have been shuffled. */
+export function computeAnyResult(
+  questions: readonly AnyQuestion[],
+  trustees: readonly TrusteeKind[],
+  tally: EncryptedTally,
+  decryptions: readonly OwnedDecryption[],
+  totalWeight: bigint,
+): Counted<AnyResult> {
+  return decrypt(
+    questions,
+    trustees,
+    tally,
+    decryptions,
+    totalWeight,
+    (question) => `question ${question + 1}`,
+  )
+}
+
+/**
+ * Decrypts a tally. A row is counted as votes unless `questions` says that it holds numbers. The ledger
+ * stores a refusal's detail in its state, so the two forms of `placeText` must never change.
+ */
+function decrypt(
+  questions: readonly AnyQuestion[],
+  trustees: readonly TrusteeKind[],
+  tally: EncryptedTally,
+  decryptions: readonly OwnedDecryption[],
+  totalWeight: bigint,
+  placeText: (question: number, choice: number) => string,
+): Counted<AnyResult> {
   if (totalWeight > MAX_TOTAL_WEIGHT)
     return refuse('logarithm-not-found', `total weight ${totalWeight}, at most ${MAX_TOTAL_WEIGHT}`)
   const points = combineDecryptions(trustees, tally, decryptions)
   if (!points.ok) return points
-  const ciphertexts = points.value.reduce((total, row) => total + row.length, 0)
-  const logarithms = arithmetic().logarithms(totalWeight, Math.max(1, ciphertexts))
-  const counts: (readonly bigint[])[] = []
-  for (const [question, row] of points.value.entries()) {
-    const found: bigint[] = []
-    for (const [choice, point] of row.entries()) {
-      const count = logarithms.find(point)
-      if (count === undefined)
-        return refuse(
-          'logarithm-not-found',
-          `question ${question + 1}, choice ${choice + 1}: no count up to ${totalWeight}`,
-        )
-      found.push(count)
+  const logarithms = arithmetic().logarithms(totalWeight, Math.max(1, points.value.flat().length))
+  const result: (readonly Decrypted[])[] = []
+  for (const [at, row] of points.value.entries()) {
+    const question = questions[at]
+    if (question !== undefined && isNumbers(question)) {
+      result.push(numbersIn(question, row))
+      continue
     }
-    counts.push(found)
+    const counts: bigint[] = []
+    for (const [choice, point] of row.entries()) {
+      const votes = logarithms.find(point)
+      if (votes === undefined)
+        return refuse('logarithm-not-found', `${placeText(at, choice)}: no count up to ${totalWeight}`)
+      counts.push(votes)
+    }
+    result.push(counts)
   }
-  return ok(counts)
+  return ok(result)
 }
 
 /**

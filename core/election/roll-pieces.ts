@@ -4,7 +4,7 @@
  */
 import { hexDigit, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import { POINT_BYTES } from '../crypto/index.ts'
-import { QUOTE } from './json.ts'
+import { QUOTE } from './formats/json.ts'
 import { MAX_ROLL_ENTRIES, MAX_ROLL_JSON } from './limits.ts'
 import type { ByteSource } from './tar.ts'
 

@@ -14,11 +14,11 @@ import {
   type Point,
   type WeightedPoints,
 } from '../crypto/index.ts'
-import { type AnyBallot, type AnyQuestion, ciphertextsOf, isNumbersAnswer } from './any/types.ts'
 import { isEncoded } from './ballot.ts'
-import { arrayShape, decodeJson, integerShape, objectShape, type Shape } from './json.ts'
-import { hashShape, naturalShape, pointShape } from './json-values.ts'
+import { arrayShape, decodeJson, integerShape, objectShape, type Shape } from './formats/json.ts'
+import { hashShape, naturalShape, pointShape } from './formats/json-values.ts'
 import { MAX_ARCHIVE_FILES, MAX_CHOICES, MAX_QUESTIONS, MAX_TALLY_JSON, MAX_TOTAL_WEIGHT } from './limits.ts'
+import { type AnyBallot, type AnyQuestion, ciphertextsOf, isNumbersAnswer } from './question-types.ts'
 import { choiceCount } from './questions.ts'
 import type { Ciphertext, EncryptedTally } from './types.ts'
 

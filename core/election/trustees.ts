@@ -21,7 +21,7 @@ import {
   type Random,
 } from '../crypto/index.ts'
 import { signedMessageShape } from './ceremony/messages.ts'
-import { compactForm } from './compact.ts'
+import { compactForm } from './formats/compact.ts'
 import {
   arrayShape,
   decodeJson,
@@ -33,8 +33,8 @@ import {
   type Shape,
   taggedShape,
   textShape,
-} from './json.ts'
-import { pointShape, proofShape } from './json-values.ts'
+} from './formats/json.ts'
+import { pointShape, proofShape } from './formats/json-values.ts'
 import { MAX_TEXT_LENGTH, MAX_TRUSTEES, MAX_TRUSTEES_JSON } from './limits.ts'
 import { knowledgeText, proveKnowledge, verifyKnowledge } from './schnorr.ts'
 import { thresholdKey, thresholdProblems } from './threshold.ts'

@@ -17,8 +17,8 @@ import {
   type WithProofBatch,
 } from '../crypto/index.ts'
 import { accelerateBallot } from './accelerator.ts'
-import { decodeBallot } from './ballot-ssz.ts'
 import { ballotPlan, isRecord } from './batch-plan.ts'
+import { decodeBallot } from './formats/ballot-ssz.ts'
 import { type Found, findWrong } from './halving.ts'
 import { MAX_BATCH_BALLOTS, MAX_SEARCH_PASSES } from './limits.ts'
 import type { Ballot, BallotRefusal, Election } from './types.ts'

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check'
 import { fromUtf8, utf8 } from '../../core/base/index.ts'
-import { isWellFormed } from '../../core/election/json.ts'
+import { isWellFormed } from '../../core/election/formats/json.ts'
 import { ANY_CHARACTER } from '../support/basics/any-character.ts'
 import { type Dice, dice } from '../support/consensus/random.ts'
 import { mutatedBytes } from './mutate-bytes.ts'

@@ -29,11 +29,12 @@ export const EXCEPTIONS: Readonly<Record<string, string>> = {
   'core/crypto/kernel/checks.ts decodeChecked': 'inside decodePoint and pointRefusals',
   'core/crypto/kernel/kernel-texts.ts readTexts': 'inside auditArchive',
   'core/election/audit/plain-files.ts readPlainFiles': 'inside auditArchive',
-  'core/election/json.ts decodeJson': 'the way into all JSON of the board: each of its shapes is a target',
-  'core/election/json.ts parseJson': 'inside decodeJson, and for explanations after it',
+  'core/election/formats/json.ts decodeJson':
+    'the way into all JSON of the board: each of its shapes is a target',
+  'core/election/formats/json.ts parseJson': 'inside decodeJson, and for explanations after it',
   'core/election/roll.ts parseRoll': 'does the same as parsePublicCredentials, by the same code',
   'core/election/questions.ts readQuestions': 'inside parseElection, for archives',
-  'core/election/any/questions.ts readAnyQuestions': 'inside parseAnyElection',
+  'core/election/formats/questions-json.ts readAnyQuestions': 'inside parseAnyElection',
   'apps/office/drafts/questions.ts readQuestions': 'inside readDraft',
   'core/election/election.ts parseElectionWith': 'inside parseElection and parseAnyElection',
 }

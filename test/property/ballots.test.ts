@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { equalBytes, unwrap } from '../../core/base/index.ts'
 import { combination, GENERATOR, multiply, ORDER } from '../../core/crypto/index.ts'
+import { isWellFormed } from '../../core/election/formats/json.ts'
 import {
   ballotJson,
   createBallot,
@@ -13,7 +14,6 @@ import {
   type Question,
   verifyBallot,
 } from '../../core/election/index.ts'
-import { isWellFormed } from '../../core/election/json.ts'
 import { ANY_CHARACTER } from '../support/basics/any-character.ts'
 import { aBallot, anElection, aVoter, seeded } from '../support/election/builders.ts'
 

@@ -13,8 +13,8 @@ import {
 } from '../../core/crypto/index.ts'
 import { withPlainBatch } from '../../core/crypto/plain-batch.ts'
 import { accelerateBallot } from '../../core/election/accelerator.ts'
-import { ballotText, statementTexts } from '../../core/election/answer-proofs.ts'
 import { ballotPlan } from '../../core/election/batch-plan.ts'
+import { ballotText, statementTexts } from '../../core/election/homomorphic/proofs.ts'
 import {
   type Ballot,
   ballotJson,

@@ -3,27 +3,8 @@
  * clients need of them.
  */
 
-export {
-  decodeLongDecryption,
-  decodeShuffle,
-  decryptionBytes,
-  encodeLongDecryption,
-  encodeShuffle,
-  shuffleBytes,
-} from '../mixnet/bytes.ts'
-export { createShuffle } from '../mixnet/create-shuffle.ts'
-export { parseShuffle, type Shuffle, type ShuffleProof, shuffleJson } from '../mixnet/shuffle.ts'
-export { shuffleProblem } from '../mixnet/verify-shuffle.ts'
-export { combineDecryptions } from '../result.ts'
-export { anyBallotJson, parseAnyBallot } from './ballot-json.ts'
-export type { BallotProblem } from './ballot-problem.ts'
-export {
-  createAnyBallot,
-  encryptAnyBallot,
-  type PlainAnswer,
-  signAnyBallot,
-} from './create-ballot.ts'
-export { createAnyElection, parseAnyElection } from './election.ts'
+export { createAnyBallot, encryptAnyBallot, type PlainAnswer, signAnyBallot } from '../create-ballot.ts'
+export { createExchangeBallot } from '../exchange/ballot.ts'
 export {
   checkedExchangesAmong,
   type Exchange,
@@ -36,17 +17,29 @@ export {
   groupOf,
   isReserveOf,
   MAX_EXCHANGE_GROUPS,
-} from './exchange.ts'
-export { createExchangeBallot } from './exchange-ballot.ts'
-export { computeAnyResult } from './result.ts'
-export { methodExtra, type StatedMethod, statedMethod } from './stated-method.ts'
-export { decodeRow, encodeRow, numbersRows, sortedRow, withNumbers } from './tally.ts'
+} from '../exchange/exchange.ts'
+export { anyBallotJson, parseAnyBallot } from '../formats/ballot-json.ts'
+export { createAnyElection, parseAnyElection } from '../formats/election-json.ts'
 export {
   type AnyResult,
   anyDecryptionJson,
   anyResultJson,
   anyTallyJson,
   type Decrypted,
-} from './tally-json.ts'
-export * from './types.ts'
-export { anyBallotProblems } from './verify-ballot.ts'
+} from '../formats/tally-json.ts'
+export {
+  decodeLongDecryption,
+  decodeShuffle,
+  decryptionBytes,
+  encodeLongDecryption,
+  encodeShuffle,
+  shuffleBytes,
+} from '../mixnet/bytes.ts'
+export { createShuffle } from '../mixnet/create-shuffle.ts'
+export { parseShuffle, type Shuffle, type ShuffleProof, shuffleJson } from '../mixnet/shuffle.ts'
+export { shuffleProblem } from '../mixnet/verify-shuffle.ts'
+export { methodExtra, type StatedMethod, statedMethod } from '../numbers/stated-method.ts'
+export { decodeRow, encodeRow, numbersRows, sortedRow, withNumbers } from '../numbers/tally.ts'
+export * from '../question-types.ts'
+export { combineDecryptions, computeAnyResult } from '../result.ts'
+export { anyBallotProblems } from '../verify-ballot.ts'

@@ -7,9 +7,9 @@
  * valid, because a voter with two credentials can use the same randomness for both.
  */
 import { assert, fromUtf8, toHex } from '../../base/index.ts'
-import { numbersRows, withNumbers } from '../any/tally.ts'
-import { type AnyBallot, type AnyElection, isNumbers } from '../any/types.ts'
-import { writtenCredential } from '../ballot-json.ts'
+import { writtenCredential } from '../formats/ballot-json.ts'
+import { numbersRows, withNumbers } from '../numbers/tally.ts'
+import { type AnyBallot, type AnyElection, isNumbers } from '../question-types.ts'
 import { addBallots, emptyTally } from '../tally.ts'
 import { TAR_BLOCK_BYTES } from '../tar.ts'
 import type { EncryptedTally } from '../types.ts'

@@ -1,14 +1,12 @@
 /** Parses, verifies and adds up an audit's ballots. The findings can be copied to other threads. */
 import { assert, fromUtf8, type Result } from '../../base/index.ts'
 import { decodeCoordinates, encodeCoordinates } from '../../crypto/index.ts'
-import { parseAnyBallot } from '../any/ballot-json.ts'
-import { parseAnyElection } from '../any/election.ts'
-import { type AnyBallot, type AnyElection, type AnyQuestion, isHomomorphic } from '../any/types.ts'
-import { anyBallotProblems } from '../any/verify-ballot.ts'
-import { parseBallot } from '../ballot-json.ts'
+import { parseAnyBallot, parseBallot } from '../formats/ballot-json.ts'
+import { parseAnyElection } from '../formats/election-json.ts'
+import { type AnyBallot, type AnyElection, type AnyQuestion, isHomomorphic } from '../question-types.ts'
 import { addBallots, emptyTally, tallyOf, tallyPoints } from '../tally.ts'
 import type { Ballot, BallotRefusal, Election, EncryptedTally } from '../types.ts'
-import { ballotFaults, verifyBallots } from '../verify-ballot.ts'
+import { anyBallotProblems, verifyBallots } from '../verify-ballot.ts'
 import type { CheckId } from './findings.ts'
 import { createProver, type Hints } from './prove.ts'
 import { type BallotWork, ballotWeight, readBallot } from './work.ts'
@@ -115,7 +113,7 @@ function faultsOf(
 function homomorphicFaults(election: Election, ballot: Ballot, verify: Verify): readonly BallotRefusal[] {
   const verdict = verify(election, [ballot])[0]!
   if (verdict.ok) return []
-  const faults = ballotFaults(election, ballot)
+  const faults = anyBallotProblems(election, [ballot])[0]!
   return faults.length === 0 ? [verdict.error] : faults
 }
 

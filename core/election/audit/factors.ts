@@ -4,10 +4,10 @@
  */
 import { equalBytes, listText, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { encodePoints, POINT_BYTES, type Point } from '../../crypto/index.ts'
-import { exchangeIn } from '../any/exchange.ts'
-import { isEncodedNumbers } from '../any/numbers.ts'
-import { type AnyElection, type AnyQuestion, isNumbers } from '../any/types.ts'
+import { exchangeIn } from '../exchange/exchange.ts'
 import { verifyCheckedFactors } from '../factor-proof.ts'
+import { isEncodedNumbers } from '../numbers/points.ts'
+import { type AnyElection, type AnyQuestion, isNumbers } from '../question-types.ts'
 import type { OwnedDecryption } from '../result.ts'
 import { verificationKeys } from '../trustees.ts'
 import type { EncryptedTally } from '../types.ts'

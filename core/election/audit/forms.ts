@@ -3,9 +3,9 @@
  * are the ledger's own parsers.
  */
 import type { Result } from '../../base/index.ts'
-import { type AnyResult, parseAnyDecryption, parseAnyResult, parseAnyTally } from '../any/tally-json.ts'
-import { type AnyElection, isHomomorphic } from '../any/types.ts'
 import { parsePartialDecryption } from '../decryption.ts'
+import { type AnyResult, parseAnyDecryption, parseAnyResult, parseAnyTally } from '../formats/tally-json.ts'
+import { type AnyElection, isHomomorphic } from '../question-types.ts'
 import { parseResult } from '../result.ts'
 import { parseTally } from '../tally.ts'
 import type { EncryptedTally, PartialDecryption } from '../types.ts'

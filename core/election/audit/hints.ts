@@ -8,9 +8,9 @@
  */
 import { concat, equalBytes, fromUtf8, utf8 } from '../../base/index.ts'
 import { accelerateBallot, acceleratorBytes } from '../accelerator.ts'
-import { parseAnyElection } from '../any/election.ts'
-import { type AnyElection, isHomomorphic } from '../any/types.ts'
-import { parseBallot } from '../ballot-json.ts'
+import { parseBallot } from '../formats/ballot-json.ts'
+import { parseAnyElection } from '../formats/election-json.ts'
+import { type AnyElection, isHomomorphic } from '../question-types.ts'
 import type { ByteSource } from '../tar.ts'
 import type { Election } from '../types.ts'
 import { type BallotWork, ballotBytes } from './work.ts'

@@ -1,5 +1,5 @@
 /** The audit and its report. A separate entry, so that a process that only audits loads one small file. */
-export { isLists } from '../any/types.ts'
+export { isLists } from '../question-types.ts'
 export { choiceNames } from '../questions.ts'
 export { addCounts } from '../result.ts'
 export { type ByteSource, readingAhead } from '../tar.ts'

@@ -10,13 +10,13 @@
  * wrong. They do no harm if enough others are right, so the audit notes them and leaves them out of the
  * result. Wrong decryptions of other trustees fail, and so do those of the wrong shape.
  */
-import type { Point } from '../../crypto/index.ts'
-import { exchangedCredentials, exchangeIn } from '../any/exchange.ts'
-import { wrongPlaces } from '../any/result.ts'
-import type { AnyResult } from '../any/tally-json.ts'
-import { isNumbers } from '../any/types.ts'
+import { combination, GENERATOR, type Point } from '../../crypto/index.ts'
 import { type DecryptionRefusal, decryptionProblems } from '../decryption.ts'
 import { parseOwned } from '../events.ts'
+import { exchangedCredentials, exchangeIn } from '../exchange/exchange.ts'
+import type { AnyResult, Decrypted } from '../formats/tally-json.ts'
+import { numbersIn } from '../numbers/points.ts'
+import { type AnyQuestion, isNumbers } from '../question-types.ts'
 import { canCombine, combineDecryptions, missingDecryptions, type OwnedDecryption } from '../result.ts'
 import { differingCiphertexts, parseSizedTally } from '../tally.ts'
 import { verificationKeys } from '../trustees.ts'
@@ -209,4 +209,22 @@ function auditResult(
       )
   const isExchange = exchangeIn(election?.questions ?? []) !== undefined
   return { result: counts, ...(isExchange && { credentials: exchangedCredentials(points.flat()) }) }
+}
+
+/**
+ * Finds the places at which a row of a result differs from the decrypted points. Ignores missing elements.
+ */
+function wrongPlaces(
+  question: AnyQuestion | undefined,
+  row: readonly Decrypted[],
+  points: readonly Point[],
+): readonly number[] {
+  const numbers = question !== undefined && isNumbers(question) ? numbersIn(question, points) : []
+  return [...points.keys()].filter((place) => {
+    const claimed = row[place]
+    if (claimed === undefined) return false
+    return typeof claimed === 'bigint'
+      ? !combination([[GENERATOR, claimed]]).equals(points[place]!)
+      : numbers[place]?.join() !== claimed.join()
+  })
 }

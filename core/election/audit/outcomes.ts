@@ -1,7 +1,7 @@
 /** The questions of an archive with their votes, as an audit reports them. */
-import { byList } from '../any/rows.ts'
-import type { AnyResult, Decrypted } from '../any/tally-json.ts'
-import { type AnyQuestion, isLists, isNumbers } from '../any/types.ts'
+import { byList } from '../formats/rows.ts'
+import type { AnyResult, Decrypted } from '../formats/tally-json.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import type { AuditReport, QuestionOutcome } from './report.ts'
 
 /** Splits a result by the types of its questions. Missing rows count as no votes. */

@@ -1,5 +1,5 @@
 /** The types of an audit's report. */
-import type { ListsQuestion, NumbersQuestion } from '../any/types.ts'
+import type { ListsQuestion, NumbersQuestion } from '../question-types.ts'
 import type { Counts, Question } from '../types.ts'
 
 /** One check of an audit. If it fails, `detail` names the place. */

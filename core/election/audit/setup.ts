@@ -3,9 +3,9 @@
  * 4.10).
  */
 import type { Result } from '../../base/index.ts'
-import { parseAnyElection } from '../any/election.ts'
-import type { AnyElection } from '../any/types.ts'
 import { parseSetup } from '../events.ts'
+import { parseAnyElection } from '../formats/election-json.ts'
+import type { AnyElection } from '../question-types.ts'
 import type { RollRefusal } from '../roll-pieces.ts'
 import { electionKey, parseTrustees, trusteesProblems } from '../trustees.ts'
 import type { TrusteeKind } from '../types.ts'

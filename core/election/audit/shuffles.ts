@@ -11,11 +11,11 @@
  * audit only notes this.
  */
 import { listText } from '../../base/index.ts'
-import { encodeRow, withNumbers } from '../any/tally.ts'
-import { type AnyElection, isNumbers } from '../any/types.ts'
 import { parseOwned } from '../events.ts'
 import { parseShuffle, type Shuffle } from '../mixnet/shuffle.ts'
 import { shuffleProblem } from '../mixnet/verify-shuffle.ts'
+import { encodeRow, withNumbers } from '../numbers/tally.ts'
+import { type AnyElection, isNumbers } from '../question-types.ts'
 import { missingDecryptions } from '../result.ts'
 import { verificationKeys } from '../trustees.ts'
 import type { EncodedCiphertext, EncryptedTally, TrusteeKind } from '../types.ts'

@@ -5,7 +5,7 @@
  */
 import { assert } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
-import { writtenCredential } from '../ballot-json.ts'
+import { writtenCredential } from '../formats/ballot-json.ts'
 import { compareCredentials } from '../roll.ts'
 import { readHex, rollPieces } from '../roll-pieces.ts'
 import type { ByteSource } from '../tar.ts'

@@ -3,8 +3,8 @@
  * copied to other threads.
  */
 import { sha256Hex, toHex } from '../../base/index.ts'
-import type { AnyElection } from '../any/types.ts'
 import { type ArchiveEntry, nameOf } from '../archive.ts'
+import type { AnyElection } from '../question-types.ts'
 import { type ByteSource, TAR_BLOCK_BYTES } from '../tar.ts'
 import { fileWithHeader, hashOf } from './plain-files.ts'
 

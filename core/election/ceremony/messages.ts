@@ -1,8 +1,15 @@
 /** The texts that members of a ceremony sign (specification 4.6.1, 4.6.2, 4.6.4), as shapes of their JSON. */
 import { assert } from '../../base/index.ts'
 import type { Point } from '../../crypto/index.ts'
-import { arrayShape, integerShape, literalShape, objectShape, type Shape, textShape } from '../json.ts'
-import { pointShape, proofShape } from '../json-values.ts'
+import {
+  arrayShape,
+  integerShape,
+  literalShape,
+  objectShape,
+  type Shape,
+  textShape,
+} from '../formats/json.ts'
+import { pointShape, proofShape } from '../formats/json-values.ts'
 import { MAX_TRUSTEES, MAX_TRUSTEES_JSON } from '../limits.ts'
 import type { SignedMessage, ThresholdParameters, TrusteePublicKey } from '../types.ts'
 import type { CeremonyContext, PublicPolynomial, TrusteeCertificate } from './types.ts'

@@ -6,11 +6,11 @@
  * responses.
  */
 import type { Refusal, Result } from '../../base/index.ts'
-import { ciphertextShape } from '../ballot-json.ts'
-import { arrayShape, decodeJson, mappedShape, objectShape, pairShape, type Shape } from '../json.ts'
-import { encodedPointShape, scalarShape } from '../json-values.ts'
+import { ciphertextShape } from '../formats/ballot-json.ts'
+import { arrayShape, decodeJson, mappedShape, objectShape, pairShape, type Shape } from '../formats/json.ts'
+import { encodedPointShape, scalarShape } from '../formats/json-values.ts'
+import { tupleShape } from '../formats/tuples.ts'
 import { MAX_ARCHIVE_FILE_BYTES, MAX_QUESTIONS, MAX_ROLL_ENTRIES } from '../limits.ts'
-import { tupleShape } from '../tuples.ts'
 import type { EncodedCiphertext } from '../types.ts'
 
 /**

@@ -1,7 +1,7 @@
 /**
- * Exchanges of tickets (`core/election/any/exchange.ts`) as the ledger has them: ordinary elections with a
- * shorter key ceremony (ceremony-grace.ts). Devices need the key of an exchange while its roll is still being
- * made, and must not trust a registrar for it.
+ * Exchanges of tickets (`core/election/exchange/exchange.ts`) as the ledger has them: ordinary elections with
+ * a shorter key ceremony (ceremony-grace.ts). Devices need the key of an exchange while its roll is still
+ * being made, and must not trust a registrar for it.
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import { type Exchange, exchangeIn, isReserveOf } from '../../election/any/index.ts'

@@ -1,7 +1,7 @@
 /**
  * Votes on paper without the voter's telephone, in an election whose roll comes from an exchange
- * (`core/election/any/exchange.ts`). Only the voter knows the credential, but registrars know the voter's
- * ticket, and the trustees can open the ballot in which the ticket's owner handed in the credential.
+ * (`core/election/exchange/exchange.ts`). Only the voter knows the credential, but registrars know the
+ * voter's ticket, and the trustees can open the ballot in which the ticket's owner handed in the credential.
  *
  *  - **Registrars name tickets**, each in its own lists and in any order. As with credentials (paper.ts), a
  *    ticket is struck off when as many registrars have named it as must sign the roll. It must be on the roll

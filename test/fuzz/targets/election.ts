@@ -1,7 +1,6 @@
 /** Decoders of the Belenios protocol: JSON of the board, compact forms, ceremonies. */
 
 import { decodeProofsFile } from '../../../core/election/audit/proofs-file.ts'
-import { decodeProof, encodeProof } from '../../../core/election/compact.ts'
 import { parsePartialDecryption } from '../../../core/election/decryption.ts'
 import {
   archiveHeaderJson,
@@ -11,6 +10,7 @@ import {
   parseSetup,
   setupJson,
 } from '../../../core/election/events.ts'
+import { decodeProof, encodeProof } from '../../../core/election/formats/compact.ts'
 import * as election from '../../../core/election/index.ts'
 import { ownedDecryptionJson } from '../../../core/election/index.ts'
 import { parseResult, resultJson } from '../../../core/election/result.ts'
@@ -89,7 +89,7 @@ export function boardFiles(): readonly Target[] {
     ofText(
       {
         name: 'ballot in JSON',
-        covers: 'core/election/ballot-json.ts parseBallot',
+        covers: 'core/election/formats/ballot-json.ts parseBallot',
         samples: whole.ballots.map(election.ballotJson),
       },
       election.parseBallot,
@@ -98,7 +98,7 @@ export function boardFiles(): readonly Target[] {
     ofText(
       {
         name: 'ballot without a signature in JSON',
-        covers: 'core/election/ballot-json.ts parseUnsignedBallot',
+        covers: 'core/election/formats/ballot-json.ts parseUnsignedBallot',
         samples: whole.ballots.map(election.unsignedBallotJson),
       },
       election.parseUnsignedBallot,
@@ -195,7 +195,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: 'ballot',
-        covers: 'core/election/ballot-ssz.ts decodeBallot',
+        covers: 'core/election/formats/ballot-ssz.ts decodeBallot',
         samples: whole.ballots.map(election.encodeBallot),
       },
       election.decodeBallot,
@@ -213,7 +213,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: 'partial decryption',
-        covers: 'core/election/decryption-ssz.ts decodePartialDecryption',
+        covers: 'core/election/formats/decryption-ssz.ts decodePartialDecryption',
         samples: whole.decryptions.map(election.encodePartialDecryption),
       },
       election.decodePartialDecryption,
@@ -231,7 +231,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: 'proof',
-        covers: 'core/election/compact.ts decodeProof',
+        covers: 'core/election/formats/compact.ts decodeProof',
         form: 'bytes',
         samples: [encodeProof({ challenge: 5n, response: 7n })],
       },

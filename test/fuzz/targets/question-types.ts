@@ -1,16 +1,15 @@
 /** Decoders of elections with lists, rankings and grades, from an archive of the official tool. */
 import { unwrap } from '../../../core/base/index.ts'
 import { decodePoints, encodePoints } from '../../../core/crypto/index.ts'
-import { decodeAnyBallot, encodeAnyBallot } from '../../../core/election/any/ballot-bytes.ts'
+import { decodeAnyBallot, encodeAnyBallot } from '../../../core/election/formats/ballot-bytes.ts'
 import {
   anyBallotJson,
   parseAnyBallot,
   parseUnsignedAnyBallot,
   unsignedAnyBallotJson,
-} from '../../../core/election/any/ballot-json.ts'
-import { parseAnyElection } from '../../../core/election/any/election.ts'
-import { decodeNumbers } from '../../../core/election/any/numbers.ts'
-import { anyQuestionsJson, parseAnyQuestions } from '../../../core/election/any/questions.ts'
+} from '../../../core/election/formats/ballot-json.ts'
+import { parseAnyElection } from '../../../core/election/formats/election-json.ts'
+import { anyQuestionsJson, parseAnyQuestions } from '../../../core/election/formats/questions-json.ts'
 import {
   anyDecryptionJson,
   anyResultJson,
@@ -18,7 +17,7 @@ import {
   parseAnyDecryption,
   parseAnyResult,
   parseAnyTally,
-} from '../../../core/election/any/tally-json.ts'
+} from '../../../core/election/formats/tally-json.ts'
 import {
   decodeLongDecryption,
   decodeShuffle,
@@ -26,6 +25,7 @@ import {
   encodeShuffle,
 } from '../../../core/election/mixnet/bytes.ts'
 import { parseShuffle, shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
+import { decodeNumbers } from '../../../core/election/numbers/points.ts'
 import { unpack } from '../../support/election/archive-files.ts'
 import { ofBytes, ofJson, ofText } from '../target.ts'
 import type { Target } from '../types.ts'
@@ -44,7 +44,7 @@ export function questionTypes(): readonly Target[] {
     ofText(
       {
         name: 'election of any type',
-        covers: 'core/election/any/election.ts parseAnyElection',
+        covers: 'core/election/formats/election-json.ts parseAnyElection',
         samples: [json],
       },
       parseAnyElection,
@@ -53,7 +53,7 @@ export function questionTypes(): readonly Target[] {
     ofText(
       {
         name: 'ballot of any type',
-        covers: 'core/election/any/ballot-json.ts parseAnyBallot',
+        covers: 'core/election/formats/ballot-json.ts parseAnyBallot',
         samples: beginning('{"election_uuid"'),
       },
       parseAnyBallot,
@@ -62,7 +62,7 @@ export function questionTypes(): readonly Target[] {
     ofText(
       {
         name: 'ballot of any type without a signature in JSON',
-        covers: 'core/election/any/ballot-json.ts parseUnsignedAnyBallot',
+        covers: 'core/election/formats/ballot-json.ts parseUnsignedAnyBallot',
         samples: beginning('{"election_uuid"').map((text) =>
           unsignedAnyBallotJson(unwrap(parseAnyBallot(text))),
         ),
@@ -73,7 +73,10 @@ export function questionTypes(): readonly Target[] {
     ofText(
       {
         name: 'tally of any type',
-        covers: ['core/election/any/tally-json.ts parseAnyTally', 'core/election/any/tally.ts decodeRow'],
+        covers: [
+          'core/election/formats/tally-json.ts parseAnyTally',
+          'core/election/numbers/tally.ts decodeRow',
+        ],
         samples: beginning('[[[{"alpha"'),
       },
       (text) => parseAnyTally(questions, text),
@@ -82,7 +85,7 @@ export function questionTypes(): readonly Target[] {
     ofText(
       {
         name: 'decryption of any type',
-        covers: 'core/election/any/tally-json.ts parseAnyDecryption',
+        covers: 'core/election/formats/tally-json.ts parseAnyDecryption',
         samples: beginning('{"decryption_factors"'),
       },
       (text) => parseAnyDecryption(questions, text),
@@ -91,7 +94,7 @@ export function questionTypes(): readonly Target[] {
     ofText(
       {
         name: 'result of any type',
-        covers: 'core/election/any/tally-json.ts parseAnyResult',
+        covers: 'core/election/formats/tally-json.ts parseAnyResult',
         samples: beginning('{"result"'),
       },
       (text) => parseAnyResult(questions, text),
@@ -109,7 +112,7 @@ export function questionTypes(): readonly Target[] {
     ofBytes(
       {
         name: 'compact ballot of any type',
-        covers: 'core/election/any/ballot-bytes.ts decodeAnyBallot',
+        covers: 'core/election/formats/ballot-bytes.ts decodeAnyBallot',
         form: 'bytes',
         samples: beginning('{"election_uuid"').map((text) => encodeAnyBallot(unwrap(parseAnyBallot(text)))),
       },
@@ -139,7 +142,7 @@ export function questionTypes(): readonly Target[] {
     ofJson(
       {
         name: 'questions of any type',
-        covers: 'core/election/any/questions.ts parseAnyQuestions',
+        covers: 'core/election/formats/questions-json.ts parseAnyQuestions',
         samples: [JSON.parse(anyQuestionsJson(questions))],
       },
       parseAnyQuestions,
@@ -157,7 +160,7 @@ export function questionTypes(): readonly Target[] {
     ofBytes(
       {
         name: 'numbers in a point',
-        covers: 'core/election/any/numbers.ts decodeNumbers',
+        covers: 'core/election/numbers/points.ts decodeNumbers',
         form: 'bytes',
         samples: [encodePoints([publicKey])],
       },

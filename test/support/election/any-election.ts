@@ -4,18 +4,10 @@
  */
 import { unwrap } from '../../../core/base/index.ts'
 import { randomScalar } from '../../../core/crypto/index.ts'
-import { anyBallotJson } from '../../../core/election/any/ballot-json.ts'
-import { createAnyBallot, type PlainAnswer, signAnyBallot } from '../../../core/election/any/create-ballot.ts'
-import { createAnyElection } from '../../../core/election/any/election.ts'
-import { computeAnyResult } from '../../../core/election/any/result.ts'
-import { encodeRow, numbersRows, withNumbers } from '../../../core/election/any/tally.ts'
-import { anyDecryptionJson, anyResultJson, anyTallyJson } from '../../../core/election/any/tally-json.ts'
-import {
-  type AnyBallot,
-  type AnyElection,
-  type AnyQuestion,
-  isNumbers,
-} from '../../../core/election/any/types.ts'
+import { createAnyBallot, type PlainAnswer, signAnyBallot } from '../../../core/election/create-ballot.ts'
+import { anyBallotJson } from '../../../core/election/formats/ballot-json.ts'
+import { createAnyElection } from '../../../core/election/formats/election-json.ts'
+import { anyDecryptionJson, anyResultJson, anyTallyJson } from '../../../core/election/formats/tally-json.ts'
 import {
   addBallots,
   createPartialDecryption,
@@ -35,6 +27,14 @@ import {
 } from '../../../core/election/index.ts'
 import { createShuffle } from '../../../core/election/mixnet/create-shuffle.ts'
 import { shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
+import { encodeRow, numbersRows, withNumbers } from '../../../core/election/numbers/tally.ts'
+import {
+  type AnyBallot,
+  type AnyElection,
+  type AnyQuestion,
+  isNumbers,
+} from '../../../core/election/question-types.ts'
+import { computeAnyResult } from '../../../core/election/result.ts'
 import { aVoter, seeded } from './builders.ts'
 import { aBoard, type GrowingBoard } from './whole-election.ts'
 

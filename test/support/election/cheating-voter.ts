@@ -25,7 +25,7 @@ import {
   individualBranches,
   intervalText,
   overallBranches,
-} from '../../../core/election/answer-proofs.ts'
+} from '../../../core/election/homomorphic/proofs.ts'
 import type { Ballot, Election, EncryptedAnswer, Proof, Question } from '../../../core/election/index.ts'
 import { signedBy, type Voter } from './builders.ts'
 import { proveDisjunction } from './prove-disjunction.ts'

@@ -2,8 +2,9 @@
  * An archive whose questions are counted in rounds, by pairs, by grades and by points, and one that states no
  * method.
  */
-import type { PlainAnswer } from '../../../core/election/any/create-ballot.ts'
+
 import { methodExtra, type NumbersQuestion, type StatedMethod } from '../../../core/election/any/index.ts'
+import type { PlainAnswer } from '../../../core/election/create-ballot.ts'
 import { anArchiveOfAnyType } from './any-election.ts'
 
 const ANSWERS = ['Ada', 'Bo', 'Cy', 'Di']

@@ -19,13 +19,13 @@ import {
   type Random,
   randomScalar,
 } from '../../../core/crypto/index.ts'
+import { signatureText } from '../../../core/election/formats/ballot-json.ts'
 import {
   answerStatements,
   ballotText,
   firstCounted,
   statementTexts,
-} from '../../../core/election/answer-proofs.ts'
-import { signatureText } from '../../../core/election/ballot-json.ts'
+} from '../../../core/election/homomorphic/proofs.ts'
 import type {
   AcceleratedBallot,
   Ballot,

@@ -16,8 +16,8 @@ import {
   type Random,
   randomScalar,
 } from '../../../core/crypto/index.ts'
-import { answerStatements, ballotText, statementTexts } from '../../../core/election/answer-proofs.ts'
-import { signatureText } from '../../../core/election/ballot-json.ts'
+import { signatureText } from '../../../core/election/formats/ballot-json.ts'
+import { answerStatements, ballotText, statementTexts } from '../../../core/election/homomorphic/proofs.ts'
 import type { Ballot, Election, Proof } from '../../../core/election/index.ts'
 
 /** What all ballots with the same choice share in one proof. */

@@ -13,11 +13,11 @@ import { handInAt } from '../../../client/enrolment/desks.ts'
 import { doubtsIn, type Entry, type LoggedIn } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { combination, GENERATOR, hashToScalar, pointToHex, precompute } from '../../../core/crypto/index.ts'
-import { ballotText } from '../../../core/election/answer-proofs.ts'
-import { anySignatureText } from '../../../core/election/any/ballot-json.ts'
-import { encryptNumbers } from '../../../core/election/any/create-ballot.ts'
-import { groupOf, NEUTRAL } from '../../../core/election/any/exchange.ts'
 import { anyBallotJson } from '../../../core/election/any/index.ts'
+import { groupOf, NEUTRAL } from '../../../core/election/exchange/exchange.ts'
+import { signatureText } from '../../../core/election/formats/ballot-json.ts'
+import { ballotText } from '../../../core/election/homomorphic/proofs.ts'
+import { encryptNumbers } from '../../../core/election/numbers/encrypt.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { keyOf, privateKeyOf } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -343,7 +343,7 @@ describe('the entries of the desks', () => {
     const text = ballotText(belenios.fingerprint, toHex(NEUTRAL))
     const answers = [encryptNumbers(precompute(belenios.publicKey), text, GENERATOR, systemRandom)]
     const unsigned = { uuid: belenios.uuid, electionHash: belenios.hash, credential: NEUTRAL, answers }
-    const challenge = hashToScalar(anySignatureText(unsigned) + pointToHex(combination([[GENERATOR, 7n]])))
+    const challenge = hashToScalar(signatureText(unsigned) + pointToHex(combination([[GENERATOR, 7n]])))
     const ballot = anyBallotJson({ ...unsigned, signature: { challenge, response: 7n } })
     const neutral: TestTicket = { handed: { election: belenios.uuid, credential: toHex(NEUTRAL), ballot } }
     const entries = [await town.entry('ada', [town.ticket(0)]), await town.entry('eve', [neutral])]

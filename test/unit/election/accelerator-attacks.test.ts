@@ -23,7 +23,7 @@ import {
 } from '../../../core/crypto/index.ts'
 import { withPlainBatch } from '../../../core/crypto/plain-batch.ts'
 import { drawWeights } from '../../../core/crypto/weights.ts'
-import { answerText, ballotText, intervalText } from '../../../core/election/answer-proofs.ts'
+import { answerText, ballotText, intervalText } from '../../../core/election/homomorphic/proofs.ts'
 import {
   accelerateBallot,
   type Ballot,

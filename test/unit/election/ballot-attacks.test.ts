@@ -13,7 +13,7 @@ import {
   pointsToHex,
   randomScalar,
 } from '../../../core/crypto/index.ts'
-import { ballotText, intervalText } from '../../../core/election/answer-proofs.ts'
+import { ballotText, intervalText } from '../../../core/election/homomorphic/proofs.ts'
 import {
   type Ballot,
   ballotId,

@@ -12,8 +12,13 @@ import {
   optional,
   taggedShape,
   textShape,
-} from '../../../core/election/json.ts'
-import { hexShape, naturalShape, proofShape, scalarShape } from '../../../core/election/json-values.ts'
+} from '../../../core/election/formats/json.ts'
+import {
+  hexShape,
+  naturalShape,
+  proofShape,
+  scalarShape,
+} from '../../../core/election/formats/json-values.ts'
 
 const PERSON = objectShape({
   name: textShape(10),

@@ -4,7 +4,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, hashToScalar, multiply } from '../../../core/crypto/index.ts'
-import { ballotText, statementTexts } from '../../../core/election/answer-proofs.ts'
+import { ballotText, statementTexts } from '../../../core/election/homomorphic/proofs.ts'
 import { type Ballot, type Proof, verifyBallots } from '../../../core/election/index.ts'
 import {
   aBallot,

@@ -5,11 +5,7 @@
 import { bigEndian, concat, sha256Hex, toHex, unwrap } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, modOrder, multiply, type Point } from '../../../core/crypto/index.ts'
 import { drawWeights } from '../../../core/crypto/weights.ts'
-import { ballotText, statementTexts } from '../../../core/election/answer-proofs.ts'
-import { signAnyBallot } from '../../../core/election/any/create-ballot.ts'
 import { decodeLongDecryption, encodeLongDecryption, encodeRow } from '../../../core/election/any/index.ts'
-import { listsLayout, listsTexts, nonzeroText } from '../../../core/election/any/lists-proofs.ts'
-import { numbersText } from '../../../core/election/any/verify-numbers.ts'
 import { createComplaint } from '../../../core/election/ceremony/complaint.ts'
 import { createMemberKey } from '../../../core/election/ceremony/member-key.ts'
 import {
@@ -18,7 +14,9 @@ import {
   coefficientsText,
 } from '../../../core/election/ceremony/messages.ts'
 import { sendMessage } from '../../../core/election/ceremony/share.ts'
+import { signAnyBallot } from '../../../core/election/create-ballot.ts'
 import { createEnrolment } from '../../../core/election/enrolment.ts'
+import { ballotText, statementTexts } from '../../../core/election/homomorphic/proofs.ts'
 import {
   type AnyElection,
   createPartialDecryption,
@@ -26,9 +24,11 @@ import {
   type EncryptedTally,
   proveFactors,
 } from '../../../core/election/index.ts'
+import { listsLayout, listsTexts, nonzeroText } from '../../../core/election/lists/proofs.ts'
 import { challengeOf, challengesOf, permutationText } from '../../../core/election/mixnet/challenges.ts'
 import { generators } from '../../../core/election/mixnet/generators.ts'
 import { weightsOf } from '../../../core/election/mixnet/verify-shuffle.ts'
+import { numbersText } from '../../../core/election/numbers/verify.ts'
 import { createPaperCode } from '../../../core/election/paper-code.ts'
 import { signMessage } from '../../../core/election/schnorr.ts'
 import {

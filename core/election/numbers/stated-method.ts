@@ -12,9 +12,9 @@
  * ties).
  */
 import type { CountSettings, Method } from '../counting/index.ts'
-import { parseJson } from '../json.ts'
+import { parseJson } from '../formats/json.ts'
 import { MAX_EXTRA_LENGTH } from '../limits.ts'
-import type { NumbersQuestion } from './types.ts'
+import type { NumbersQuestion } from '../question-types.ts'
 
 export interface StatedMethod {
   readonly method: Method

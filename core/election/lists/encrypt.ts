@@ -1,11 +1,7 @@
-/**
- * Encrypts and signs ballots with answers to questions of any type (specification 4.11). All answers take the
- * same steps, except that finding the point for some numbers takes a little longer for some (`numbers.ts`).
- */
-import { assert, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
+/** Encrypts the answer to a question about lists, and proves that it is allowed (specification 4.11.2). */
+import { fromHex } from '../../base/index.ts'
 import {
   eighthOf,
-  encodePoint,
   GENERATOR,
   hashToScalar,
   modOrder,
@@ -14,109 +10,19 @@ import {
   POINT_BYTES,
   type Point,
   pointsToHex,
-  precompute,
   type Random,
   randomScalar,
   type SecretSum,
 } from '../../crypto/index.ts'
-import { ballotText } from '../answer-proofs.ts'
-import { answerProblem, encryptAnswer, encryptionOf, type Secret, sumOfSecrets } from '../create-ballot.ts'
-import { publicCredential } from '../credentials.ts'
 import { draftDisjunction } from '../disjunction.ts'
-import { proveKnowledge } from '../schnorr.ts'
+import { encryptionOf, type Secret, sumOfSecrets } from '../encryption.ts'
+import { byList } from '../formats/rows.ts'
+import type { ListsAnswer, ListsQuestion, NonzeroProof } from '../question-types.ts'
 import type { EncodedCiphertext } from '../types.ts'
-import { anySignatureText } from './ballot-json.ts'
-import { listsLayout, listsTexts, nonzeroText } from './lists-proofs.ts'
-import { encodeNumbers } from './numbers.ts'
-import { byList } from './rows.ts'
-import {
-  type AnyAnswer,
-  type AnyBallot,
-  type AnyElection,
-  type AnyQuestion,
-  isLists,
-  isNumbers,
-  type ListsAnswer,
-  type ListsQuestion,
-  type NonzeroProof,
-  type NumbersAnswer,
-  type UnsignedAnyBallot,
-} from './types.ts'
-import { numbersText } from './verify-numbers.ts'
+import { listsLayout, listsTexts, nonzeroText } from './proofs.ts'
 
-/**
- * A 0 or 1 for each choice; for lists, first that of the list and then those of its candidates; or a number
- * for each answer. Lists can also have a row each.
- */
-export type PlainAnswer = readonly number[] | readonly (readonly number[])[]
-
-/** Encrypts and signs a ballot. The answers must be allowed. */
-export function createAnyBallot(
-  election: AnyElection,
-  secret: bigint,
-  answers: readonly PlainAnswer[],
-  random: Random,
-): AnyBallot {
-  const flat = answers.map((answer) => answer.flat())
-  const encrypted = encryptAnyBallot(election, publicCredential(secret), flat, random)
-  assert(encrypted.ok, 'the answers of a ballot are allowed')
-  return signAnyBallot(encrypted.value, secret, random)
-}
-
-/**
- * Encrypts a ballot. `answers` has a flat row for each question. The counting method may allow fewer numbers
- * than can be encrypted.
- */
-export function encryptAnyBallot(
-  election: AnyElection,
-  credential: Uint8Array,
-  answers: readonly (readonly number[])[],
-  random: Random,
-): Result<UnsignedAnyBallot, Refusal<'answers-invalid'>> {
-  const { questions, uuid, hash: electionHash, fingerprint } = election
-  if (answers.length !== questions.length)
-    return refuse('answers-invalid', `${answers.length} answers to ${questions.length} questions`)
-  for (const [index, question] of questions.entries()) {
-    const problem = anyAnswerProblem(question, answers[index]!)
-    if (problem !== undefined) return refuse('answers-invalid', `question ${index + 1}: ${problem}`)
-  }
-  const s0 = ballotText(fingerprint, toHex(credential))
-  const key = precompute(election.publicKey)
-  const encrypted = questions.map((question, i) => encrypt(key, question, s0, answers[i]!, random))
-  return ok({ uuid, electionHash, credential, answers: encrypted })
-}
-
-/** Signs a ballot (4.16). `secret` must belong to its public credential. */
-export function signAnyBallot(unsigned: UnsignedAnyBallot, secret: bigint, random: Random): AnyBallot {
-  const text = anySignatureText(unsigned)
-  return { ...unsigned, signature: proveKnowledge(secret, (commitment) => text + commitment, random) }
-}
-
-function encrypt(
-  key: Point,
-  question: AnyQuestion,
-  s0: string,
-  answer: readonly number[],
-  random: Random,
-): AnyAnswer {
-  if (isLists(question)) return encryptLists(key, s0, byList(question.answers, answer), random)
-  return isNumbers(question)
-    ? encryptNumbers(key, s0, encodeNumbers(answer), random)
-    : encryptAnswer(key, question, s0, answer, random).answer
-}
-
-/** Says why an answer cannot be encrypted; undefined if it can. */
-function anyAnswerProblem(question: AnyQuestion, answer: readonly number[]): string | undefined {
-  if (isLists(question)) return listsProblem(question, answer)
-  if (!isNumbers(question)) return answerProblem(question, answer)
-  if (answer.length !== question.answers.length)
-    return `${answer.length} numbers for ${question.answers.length} answers`
-  return answer.every((number) => Number.isInteger(number) && number >= 0 && number <= 255)
-    ? undefined
-    : 'every answer has a whole number from 0 to 255'
-}
-
-function listsProblem({ answers }: ListsQuestion, answer: readonly number[]): string | undefined {
+/** Says why an answer is not allowed; undefined if it is. */
+export function listsProblem({ answers }: ListsQuestion, answer: readonly number[]): string | undefined {
   const choices = answers.flat().length
   if (answer.length !== choices) return `${answer.length} numbers for ${choices} lists and candidates`
   if (!answer.every((value) => value === 0 || value === 1)) return 'every list and candidate is 0 or 1'
@@ -128,22 +34,13 @@ function listsProblem({ answers }: ListsQuestion, answer: readonly number[]): st
   return chosen[0]!.includes(1, 1) ? undefined : 'no candidate chosen, at least one of the list is needed'
 }
 
-/** Encrypts a point, and proves that the voter knows the randomness. */
-export function encryptNumbers(key: Point, s0: string, point: Point, random: Random): NumbersAnswer {
-  const randomness = randomScalar(random)
-  const [alpha, masked] = multiplySecrets([[[GENERATOR, randomness]], [[key, randomness]]]) as [Point, Point]
-  const choices = { alpha: encodePoint(alpha), beta: encodePoint(masked.add(point)) }
-  const text = numbersText(key, s0, choices)
-  return { choices, proof: proveKnowledge(randomness, (commitment) => text + commitment, random) }
-}
-
 const NEUTRAL: Secret = { randomness: 0n, plaintext: 0 }
 
 /**
  * Encrypts 0 or 1 for each list and candidate. Computes all points in one call, including those of the
  * proofs.
  */
-function encryptLists(
+export function encryptLists(
   key: Point,
   s0: string,
   lists: readonly (readonly number[])[],

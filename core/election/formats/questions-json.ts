@@ -6,6 +6,9 @@
  * In a question about lists, voters choose a list and at least one candidate of it, so each list needs one.
  */
 import { type Refusal, type Result, refuse } from '../../base/index.ts'
+import { MAX_CHOICES, MAX_EXTRA_LENGTH, MAX_NUMBERS, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../limits.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
+import { choiceCost, questionOf, questionShape, withinLimits, writtenQuestion } from '../questions.ts'
 import {
   arrayShape,
   decodeJson,
@@ -16,10 +19,7 @@ import {
   type Shape,
   shapeOf,
   textShape,
-} from '../json.ts'
-import { MAX_CHOICES, MAX_EXTRA_LENGTH, MAX_NUMBERS, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../limits.ts'
-import { choiceCost, questionOf, questionShape, withinLimits, writtenQuestion } from '../questions.ts'
-import { type AnyQuestion, isLists, isNumbers } from './types.ts'
+} from './json.ts'
 import { verbatimShape } from './verbatim.ts'
 
 /**

@@ -1,9 +1,9 @@
 /** Parses and creates elections with questions of any type (specification 4.10). */
 import { assert, type Refusal, type Result } from '../../base/index.ts'
 import { electionJson, parseElectionWith } from '../election.ts'
+import type { AnyElection, AnyQuestion } from '../question-types.ts'
 import type { ElectionParameters } from '../types.ts'
-import { anyQuestionsShape, readAnyQuestions } from './questions.ts'
-import type { AnyElection, AnyQuestion } from './types.ts'
+import { anyQuestionsShape, readAnyQuestions } from './questions-json.ts'
 
 /** Parses an election from its canonical JSON. Only the `extra` of a question may have any form. */
 export function parseAnyElection(

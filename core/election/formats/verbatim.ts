@@ -1,5 +1,5 @@
 /** A part of a JSON text that may have any content, and is kept as it is written. */
-import { type Cursor, endOfLeaf, noteFault, parseJson, QUOTE, type Shape, shapeOf } from '../json.ts'
+import { type Cursor, endOfLeaf, noteFault, parseJson, QUOTE, type Shape, shapeOf } from './json.ts'
 
 const OPENING = '[{'
 const CLOSING = ']}'

@@ -2,7 +2,7 @@
  * Elections whose questions may be of any type of the specification (4.9). The types for homomorphic
  * questions are narrower: every `Election` is an `AnyElection`, and every `Ballot` an `AnyBallot`.
  */
-import type { Ballot, Election, EncodedCiphertext, EncryptedAnswer, Proof, Question } from '../types.ts'
+import type { Ballot, Election, EncodedCiphertext, EncryptedAnswer, Proof, Question } from './types.ts'
 
 /** A question about lists (4.9.2): voters choose one list, and at least one candidate of it. */
 export interface ListsQuestion {

@@ -4,10 +4,10 @@
  * enough here: such ballots are few, and a ranking takes 700 bytes.
  */
 import { fromUtf8, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
-import { decodeBallot, encodeBallot } from '../ballot-ssz.ts'
 import { MAX_BALLOT_BYTES } from '../limits.ts'
+import { type AnyBallot, isHomomorphicBallot } from '../question-types.ts'
 import { anyBallotJson, parseAnyBallot } from './ballot-json.ts'
-import { type AnyBallot, isHomomorphicBallot } from './types.ts'
+import { decodeBallot, encodeBallot } from './ballot-ssz.ts'
 
 /** The first byte of a JSON object. The other form begins with the length of its fixed part. */
 const BRACE = 0x7b

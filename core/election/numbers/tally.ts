@@ -6,9 +6,9 @@
  */
 import { concatAll } from '../../base/index.ts'
 import { decodePoints, encodePoints, POINT_BYTES } from '../../crypto/index.ts'
+import { type AnyBallot, type AnyQuestion, isNumbers, isNumbersAnswer } from '../question-types.ts'
 import { compareCredentials } from '../roll.ts'
 import type { Ciphertext, EncodedCiphertext, EncryptedTally } from '../types.ts'
-import { type AnyBallot, type AnyQuestion, isNumbers, isNumbersAnswer } from './types.ts'
 
 /**
  * Collects the ballots' encrypted numbers in a sorted row for each question. Other questions have an

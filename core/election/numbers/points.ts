@@ -8,8 +8,16 @@
  * counting method says what they mean.
  */
 import { assert, bigEndian, concatAll, toBigEndian } from '../../base/index.ts'
-import { arithmetic, decodePoint, GOOD_POINT, POINT_BYTES, type Point } from '../../crypto/index.ts'
+import {
+  arithmetic,
+  decodePoint,
+  encodePoints,
+  GOOD_POINT,
+  POINT_BYTES,
+  type Point,
+} from '../../crypto/index.ts'
 import { MAX_NUMBERS } from '../limits.ts'
+import type { NumbersQuestion } from '../question-types.ts'
 
 const FILLING_BITS = 14n
 /**
@@ -60,4 +68,15 @@ export function isEncodedNumbers(encoded: Uint8Array, count: number): boolean {
     if (arithmetic().check(concatAll(earlier)).includes(GOOD_POINT)) return false
   }
   return true
+}
+
+/** Reads the numbers that each voter gave from the decrypted points of a question. */
+export function numbersIn(
+  { answers }: NumbersQuestion,
+  points: readonly Point[],
+): readonly (readonly number[])[] {
+  const encoded = encodePoints(points)
+  return points.map((_, i) =>
+    decodeNumbers(encoded.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES), answers.length),
+  )
 }

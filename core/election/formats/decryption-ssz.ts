@@ -1,5 +1,5 @@
 /** The compact form of partial decryptions: SSZ. */
-import { type Refusal, type Result, refuse } from '../base/index.ts'
+import { type Refusal, type Result, refuse } from '../../base/index.ts'
 import {
   BYTES32,
   codecOf,
@@ -9,10 +9,10 @@ import {
   listOf,
   type Schema,
   Unreadable,
-} from '../base/ssz/index.ts'
+} from '../../base/ssz/index.ts'
+import { MAX_CHOICES, MAX_DECRYPTION_BYTES, MAX_QUESTIONS } from '../limits.ts'
+import type { PartialDecryption, Proof } from '../types.ts'
 import { decodeProof, type Encode, encodeProof, PROOF_BYTES } from './compact.ts'
-import { MAX_CHOICES, MAX_DECRYPTION_BYTES, MAX_QUESTIONS } from './limits.ts'
-import type { PartialDecryption, Proof } from './types.ts'
 
 const PROOF: Schema<Proof> = converted(fixedBytes(PROOF_BYTES), encodeProof, (bytes) => {
   const proof = decodeProof(bytes)

@@ -8,9 +8,9 @@
  */
 import type { CiphertextGroup, EncodedPair, Equation } from '../../crypto/index.ts'
 import { encodePoint, IDENTITY } from '../../crypto/index.ts'
-import { answerText, intervalText } from '../answer-proofs.ts'
+import { answerText, intervalText } from '../homomorphic/proofs.ts'
+import type { ListsAnswer } from '../question-types.ts'
 import type { Proof } from '../types.ts'
-import type { ListsAnswer } from './types.ts'
 
 /**
  * The statement of one proof: one of its branches is true. `of` is the index of a ciphertext or a sum in the

@@ -3,10 +3,11 @@
  * question about lists has a nested array for each list. In the program, every row is flat, with the choices
  * of all lists one after the other. So the same code adds up and decrypts answers of all types.
  */
-import { arrayShape, mappedShape, type Shape } from '../json.ts'
+
 import { MAX_CHOICES, MAX_ROLL_ENTRIES } from '../limits.ts'
-import { tupleShape } from '../tuples.ts'
-import { type AnyQuestion, isLists, isNumbers } from './types.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
+import { arrayShape, mappedShape, type Shape } from './json.ts'
+import { tupleShape } from './tuples.ts'
 
 type Rows<T> = readonly (readonly T[])[]
 

@@ -1,11 +1,12 @@
 /** Ballots of exchanges (`exchange.ts`), which voters' devices make. */
 import { assert, equalBytes, toHex } from '../../base/index.ts'
 import { decodePoint, precompute, type Random } from '../../crypto/index.ts'
-import { ballotText } from '../answer-proofs.ts'
+import { signAnyBallot } from '../create-ballot.ts'
 import { publicCredential } from '../credentials.ts'
-import { encryptNumbers, signAnyBallot } from './create-ballot.ts'
+import { ballotText } from '../homomorphic/proofs.ts'
+import { encryptNumbers } from '../numbers/encrypt.ts'
+import type { AnyBallot, AnyElection } from '../question-types.ts'
 import { exchangeIn, NEUTRAL } from './exchange.ts'
-import type { AnyBallot, AnyElection } from './types.ts'
 
 /**
  * Creates the ballot by which a voter hands in a public credential. It is signed with the secret of a ticket.

@@ -5,8 +5,19 @@
  * A decoded ballot does not keep the `hash` inside the signature, because it follows from the rest (4.16).
  * The writer computes it again. A text with any other hash is not canonical.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse, toBase64, utf8 } from '../base/index.ts'
-import { POINT_BYTES, sha256 } from '../crypto/index.ts'
+import { equalBytes, ok, type Refusal, type Result, refuse, toBase64, utf8 } from '../../base/index.ts'
+import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
+import { MAX_BALLOT_JSON, MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from '../limits.ts'
+import {
+  type AnyAnswer,
+  type AnyBallot,
+  isListsAnswer,
+  isNumbersAnswer,
+  type ListsAnswer,
+  type NumbersAnswer,
+  type UnsignedAnyBallot,
+} from '../question-types.ts'
+import type { Ballot, EncodedCiphertext, EncryptedAnswer, Proof, UnsignedBallot } from '../types.ts'
 import {
   arrayShape,
   decodeJson,
@@ -14,13 +25,13 @@ import {
   named,
   objectShape,
   optional,
+  pairShape,
   parseJson,
   type Shape,
+  shapeOf,
   textShape,
 } from './json.ts'
-import { base64HashShape, encodedPointShape, proofShape } from './json-values.ts'
-import { MAX_BALLOT_JSON, MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from './limits.ts'
-import type { Ballot, EncodedCiphertext, EncryptedAnswer, Proof, UnsignedBallot } from './types.ts'
+import { base64HashShape, encodedPointShape, proofShape, scalarShape } from './json-values.ts'
 
 /** A ciphertext whose points are not verified. */
 export const ciphertextShape: Shape<EncodedCiphertext> = objectShape({
@@ -28,7 +39,7 @@ export const ciphertextShape: Shape<EncodedCiphertext> = objectShape({
   beta: encodedPointShape,
 })
 /** A proof of two branches. */
-export const BRANCHES: Shape<readonly Proof[]> = arrayShape(proofShape, 2, 2)
+const BRANCHES: Shape<readonly Proof[]> = arrayShape(proofShape, 2, 2)
 
 export const answerShape: Shape<EncryptedAnswer> = mappedShape(
   objectShape({
@@ -46,18 +57,19 @@ type UnsignedOf<A> = Omit<UnsignedBallot, 'answers'> & { readonly answers: reado
 type SignedOf<A> = UnsignedOf<A> & Pick<Ballot, 'signature'>
 
 /** Writes and parses the JSON of ballots whose answers have the type `A`. */
-export interface BallotForm<A> {
+interface BallotForm<A> {
   readonly unsigned: Shape<UnsignedOf<A>>
   write(ballot: SignedOf<A>): string
   /** Parses canonical JSON. Points and proofs are not verified. */
   parse(json: string): Result<SignedOf<A>, Refusal<'ballot-malformed'>>
-  /** Returns the text before the commitment in the hash of a ballot's signature (4.16). */
-  signatureText(ballot: UnsignedOf<A>): string
 }
 
 const SIGNATURE = ',"signature":'
 
-export function ballotForm<A>(answer: Shape<A>): BallotForm<A> {
+/** The signed hashes of ballots that were parsed from JSON, so that they need not be computed again. */
+const signedHashes = new WeakMap<object, string>()
+
+function ballotForm<A>(answer: Shape<A>): BallotForm<A> {
   const fields = {
     uuid: named('election_uuid', textShape(MAX_UUID_LENGTH)),
     electionHash: named('election_hash', base64HashShape),
@@ -69,8 +81,6 @@ export function ballotForm<A>(answer: Shape<A>): BallotForm<A> {
     ...fields,
     signature: objectShape({ hash: base64HashShape, proof: proofShape }),
   })
-  /** The signed hashes of ballots that were parsed from JSON, so that they need not be computed again. */
-  const signedHashes = new WeakMap<UnsignedOf<A>, string>()
   return {
     unsigned,
     write: (ballot) => {
@@ -92,19 +102,87 @@ export function ballotForm<A>(answer: Shape<A>): BallotForm<A> {
       signedHashes.set(ballot, toBase64(hash))
       return ok(ballot)
     },
-    signatureText: (ballot) => `sig|${signedHashes.get(ballot) ?? toBase64(sha256(unsigned.write(ballot)))}|`,
   }
 }
 
-const FORM = ballotForm(answerShape)
+const listsOf = <T>(element: Shape<T>): Shape<readonly (readonly T[])[]> =>
+  arrayShape(arrayShape(element, MAX_CHOICES, 1), MAX_CHOICES, 1)
 
-export function ballotJson(ballot: Ballot): string {
-  return FORM.write(ballot)
+/** Builds the shape of an answer of any type. The form of `choices` tells the type. */
+function answerShapes(): Shape<AnyAnswer> {
+  const lists: Shape<ListsAnswer> = objectShape({
+    choices: listsOf(ciphertextShape),
+    individualProofs: named('individual_proofs', listsOf(BRANCHES)),
+    overallProof: named('overall_proof', proofShape),
+    listProofs: named('list_proofs', arrayShape(BRANCHES, MAX_CHOICES, 1)),
+    nonzeroProof: named(
+      'nonzero_proof',
+      objectShape({
+        commitment: encodedPointShape,
+        challenge: scalarShape,
+        response: pairShape(scalarShape, scalarShape),
+      }),
+    ),
+  })
+  const numbers: Shape<NumbersAnswer> = objectShape({ choices: ciphertextShape, proof: proofShape })
+  return shapeOf<AnyAnswer>({
+    scan: (cursor) => {
+      const begins = (text: string): boolean => cursor.text.startsWith(`{"choices":${text}`, cursor.at)
+      if (begins('[[')) return lists.scan(cursor)
+      return (begins('{') ? numbers : answerShape).scan(cursor)
+    },
+    write: (answer) => {
+      if (isListsAnswer(answer)) return lists.write(answer)
+      return isNumbersAnswer(answer) ? numbers.write(answer) : answerShape.write(answer)
+    },
+  })
+}
+
+let form: BallotForm<AnyAnswer> | undefined
+
+/** Creates the form for answers of any type on first use. */
+function formOfAny(): BallotForm<AnyAnswer> {
+  form ??= ballotForm(answerShapes())
+  return form
+}
+
+export function anyBallotJson(ballot: AnyBallot): string {
+  return formOfAny().write(ballot)
+}
+
+/** Parses a ballot from its canonical JSON. Its points and proofs are not verified. */
+export function parseAnyBallot(json: string): Result<AnyBallot, Refusal<'ballot-malformed'>> {
+  return formOfAny().parse(json)
 }
 
 /** Writes the JSON of a ballot without its signature. This is the text that the voter signs. */
+export function unsignedAnyBallotJson(ballot: UnsignedAnyBallot): string {
+  return formOfAny().unsigned.write(ballot)
+}
+
+/** Parses the canonical JSON of a ballot without its signature. Its points and proofs are not verified. */
+export function parseUnsignedAnyBallot(json: string): Result<UnsignedAnyBallot, Refusal<'ballot-malformed'>> {
+  return decodeJson(formOfAny().unsigned, json, MAX_BALLOT_JSON, 'ballot-malformed')
+}
+
+/**
+ * Computes the 32 bytes that commit to a ballot before it is signed. The signature contains them as `hash`
+ * (4.16).
+ */
+export function anyBallotCommitment(ballot: UnsignedAnyBallot): Uint8Array {
+  return sha256(unsignedAnyBallotJson(ballot))
+}
+
+/** The form of the parsers that accept only homomorphic answers. */
+const FORM = ballotForm(answerShape)
+
+export function ballotJson(ballot: Ballot): string {
+  return anyBallotJson(ballot)
+}
+
+/** Like {@link unsignedAnyBallotJson}, for homomorphic ballots. */
 export function unsignedBallotJson(ballot: UnsignedBallot): string {
-  return FORM.unsigned.write(ballot)
+  return unsignedAnyBallotJson(ballot)
 }
 
 /** Parses the canonical JSON of a ballot without its signature. Its points and proofs are not verified. */
@@ -112,16 +190,14 @@ export function parseUnsignedBallot(json: string): Result<UnsignedBallot, Refusa
   return decodeJson(FORM.unsigned, json, MAX_BALLOT_JSON, 'ballot-malformed')
 }
 
-/**
- * Computes the 32 bytes that commit to a ballot before it is signed. The signature contains them as `hash`
- * (4.16).
- */
+/** Like {@link anyBallotCommitment}, for homomorphic ballots. */
 export function ballotCommitment(ballot: UnsignedBallot): Uint8Array {
-  return sha256(unsignedBallotJson(ballot))
+  return anyBallotCommitment(ballot)
 }
 
-export function signatureText(ballot: UnsignedBallot): string {
-  return FORM.signatureText(ballot)
+/** Returns the text before the commitment in the hash of a ballot's signature (4.16). */
+export function signatureText(ballot: UnsignedAnyBallot): string {
+  return `sig|${signedHashes.get(ballot) ?? toBase64(anyBallotCommitment(ballot))}|`
 }
 
 /** Parses a ballot from its canonical JSON. Its points and proofs are not verified. */

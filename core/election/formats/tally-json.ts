@@ -1,13 +1,13 @@
 /** The JSON of tallies, decryptions and results for questions of any type (specification 4.18 to 4.21). */
 import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
-import { ciphertextShape } from '../ballot-json.ts'
-import { arrayShape, decodeJson, integerShape, named, objectShape, type Shape, shapeOf } from '../json.ts'
-import { encodedPointShape, naturalShape, proofShape } from '../json-values.ts'
 import { MAX_ARCHIVE_FILE_BYTES, MAX_TOTAL_WEIGHT } from '../limits.ts'
+import { decodeRow, encodeRow } from '../numbers/tally.ts'
+import { type AnyQuestion, isNumbers } from '../question-types.ts'
 import type { EncodedCiphertext, EncryptedTally, PartialDecryption } from '../types.ts'
+import { ciphertextShape } from './ballot-json.ts'
+import { arrayShape, decodeJson, integerShape, named, objectShape, type Shape, shapeOf } from './json.ts'
+import { encodedPointShape, naturalShape, proofShape } from './json-values.ts'
 import { rowsShape } from './rows.ts'
-import { decodeRow, encodeRow } from './tally.ts'
-import { type AnyQuestion, isNumbers } from './types.ts'
 
 type Questions = readonly AnyQuestion[]
 type Rows<T> = readonly (readonly T[])[]

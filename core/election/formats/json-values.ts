@@ -2,8 +2,9 @@
  * The values of the group, hashes and large numbers in Belenios' JSON (specification 4.1 to 4.3). Each value
  * has only one form.
  */
-import { fromBase64, hexAt, toBase64, toHex } from '../base/index.ts'
-import { decodePoint, encodePoint, ORDER, POINT_BYTES, type Point } from '../crypto/index.ts'
+import { fromBase64, hexAt, toBase64, toHex } from '../../base/index.ts'
+import { decodePoint, encodePoint, ORDER, POINT_BYTES, type Point } from '../../crypto/index.ts'
+import type { Proof } from '../types.ts'
 import {
   leafShape,
   mappedShape,
@@ -14,7 +15,6 @@ import {
   shapeOf,
   textShape,
 } from './json.ts'
-import type { Proof } from './types.ts'
 
 const ZERO = 0x30
 const SCALAR_DIGITS = 76

@@ -9,10 +9,19 @@
  * So the length depends only on the election, and the choices of all voters have the same length (T35). Each
  * value has only one encoding (T05), because the decoder checks every offset and requires scalars below q.
  */
-import { fromUtf8, lazily, littleEndian, ok, type Refusal, type Result, refuse, utf8 } from '../base/index.ts'
-import { ORDER, POINT_BYTES } from '../crypto/index.ts'
-import { MAX_BALLOT_BYTES, MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from './limits.ts'
-import type { Ballot, EncryptedAnswer, Proof } from './types.ts'
+import {
+  fromUtf8,
+  lazily,
+  littleEndian,
+  ok,
+  type Refusal,
+  type Result,
+  refuse,
+  utf8,
+} from '../../base/index.ts'
+import { ORDER, POINT_BYTES } from '../../crypto/index.ts'
+import { MAX_BALLOT_BYTES, MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from '../limits.ts'
+import type { Ballot, EncryptedAnswer, Proof } from '../types.ts'
 
 const SCALAR_BYTES = 32
 const PROOF_BYTES: number = 2 * SCALAR_BYTES

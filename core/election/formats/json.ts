@@ -11,7 +11,7 @@
  * U+0020 and U+007F as `\u00xx` in lower case, everything else unescaped (also `/`, U+2028 and characters
  * beyond the basic plane). A lone surrogate has no UTF-8 and is refused.
  */
-import { ok, type Refusal, type Result, refuse } from '../base/index.ts'
+import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 
 export interface Cursor {
   readonly text: string

@@ -3,8 +3,8 @@
  * texts that are hashed with them, for the prover and all verifiers. The proofs of an answer always have the
  * same order: a 0/1 proof for each choice, the overall proof, and the blank proof if blank is allowed.
  */
-import { choiceCount } from './questions.ts'
-import type { EncodedCiphertext, EncryptedAnswer, Proof, Question } from './types.ts'
+import { choiceCount } from '../questions.ts'
+import type { EncodedCiphertext, EncryptedAnswer, Proof, Question } from '../types.ts'
 
 /**
  * One branch: a ciphertext (the index of a choice, or the sum of the counted choices) and the value that it

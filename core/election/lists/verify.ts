@@ -1,9 +1,9 @@
 /**
- * Verifies the proofs of answers about lists (specification 4.11.2; `lists-proofs.ts` has their statements).
+ * Verifies the proofs of answers about lists (specification 4.11.2; `proofs.ts` has their statements).
  */
 import { toHex } from '../../base/index.ts'
 import {
-  arithmetic,
+  type Arithmetic,
   combination,
   decodePoint,
   GENERATOR,
@@ -13,10 +13,21 @@ import {
   type Point,
   pointsToHex,
 } from '../../crypto/index.ts'
-import { isChallenge, pointsText } from '../verify-ballot.ts'
-import { type BallotProblem, NO_POINT } from './ballot-problem.ts'
-import { listsGroup, listsLayout, listsTexts, nonzeroText, proofsOfLists } from './lists-proofs.ts'
-import type { ListsAnswer } from './types.ts'
+import { answerFault, pointFault } from '../ballot-refusal.ts'
+import { isChallenge, pointsText } from '../disjunction.ts'
+import type { ListsAnswer } from '../question-types.ts'
+import type { BallotRefusal } from '../types.ts'
+import { listsGroup, listsLayout, listsTexts, nonzeroText, proofsOfLists } from './proofs.ts'
+
+/**
+ * An answer of the right shape. `at` is its question's index, and `s0` the text to which its proofs are
+ * bound.
+ */
+interface StatedAnswer {
+  readonly at: number
+  readonly s0: string
+  readonly answer: ListsAnswer
+}
 
 const UNPROVED = {
   individual: ['individual-proof', 'a choice is not proved to be 0 or 1'],
@@ -24,11 +35,15 @@ const UNPROVED = {
   list: ['list-proof', 'does not prove that no candidate of another list is chosen'],
 } as const
 
-/** Verifies an answer about lists and returns its faults. Its proofs must have the shape of its choices. */
-export function listsProblems(key: Point, s0: string, answer: ListsAnswer): readonly BallotProblem[] {
+/** Verifies an answer about lists and returns its faults. */
+export function listsFaults(
+  key: Point,
+  { at, s0, answer }: StatedAnswer,
+  by: Arithmetic,
+): readonly BallotRefusal[] {
   const layout = listsLayout(answer.choices.map((row) => row.length))
-  const [found] = arithmetic().ciphertextCommitments(key, [listsGroup(answer, layout)])
-  if (found?.verdicts.every((verdict) => verdict === GOOD_POINT) !== true) return [NO_POINT]
+  const [found] = by.ciphertextCommitments(key, [listsGroup(answer, layout)])
+  if (found?.verdicts.every((verdict) => verdict === GOOD_POINT) !== true) return [pointFault(at)]
   const sumAt = (index: number): Uint8Array =>
     found.sums.subarray(2 * POINT_BYTES * index, 2 * POINT_BYTES * (index + 1))
   const ciphertexts = answer.choices.map((row) =>
@@ -37,16 +52,16 @@ export function listsProblems(key: Point, s0: string, answer: ListsAnswer): read
   const texts = listsTexts(layout, s0, ciphertexts, pointsText(sumAt(layout.chosenLists)))
   const proofs = proofsOfLists(answer)
   let from = 0
-  const problems = layout.statements.flatMap(({ proof, branches }, index) => {
+  const faults = layout.statements.flatMap(({ proof, branches }, index) => {
     const commitments = found.commitments.subarray(from, from + 2 * POINT_BYTES * branches.length)
     from += commitments.length
     const [code, detail] = UNPROVED[proof]
-    return isChallenge(texts[index]!, commitments, proofs[index]!) ? [] : [{ code, detail }]
+    return isChallenge(texts[index]!, commitments, proofs[index]!) ? [] : [answerFault(at, code, detail)]
   })
   const isChosen = isNonzero(key, nonzeroText(s0, ciphertexts), sumAt(layout.chosenCandidates), answer)
   return isChosen
-    ? problems
-    : [...problems, { code: 'nonzero-proof', detail: 'does not prove that a candidate is chosen' }]
+    ? faults
+    : [...faults, answerFault(at, 'nonzero-proof', 'does not prove that a candidate is chosen')]
 }
 
 /**

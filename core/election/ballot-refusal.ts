@@ -1,0 +1,36 @@
+/** Builds the refusals of ballots. */
+import { refuse } from '../base/index.ts'
+import { MALFORMED_POINT, type PointVerdict } from '../crypto/index.ts'
+import type { BallotRefusal, BallotRefusalCode, Place } from './types.ts'
+
+/** Refuses a ballot, and names the place of its fault. */
+export function refuseBallot(
+  code: BallotRefusalCode,
+  detail: string,
+  place: Place,
+): { readonly ok: false; readonly error: BallotRefusal } {
+  const where = [
+    ...(place.question === undefined ? [] : [`question ${place.question + 1}`]),
+    ...(place.choice === undefined ? [] : [`choice ${place.choice + 1}`]),
+    ...(place.proof === undefined ? [] : [place.proof]),
+  ].join(', ')
+  const { error } = refuse(code, where === '' ? detail : `${where}: ${detail}`)
+  return { ok: false, error: { ...error, place } }
+}
+
+/**
+ * Describes a fault in an answer with lists or numbers, or in the type of an answer. Only `detail` names the
+ * question; `place` stays empty, because released verdicts have that form.
+ */
+export function answerFault(question: number, code: BallotRefusalCode, detail: string): BallotRefusal {
+  return { code, detail: `question ${question + 1}: ${detail}`, place: {} }
+}
+
+/** Describes an invalid point in an answer with lists or numbers. */
+export function pointFault(question: number): BallotRefusal {
+  return answerFault(question, 'point-malformed', 'a ciphertext has no valid points')
+}
+
+export function pointCode(verdict: PointVerdict): BallotRefusalCode {
+  return verdict === MALFORMED_POINT ? 'point-malformed' : 'point-outside-subgroup'
+}

@@ -1,0 +1,30 @@
+/**
+ * El Gamal encryption of small numbers, as sums for `multiplySecrets`. An accelerator needs the eighth of
+ * each point, so the sums give that, and the caller doubles it three times.
+ */
+import { eighthOf, GENERATOR, modOrder, type Point, type SecretSum } from '../crypto/index.ts'
+
+/** A plaintext and the randomness with which it is encrypted. */
+export interface Secret {
+  readonly randomness: bigint
+  readonly plaintext: number
+}
+
+/** Returns the sums that give the eighths of a ciphertext's alpha and beta. */
+export function encryptionOf(key: Point, { randomness, plaintext }: Secret): readonly [SecretSum, SecretSum] {
+  return [
+    [[GENERATOR, eighthOf(randomness)]],
+    [
+      [key, eighthOf(randomness)],
+      [GENERATOR, eighthOf(BigInt(plaintext))],
+    ],
+  ]
+}
+
+/** Returns the plaintext and randomness of a sum of ciphertexts. */
+export function sumOfSecrets(secrets: readonly Secret[]): Secret {
+  return {
+    randomness: modOrder(secrets.reduce((sum, { randomness }) => sum + randomness, 0n)),
+    plaintext: secrets.reduce((sum, { plaintext }) => sum + plaintext, 0),
+  }
+}

@@ -1,0 +1,29 @@
+/** Encrypts rankings and grades (specification 4.11.3). */
+import {
+  encodePoint,
+  GENERATOR,
+  multiplySecrets,
+  type Point,
+  type Random,
+  randomScalar,
+} from '../../crypto/index.ts'
+import type { NumbersAnswer, NumbersQuestion } from '../question-types.ts'
+import { proveKnowledge } from '../schnorr.ts'
+import { numbersText } from './verify.ts'
+
+/** Says why numbers cannot be encrypted; undefined if they can. The counting method may allow fewer. */
+export function numbersProblem({ answers }: NumbersQuestion, answer: readonly number[]): string | undefined {
+  if (answer.length !== answers.length) return `${answer.length} numbers for ${answers.length} answers`
+  return answer.every((number) => Number.isInteger(number) && number >= 0 && number <= 255)
+    ? undefined
+    : 'every answer has a whole number from 0 to 255'
+}
+
+/** Encrypts a point, and proves that the voter knows the randomness. */
+export function encryptNumbers(key: Point, s0: string, point: Point, random: Random): NumbersAnswer {
+  const randomness = randomScalar(random)
+  const [alpha, masked] = multiplySecrets([[[GENERATOR, randomness]], [[key, randomness]]]) as [Point, Point]
+  const choices = { alpha: encodePoint(alpha), beta: encodePoint(masked.add(point)) }
+  const text = numbersText(key, s0, choices)
+  return { choices, proof: proveKnowledge(randomness, (commitment) => text + commitment, random) }
+}

@@ -1,0 +1,48 @@
+/**
+ * Verifies answers of numbers (specification 4.11.3): the voter knows the randomness r of alpha = g^r. So no
+ * voter can copy another voter's answer.
+ *
+ * The specification binds the proof to `S`, which has the ciphertexts. The official tool binds it to `S0`,
+ * which has none (tried).
+ */
+import { concatAll, toHex } from '../../base/index.ts'
+import { type Arithmetic, GOOD_POINT, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'
+import { answerFault, pointFault } from '../ballot-refusal.ts'
+import type { NumbersAnswer } from '../question-types.ts'
+import type { BallotRefusal, EncodedCiphertext } from '../types.ts'
+
+/** Returns the text before the commitment in the proof. */
+export function numbersText(key: Point, s0: string, { alpha, beta }: EncodedCiphertext): string {
+  return `raweg|${s0}|${pointToHex(key)},${toHex(alpha)},${toHex(beta)}|`
+}
+
+/**
+ * An answer of the right shape. `at` is its question's index, and `s0` the text to which its proofs are
+ * bound.
+ */
+interface StatedAnswer {
+  readonly at: number
+  readonly s0: string
+  readonly answer: NumbersAnswer
+}
+
+/** Verifies answers together, which is faster than one by one. Returns the faults of each. */
+export function numbersFaults(
+  key: Point,
+  answers: readonly StatedAnswer[],
+  by: Arithmetic,
+): readonly (readonly BallotRefusal[])[] {
+  if (answers.length === 0) return []
+  const betas = by.check(concatAll(answers.map(({ answer }) => answer.choices.beta)))
+  const commitments = by.schnorrCommitments(
+    answers.map(({ answer }) => ({ point: answer.choices.alpha, ...answer.proof })),
+  )
+  return answers.map(({ at, s0, answer }, i) => {
+    const { verdict, commitment } = commitments[i]!
+    if (verdict !== GOOD_POINT || betas[i] !== GOOD_POINT) return [pointFault(at)]
+    const challenge = hashToScalar(numbersText(key, s0, answer.choices) + toHex(commitment))
+    return challenge === answer.proof.challenge
+      ? []
+      : [answerFault(at, 'numbers-proof', 'does not prove that the voter encrypted the numbers')]
+  })
+}

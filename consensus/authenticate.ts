@@ -10,8 +10,8 @@ import { statementBytes, statementFlaw } from './statement.ts'
 import type { AuthenticMessage, Message, Signed, StatementKind, ValidatorSet } from './types.ts'
 
 /**
- * Verifies all signatures of a message. `inconsistent`: parts do not belong together (kinds, heights, more
- * nested votes than validators).
+ * Verifies all signatures of a message. Refuses it as `inconsistent` if its parts have the wrong kind or
+ * height, or if it nests more votes than there are validators.
  */
 export function authenticate(
   message: Message,
@@ -45,7 +45,7 @@ export function verifySigned(
   return ok(undefined)
 }
 
-/** All signed statements of a message: its own first, then those that justify it. */
+/** Lists all signed statements of a message: its own first, then those that justify it. */
 export function signaturesOf(message: Message): readonly Signed[] {
   if (message.kind === 'proposal') return [message.signed, ...message.roundChanges, ...message.prepares]
   return message.kind === 'roundChange' ? [message.signed, ...message.prepares] : [message.signed]

@@ -11,9 +11,7 @@ import { quorum } from './quorum.ts'
 import { statementFlaw } from './statement.ts'
 import type { BlockId, Certificate, StatementOf, ValidatorSet } from './types.ts'
 
-/**
- * Size of the largest certificate: height, round, block id, one offset, and a signature of each validator.
- */
+/** Maximum size of a certificate: height, round, block id, one offset, and a signature of each validator. */
 export const MAX_CERTIFICATE_BYTES: number = 8 + 4 + 32 + 4 + MAX_VALIDATORS * (2 + SIGNATURE_BYTES)
 
 const certificates: ssz.Codec<Certificate> = ssz.codecOf(
@@ -39,8 +37,8 @@ function bytesOf(id: BlockId): Uint8Array {
 }
 
 /**
- * Encodes a certificate. Its fields must be valid, as in those that `verifyCertificate` accepts and
- * `finalise` carries.
+ * Encodes a certificate with valid fields, such as one from `finalise` or one that `verifyCertificate`
+ * accepts.
  */
 export const encodeCertificate: ssz.Encode<Certificate> = certificates.encode
 export const decodeCertificate: ssz.Decode<Certificate> = certificates.decode

@@ -10,7 +10,7 @@ import { ascending, countDistinct, votesOf } from './votes.ts'
 
 type Claim = { readonly round: number; readonly blockId: BlockId }
 
-/** Returns whether every validator of a set of `n` refuses this message, whatever it has received before. */
+/** Whether every validator of a set of `n` refuses this message, whatever its state. */
 export function isFlawed(message: Message, n: number): boolean {
   if (message.kind === 'roundChange') return roundChangeFlaw(message, n) !== undefined
   if (message.kind !== 'proposal') return false
@@ -20,7 +20,7 @@ export function isFlawed(message: Message, n: number): boolean {
   )
 }
 
-/** What is wrong with the justification of a round change; undefined if it is valid [R14]. */
+/** Says what is wrong with a round change's justification; undefined if it is valid [R14]. */
 export function roundChangeFlaw(message: Message & { kind: 'roundChange' }, n: number): string | undefined {
   const { height, round, prepared } = message.signed.statement
   if (prepared === undefined) {
@@ -30,7 +30,7 @@ export function roundChangeFlaw(message: Message & { kind: 'roundChange' }, n: n
   return certificateFlaw(height, prepared, message.prepares, n)
 }
 
-/** What is wrong with the justification of a proposal; undefined if it is valid [R6]. */
+/** Says what is wrong with a proposal's justification; undefined if it is valid [R6]. */
 export function proposalFlaw(message: Message & { kind: 'proposal' }, n: number): string | undefined {
   const { height, round, blockId } = message.signed.statement
   const { roundChanges, prepares } = message
@@ -68,7 +68,7 @@ export interface Justification {
 }
 
 /**
- * The justification for a proposal in this round: exactly a quorum of round changes, with the highest
+ * Builds the justification for a proposal in this round: exactly a quorum of round changes, with the highest
  * prepared round that we know [R5].
  */
 export function justificationOf(state: State, round: number): Justification | undefined {
@@ -87,10 +87,7 @@ export function justificationOf(state: State, round: number): Justification | un
   }
 }
 
-/**
- * The prepared block with the highest round among these round changes. If several have that round, the first
- * one.
- */
+/** Finds the prepared block with the highest round among these round changes; the first one in a tie. */
 export function highestPrepared(roundChanges: readonly Signed<'roundChange'>[]): Claim | undefined {
   let highest: Claim | undefined
   for (const { statement } of roundChanges) {
@@ -101,8 +98,8 @@ export function highestPrepared(roundChanges: readonly Signed<'roundChange'>[]):
 }
 
 /**
- * The smallest of the f + 1 highest rounds that validators asked to enter, if it is above ours. At least one
- * of these is honest [R15].
+ * Returns the highest round that at least f + 1 validators have asked to reach, if it is above ours. At least
+ * one of them is honest [R15].
  */
 export function roundToFollow(state: State): number | undefined {
   const descending = [...state.askedRounds].sort((a, b) => b - a)

@@ -12,9 +12,7 @@ import type { Message, Signed, StatementKind } from './types.ts'
 /** Size of a signed statement: the statement, its author (uint16) and the signature. */
 export const SIGNED_BYTES: number = STATEMENT_BYTES + 2 + SIGNATURE_BYTES
 
-/**
- * Size of the largest message: two offsets, a signed statement, and a vote of each validator in both lists.
- */
+/** Maximum size of a message: two offsets, a signed statement, and a vote of each validator in both lists. */
 export const MAX_MESSAGE_BYTES: number = SIGNED_BYTES + 2 * 4 + 2 * MAX_VALIDATORS * SIGNED_BYTES
 
 export const SIGNED: ssz.Schema<Signed> = ssz.container({

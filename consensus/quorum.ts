@@ -3,7 +3,7 @@ import { assert } from '../core/base/index.ts'
 
 export { maxFaulty, quorum } from '../core/base/index.ts'
 
-/** The index of a round's proposer: (height + round) modulo n. */
+/** Returns the index of a round's proposer: (height + round) modulo n. */
 export function proposerOf(height: number, round: number, n: number): number {
   assert(n >= 1, 'a validator set has at least one member')
   // Each term is reduced first, because the sum of a height near 2^53 - 1 and a round is not exact.

@@ -1,8 +1,9 @@
 /**
  * A validator's signed answer to the question which height it has reached. The signature covers a random
- * number that the asker chose, so that nobody can replay an old answer. A validator that lost its record of
- * its own votes asks the others this, to learn how far it may have voted (`node/repair/recovery.ts`). The
- * signed bytes have a domain tag of their own, so they are never a consensus statement.
+ * number that the asker chose, so that an old answer cannot be replayed. A validator that lost its record of
+ * its own votes asks the others for their heights, to learn how far it may have voted
+ * (`node/repair/recovery.ts`). The signed bytes have a domain tag of their own, so they are never a consensus
+ * statement.
  */
 import { assert, concatAll, utf8 } from '../core/base/index.ts'
 import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'
@@ -14,7 +15,7 @@ export const REACHED_DOMAIN: string = 'psephos/reached/1'
 export const NONCE_BYTES = 32
 
 /**
- * The bytes that get signed: domain tag, network id, the asker's number, and the height of the signer's last
+ * Returns the bytes to sign: domain tag, network id, the asker's number, and the height of the signer's last
  * block (8 bytes, little-endian).
  */
 export function reachedBytes(networkId: Uint8Array, nonce: Uint8Array, height: number): Uint8Array {

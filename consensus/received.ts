@@ -21,8 +21,8 @@ import type { Certificate, Message, Signed } from './types.ts'
 import { decidedBlock, votesOf, withEntry, withVotes } from './votes.ts'
 
 /**
- * Accepts the first justified proposal of a round, however far ahead: of a quorum of round changes, at least
- * one is by an honest validator [R16].
+ * Accepts the first justified proposal of a round, however far ahead that round is, because its quorum of
+ * round changes includes an honest validator's [R16].
  */
 export function onProposal(turn: Turn, message: Message & { kind: 'proposal' }, isLate: boolean): void {
   const { signed } = message
@@ -61,16 +61,13 @@ export function onProposal(turn: Turn, message: Message & { kind: 'proposal' }, 
   turn.effects.push({ type: 'checkBlock', blockId })
 }
 
-/**
- * [R23] A block that a quorum prepared is never late, because an honest validator found it in time when it
- * was new.
- */
+/** [R23] A block that a quorum prepared is never late, because an honest validator received it in time. */
 function standingOf(message: Message & { kind: 'proposal' }, isLate: boolean): RoundVotes['standing'] {
   if (message.prepares.length > 0) return 'prepared'
   return isLate ? 'late' : undefined
 }
 
-/** Counts the vote in its round: ours, or an earlier or later one within the window [R19]. */
+/** Counts a prepare or commit in its round, if that round is within the window around ours [R19]. */
 export function onVote(turn: Turn, signed: Signed<'prepare'> | Signed<'commit'>): void {
   const { round } = signed.statement
   const { state } = turn
@@ -157,7 +154,7 @@ function keepCertificate(turn: Turn, message: Message & { kind: 'roundChange' })
  * Enters the next round if a quorum is known to have reached ours. Otherwise we repeat our round change and
  * start the timer again. The exception is a validator whose own round change never came back as input because
  * the last-signed record refused to sign it. It enters the next round at once, because the others cannot
- * learn that it is in this one.
+ * learn that it has reached the present round.
  */
 export function onTimeout(turn: Turn, round: number): void {
   const { state } = turn

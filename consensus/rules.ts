@@ -60,8 +60,8 @@ function propose(turn: Turn): void {
 }
 
 /**
- * Whether we are the proposer of this round and may still propose: not after our own proposal, prepare or
- * commit in it [R17].
+ * Whether we are the proposer of this round and may still propose: we have not yet proposed, prepared or
+ * committed in it [R17].
  */
 export function mayPropose(turn: Turn): boolean {
   const { isBegun, self, height, round, n, signedKinds } = turn.state

@@ -73,7 +73,7 @@ export interface State {
   readonly finalised?: Certificate
 }
 
-/** The initial state of a height, which waits for work [R3]. */
+/** Creates the initial state of a height, which waits for work [R3]. */
 export function createState(options: HeightOptions): State {
   const { height, validators, self, timing } = options
   const n = validators.keys.length
@@ -106,7 +106,7 @@ export function createState(options: HeightOptions): State {
   }
 }
 
-/** The duration of a round's timer: it grows linearly with the round, up to a cap [R22]. */
+/** Returns how long a round's timer runs. The time grows linearly with the round, up to a cap [R22]. */
 export function timeoutMs(timing: Timing, round: number): number {
   return Math.min(timing.roundTimeoutMs + round * timing.roundTimeoutStepMs, timing.roundTimeoutCapMs)
 }

@@ -62,7 +62,7 @@ const domain = new Uint8Array(32)
 domain.set(utf8(STATEMENT_DOMAIN))
 
 /**
- * The canonical bytes that get signed: domain tag, network id (32 bytes), statement. The statement must be
+ * Returns the canonical bytes to sign: domain tag, network id (32 bytes), statement. The statement must be
  * well-formed.
  */
 export function statementBytes(networkId: Uint8Array, statement: Statement): Uint8Array {

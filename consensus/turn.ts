@@ -1,6 +1,5 @@
 /**
- * One turn of the core, which exists only while `step` handles one input. The turn itself is mutable, but its
- * states are not.
+ * The working data of `step` while it handles one input. The turn is mutable, but the states in it are not.
  */
 import { type Refusal, refuse } from '../core/base/index.ts'
 import { hasSupport } from './justification.ts'

@@ -12,7 +12,7 @@ export function votesOf(state: State, round: number): RoundVotes {
   return state.rounds.get(round) ?? NO_VOTES
 }
 
-/** The earlier statement of the same author in the same slot, if it is still kept. */
+/** Finds the earlier statement of the same author in the same slot, if it is still kept. */
 export function earlierStatement(state: State, signed: Signed): Signed | undefined {
   const { validator, statement } = signed
   const votes = votesOf(state, statement.round)
@@ -44,7 +44,7 @@ export function withVotes(state: State, round: number, votes: RoundVotes): State
 }
 
 /**
- * The block for which at least `needed` of these votes are, with those votes in ascending order of validator.
+ * Finds a block with at least `needed` of these votes, and returns it with its votes, ascending by validator.
  */
 export function decidedBlock<K extends 'prepare' | 'commit'>(
   votes: ReadonlyMap<number, Signed<K>>,
@@ -68,7 +68,7 @@ export function ascending<S extends Signed>(votes: Iterable<S>): readonly S[] {
   return [...votes].sort((a, b) => a.validator - b.validator)
 }
 
-/** The number of different validators among the authors. Indexes outside the validator set do not count. */
+/** Counts the different validators among the authors. Indexes outside the validator set do not count. */
 export function countDistinct(votes: readonly Signed[], n: number): number {
   return new Set(votes.map((vote) => vote.validator).filter((validator) => validator < n)).size
 }

@@ -14,8 +14,8 @@ const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789
 const VALUES = Uint8Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(String.fromCharCode(code)))
 
 /**
- * V8 keeps arrays up to this length among its objects. Reading their `buffer` moves them to separate memory,
- * which costs far more than a copy.
+ * Maximum length of an array that V8 keeps on its heap. Reading such an array's `buffer` moves it off the
+ * heap, which costs far more than a copy.
  */
 const SHORT_BYTES = 64
 
@@ -38,7 +38,7 @@ export function toHex(bytes: Uint8Array): string {
 }
 
 /**
- * The bytes of a hexadecimal text, or undefined if it is invalid. Upper case is invalid, so that each value
+ * Decodes a hexadecimal text; undefined if it is invalid. Upper case is invalid, so that each value
  * has one text only.
  */
 export function fromHex(text: string, length?: number): Uint8Array | undefined {
@@ -47,8 +47,8 @@ export function fromHex(text: string, length?: number): Uint8Array | undefined {
 }
 
 /**
- * The `length` bytes whose lower-case hexadecimal starts at position `at` of a text, or undefined if other
- * characters are there.
+ * Decodes `length` bytes of lower-case hexadecimal from position `at`; undefined if there are other
+ * characters.
  */
 export function hexAt(text: string, at: number, length: number): Uint8Array | undefined {
   const bytes = new Uint8Array(length)
@@ -61,19 +61,19 @@ export function hexAt(text: string, at: number, length: number): Uint8Array | un
   return bytes
 }
 
-/** The value of a hexadecimal digit, given its character code; -1 for any other character. */
+/** Returns the value of a hexadecimal digit, given its character code; -1 for any other character. */
 export function hexDigit(code: number): number {
   if (code >= 0x30 && code <= 0x39) return code - 0x30
   return code >= 0x61 && code <= 0x66 ? code - 0x61 + 10 : -1
 }
 
-/** RFC 4648 base64 without padding. */
+/** Encodes bytes as base64 without padding (RFC 4648). */
 export function toBase64(bytes: Uint8Array): string {
   const padded = textOfNode?.(bytes, 'base64')
   return padded === undefined ? writtenBase64(bytes) : padded.replace(/=+$/, '')
 }
 
-/** {@link toBase64} without `Buffer`. */
+/** Like {@link toBase64}, for engines without `Buffer`. */
 export function writtenBase64(bytes: Uint8Array): string {
   let text = ''
   for (let i = 0; i < bytes.length; i += 3) {
@@ -84,7 +84,7 @@ export function writtenBase64(bytes: Uint8Array): string {
   return text
 }
 
-/** The bytes of unpadded base64, or undefined if the text is not the canonical encoding of any bytes. */
+/** Decodes unpadded base64; undefined if the text is not a canonical encoding. */
 export function fromBase64(text: string, length?: number): Uint8Array | undefined {
   if (!BASE64.test(text) || text.length % 4 === 1) return undefined
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4))
@@ -107,7 +107,7 @@ export function utf8(text: string): Uint8Array {
   return utf8ToBytes(text)
 }
 
-/** The text of UTF-8 bytes, or undefined if they are not valid UTF-8. A byte order mark is kept. */
+/** Decodes UTF-8; undefined if the bytes are invalid. Keeps a byte order mark. */
 export function fromUtf8(bytes: Uint8Array): string | undefined {
   try {
     return UTF_8.decode(bytes)
@@ -128,7 +128,10 @@ export function concat(...parts: readonly Uint8Array[]): Uint8Array {
   return concatAll(parts)
 }
 
-/** {@link concat} for a list of any length: a call with some ten thousand arguments overflows the stack. */
+/**
+ * Like {@link concat}, for a list of any length. A call with some ten thousand arguments would overflow the
+ * stack.
+ */
 export function concatAll(parts: readonly Uint8Array[]): Uint8Array {
   let length = 0
   for (const part of parts) length += part.length

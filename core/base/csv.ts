@@ -1,9 +1,9 @@
 /** Writes CSV (RFC 4180, UTF-8). */
 
 /**
- * Encodes cells as one line of CSV; quotes a cell if necessary. Spreadsheet programs run a cell that begins
- * with one of = + - @ as a formula, so that such a text gets an apostrophe before it, which {@link plainCell}
- * takes away.
+ * Encodes cells as one line of CSV; quotes a cell if necessary. A cell that begins with one of = + - @ gets a
+ * leading apostrophe, because spreadsheets would run it as a formula. {@link plainCell} removes the
+ * apostrophe.
  */
 export function csvLine(cells: readonly string[]): string {
   return cells

@@ -1,4 +1,4 @@
-/** Bounded memories: a map of the most recent keys, and a rate limit for each peer. */
+/** Data structures of limited size: a map of the most recent keys, and a rate limit for each peer. */
 import { assert } from './assert.ts'
 
 /** A map with a fixed capacity. When it is full, it removes the entry that was used least recently. */
@@ -6,9 +6,9 @@ export class RecentMap<V> {
   readonly #capacity: number
   readonly #entries = new Map<string, V>()
   /**
-   * Stands before the oldest key. It is kept from one removal to the next, because a new iterator would first
-   * pass the places of all removed keys. Other changes discard it, because V8 keeps all former tables of a
-   * map in memory for an iterator that does not advance.
+   * An iterator positioned before the oldest key. Evictions reuse it, because a new iterator would first skip
+   * all deleted entries. Other removals discard it, because an idle iterator makes V8 keep the map's old
+   * tables in memory.
    */
   #oldest: Iterator<string, undefined> | undefined
 

@@ -16,7 +16,7 @@ export function ok<T>(value: T): { readonly ok: true; readonly value: T } {
   return { ok: true, value }
 }
 
-/** The refused outcome. `detail` says what is wrong and where; it never contains a secret. */
+/** Makes a refusal. `detail` says what is wrong and where; it never contains a secret. */
 export function refuse<C extends string>(
   code: C,
   detail: string,
@@ -25,8 +25,8 @@ export function refuse<C extends string>(
 }
 
 /**
- * The accepted value; throws if the outcome is a refusal. For callers that know the input to be good, such as
- * tests.
+ * Returns the value of a result, or throws if it is a refusal. For callers that know the input to be good,
+ * such as tests.
  */
 export function unwrap<T, E extends { readonly code: string; readonly detail?: string }>(
   result: Result<T, E>,

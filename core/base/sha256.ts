@@ -23,7 +23,7 @@ export function sha256(input: Uint8Array | string): Uint8Array {
   return digest
 }
 
-/** {@link sha256}, written into `to` at position `at`. */
+/** Like {@link sha256}, but writes the digest into `to` at position `at`. */
 export function writeSha256(to: Uint8Array, at: number, input: Uint8Array | string): void {
   if (hashOfOpenssl === undefined) {
     to.set(nobleSha256(typeof input === 'string' ? utf8(input) : input), at)
@@ -38,7 +38,7 @@ export function sha256Hex(input: Uint8Array | string): string {
   return hashOfOpenssl?.(input, 'hex') ?? toHex(sha256(input))
 }
 
-/** {@link sha256Hex} of bytes that come in pieces, because they may be many. */
+/** Like {@link sha256Hex}, for a large input that comes in pieces. */
 export function sha256HexOf(pieces: Iterable<Uint8Array>): string {
   const hash = builtin?.createHash('sha256') ?? nobleSha256.create()
   for (const piece of pieces) hash.update(piece)

@@ -3,7 +3,7 @@
  */
 
 export interface UnicodeText {
-  /** The text without its mark. Lines end in \n. */
+  /** The text without its byte-order mark. Lines end in \n. */
   readonly text: string
   readonly encoding: 'utf-8' | 'utf-16le' | 'utf-16be'
 }
@@ -28,13 +28,16 @@ export function unicodeJson(bytes: Uint8Array): unknown {
   }
 }
 
-/** More accents in a row than any valid text has. */
+/** Maximum accents in a row. No valid text has that many. */
 const ACCENTS_MAX = 256
-/** The two Japanese letters become accents. The pattern has a limit, because each repetition takes stack. */
+/**
+ * Matches a run of accents, including two Japanese letters that normalise to accents. The repetition has a
+ * limit, because each one takes stack.
+ */
 const ACCENTS = /[\p{M}\uff9e\uff9f]{1,4096}/gu
 
 /**
- * Normalises a text of any length. It shortens endless runs of accents, which take quadratic time to sort.
+ * Normalises a text of any length. It shortens very long runs of accents, which take quadratic time to sort.
  */
 export function normalised(text: string, form: 'NFC' | 'NFKC' | 'NFKD'): string {
   if (text.length <= ACCENTS_MAX) return text.normalize(form)
@@ -47,17 +50,17 @@ export function normalised(text: string, form: 'NFC' | 'NFKC' | 'NFKD'): string 
   return short.normalize(form)
 }
 
-/** Ends all lines in \n, also those of Windows and of old Macintoshes. */
+/** Converts the line ends of Windows and of old Macintoshes to \n. */
 export function withPlainLineEnds(text: string): string {
   return text.includes('\r') ? text.replace(/\r\n?/g, '\n') : text
 }
 
-/** Enough bytes to see whether every second one is zero. */
+/** Maximum bytes examined to recognise UTF-16. */
 const SAMPLE_BYTES = 1 << 16
 
 /**
- * Recognises UTF-16 without a mark by the zero bytes in its blanks, separators and line ends. Other texts
- * have none, except those that some programs leave after a cell.
+ * Detects the encoding. UTF-16 without a byte-order mark shows by the zero bytes in its spaces, separators
+ * and line ends. UTF-8 has no zero bytes, except the few that some programs leave after a cell.
  */
 function encodingOf(bytes: Uint8Array): UnicodeText['encoding'] {
   const [first, second] = bytes

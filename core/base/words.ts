@@ -1,6 +1,6 @@
 /** Text fragments for messages to people. */
 
-/** Names that a sentence lists. Further names are only counted. */
+/** Maximum names that a sentence lists. Further names are only counted. */
 const NAMED = 8
 
 export function reasonOf(error: unknown): string {
@@ -11,9 +11,8 @@ export function reasonOf(error: unknown): string {
 const LAST_CALENDAR_MS = 253_402_300_799_999
 
 /**
- * Returns a time that every calendar can write: a later one becomes the end of the year 9999. Times from the
- * chain pass through it before they are written, because drafts of protocol versions 1 to 3 may have any time
- * up to 2^53.
+ * Limits a time to the end of the year 9999, so that every calendar can write it. Use it for times from the
+ * chain, because drafts of protocol versions 1 to 3 may have any time up to 2^53.
  */
 export function calendarTime(ms: number): number {
   return Math.min(ms, LAST_CALENDAR_MS)
@@ -30,7 +29,7 @@ export function megabytes(bytes: number): string {
   return `${Math.ceil(bytes / 1e6)} MB`
 }
 
-/** `a`, `a and b`, `a, b and c`. A long list ends with the number of further names. */
+/** Joins names as `a`, `a and b`, `a, b and c`. A long list ends with the number of further names. */
 export function listText(names: readonly string[]): string {
   const rest = names.length - NAMED
   const parts = rest > 0 ? [...names.slice(0, NAMED), `${rest} more`] : names

@@ -34,7 +34,7 @@ export interface SchnorrStatement {
 }
 export interface SchnorrCommitment {
   readonly verdict: PointVerdict
-  /** g^response point^challenge, encoded. Empty if the point is not good. */
+  /** The encoded commitment g^response point^challenge. Empty if the point is not good. */
   readonly commitment: Uint8Array
 }
 
@@ -46,8 +46,8 @@ export interface PowerStatement {
   readonly response: bigint
 }
 /**
- * g^response key^challenge and base^response power^challenge, encoded in 64 bytes. Empty if `base` or `power`
- * is not a good point.
+ * The commitments g^response key^challenge and base^response power^challenge, encoded in 64 bytes. Empty if
+ * `base` or `power` is not a good point.
  */
 export type PowerCommitments = Uint8Array
 
@@ -81,21 +81,21 @@ export interface CiphertextCommitments {
 }
 
 /**
- * One encoded point of 32 bytes for each sum, and the weight of all these points: more than -q and less than
+ * A row of encoded points, 32 bytes for each sum, with one weight for all of them: more than -q and less than
  * q.
  */
 export interface WeightedPoints {
   readonly points: Uint8Array
   readonly weight: bigint
   /**
-   * The coordinates of an eighth of each point (`eighths.ts`), from anybody. An adapter may use right ones in
-   * place of decoding the points.
+   * Untrusted coordinates of each point's eighth (`eighths.ts`). If they are right, an adapter may use them
+   * instead of decoding the points.
    */
   readonly eighths?: Uint8Array | undefined
 }
 
 export interface Logarithms {
-  /** The m in 0..bound with [m]G = P; undefined if there is none. */
+  /** Finds the m in 0..bound with [m]G = P; undefined if there is none. */
   find(point: Point): bigint | undefined
 }
 
@@ -104,14 +104,14 @@ export interface Arithmetic {
   check(encoded: Uint8Array): readonly PointVerdict[]
   decode(encoded: Uint8Array): Point | 'malformed' | 'outside'
   /**
-   * The affine coordinates of n encoded points in the form of `encodeCoordinates`; undefined if one of them
-   * is not on the curve.
+   * Returns the affine coordinates of n encoded points in the form of `encodeCoordinates`; undefined if one
+   * of them is not on the curve.
    */
   coordinates(encoded: Uint8Array): Uint8Array | undefined
-  /** [k1]P1 + [k2]P2 + ... for scalars in 0..q-1. */
+  /** Computes [k1]P1 + [k2]P2 + ... for scalars in 0..q-1. */
   combination(terms: readonly (readonly [Point, bigint])[]): Point
   /**
-   * The same for many encoded points, one after the other. Undefined if one is not on the curve. Does not
+   * Like `combination`, for many concatenated encoded points. Undefined if one is not on the curve. Does not
    * check the subgroup.
    */
   sumOfMultiples(encoded: Uint8Array, scalars: readonly bigint[]): Point | undefined
@@ -127,7 +127,7 @@ export interface Arithmetic {
    */
   proveTexts(plan: BatchPlan, key: Point, records: readonly TextRecord[]): ProvenTexts
   /**
-   * For each text, the record whose text it is, for {@link withBatch}. Undefined if no record has this text.
+   * Converts texts to records for {@link withBatch}; undefined for a text that no record has.
    * An adapter without a faster way than parsing returns undefined for all of them.
    */
   readTexts(plan: BatchPlan, texts: readonly Uint8Array[]): readonly (Uint8Array | undefined)[]

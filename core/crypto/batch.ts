@@ -80,7 +80,7 @@ export interface BatchRecord {
   /** As many bytes as the plan defines. */
   readonly bytes: Uint8Array
   /**
-   * The coordinates of as many points as the plan defines, 64 bytes each, in the form of `encodeCoordinates`.
+   * The coordinates of the eighths of the plan's points, 64 bytes each, in the form of `encodeCoordinates`.
    */
   readonly eighths: Uint8Array
 }
@@ -135,13 +135,13 @@ export interface ProofBatch {
    */
   vanishes(records: readonly number[]): boolean
   /**
-   * The sums of the records' ciphertexts, by place, in the form of `encodeCoordinates`. There is a weight
-   * below q for each record, and 0 for those that are not faithful. Only for a batch with one group.
+   * Adds up the records' ciphertexts by place, in the form of `encodeCoordinates`. Each record needs a weight
+   * below q, which must be 0 if the record is not faithful. Only for a batch with one group.
    */
   sums(weights: readonly bigint[]): Uint8Array
 }
 
-/** Makes a batch. `work` must not ask for another one. */
+/** Makes a batch and runs `work` with it. `work` must not make another batch. */
 export type WithProofBatch = <T>(
   groups: readonly BatchGroup[],
   random: Random,
@@ -149,7 +149,7 @@ export type WithProofBatch = <T>(
 ) => T
 
 /**
- * The number of points that a batch must store for a group of this many records, including the generator and
+ * Counts the points that a batch must store for a group of this many records, including the generator and
  * the key.
  */
 export function batchPoints({ points, sums }: BatchPlan, records: number): number {

@@ -9,14 +9,14 @@ import { modOrder, type Point } from './group.ts'
 const EIGHTH = ed25519.Point.Fn.inv(8n)
 
 /**
- * k/8 modulo q, so that [k/8]P is the eighth of [k]P. k may be secret, because this takes as long as any
- * product modulo q.
+ * Computes k/8 modulo q, so that [k/8]P is the eighth of [k]P. k may be secret, because this takes as long as
+ * any product modulo q.
  */
 export function eighthOf(scalar: bigint): bigint {
   return modOrder(scalar * EIGHTH)
 }
 
-/** [8]P, by three doublings. */
+/** Computes [8]P by three doublings. */
 export function octupled(point: Point): Point {
   return point.double().double().double()
 }

@@ -55,7 +55,7 @@ export function pointToHex(point: Point): string {
   return toHex(encodePoint(point))
 }
 
-/** The texts of several points, with one inversion for all. */
+/** Writes several points in hexadecimal, with one inversion for all. */
 export function pointsToHex(points: readonly Point[]): readonly string[] {
   const { Fp } = ed25519.Point
   const inverses = Fp.invertBatch(points.map((point) => point.Z))
@@ -66,7 +66,7 @@ export function pointsToHex(points: readonly Point[]): readonly string[] {
   })
 }
 
-/** The encodings of several points, one after the other, with one inversion for all. */
+/** Encodes several points and concatenates them, with one inversion for all. */
 export function encodePoints(points: readonly Point[]): Uint8Array {
   return fromHex(pointsToHex(points).join(''))!
 }
@@ -93,7 +93,7 @@ export function modOrder(value: bigint): bigint {
   return remainder < 0n ? remainder + ORDER : remainder
 }
 
-/** [k]P for a public k in 0..q-1. The time depends on k. */
+/** Computes [k]P for a public k in 0..q-1. The time depends on k. */
 export function multiply(point: Point, scalar: bigint): Point {
   assert(scalar >= 0n && scalar < ORDER, 'a scalar is reduced modulo the order')
   return point.multiplyUnsafe(scalar)

@@ -6,7 +6,10 @@ import { ORDER } from './group.ts'
 
 export { sha256, sha256Hex }
 
-/** Belenios' `H`: the SHA-256 of a text, read as a big-endian number and reduced modulo the group's order. */
+/**
+ * Computes Belenios' `H`: the SHA-256 of a text, read as a big-endian number and reduced modulo the group's
+ * order.
+ */
 export function hashToScalar(text: string): bigint {
   return BigInt(`0x${sha256Hex(text)}`) % ORDER
 }

@@ -18,7 +18,7 @@ export interface LogarithmPlan {
 }
 
 /**
- * The plan with the least work for `count` logarithms in 0..bound: as many baby steps as giant steps in
+ * Finds the plan with the least work for `count` logarithms in 0..bound: as many baby steps as giant steps in
  * total, up to the table's limit.
  */
 export function planLogarithms(bound: bigint, count: number): LogarithmPlan {

@@ -42,8 +42,8 @@ import { drawWeights, WEIGHT_BYTES } from './weights.ts'
 export const withPlainBatch: WithProofBatch = (groups, random, work) => work(createBatch(groups, random))
 
 /**
- * The points of a record, undefined if its coordinates are wrong, and whether everything except its equations
- * holds.
+ * A record's points (undefined if its coordinates are wrong), and whether it passes all checks except its
+ * equations.
  */
 interface Opened {
   readonly points: readonly Point[] | undefined
@@ -85,7 +85,7 @@ function createBatch(groups: readonly BatchGroup[], random: Random): ProofBatch 
   }
 }
 
-/** The places of both halves of the ciphertexts that a record contains. */
+/** Lists the places of both halves of the ciphertexts that a record contains. */
 function ciphertextPlaces({ written }: BatchPlan): readonly number[] {
   const places = new Set(written.map(({ place }) => place))
   return [...places].filter((place) => places.has(place ^ 1)).sort((a, b) => a - b)
@@ -155,8 +155,8 @@ function haveChallenges(
 }
 
 /**
- * The SHA-256 of a message that consists of these parts. `encoding` gives the encodings of points, `hash` the
- * hashes of earlier messages.
+ * Computes the SHA-256 of a message that consists of these parts. `encoding` gives the encodings of points,
+ * `hash` the hashes of earlier messages.
  */
 function hashParts(
   parts: readonly MessagePart[],

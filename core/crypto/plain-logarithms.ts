@@ -8,7 +8,7 @@ import type { Logarithms } from './arithmetic.ts'
 import { GENERATOR, IDENTITY, multiply, type Point } from './group.ts'
 import { planLogarithms } from './logarithm-plan.ts'
 
-/** Steps that share one inversion. */
+/** Number of steps that share one inversion. */
 const BLOCK = 1024
 
 /** Prepares the search for `count` logarithms in 0..bound. The first search builds the table. */
@@ -34,7 +34,7 @@ export function createPlainLogarithms(bound: bigint, count: number): Logarithms 
   }
 }
 
-/** The y coordinates of start + [i]step, each with its i, for i = 0..count-1. */
+/** Yields the y coordinates of start + [i]step, each with its i, for i = 0..count-1. */
 function* stepsFrom(start: Point, step: Point, count: number): Generator<readonly [y: bigint, i: number]> {
   let next = start
   for (let from = 0; from < count; from += BLOCK) {

@@ -23,7 +23,7 @@ export const plainSecretSums: SecretSums = (sums) =>
 
 function multiplyPlain(point: Point, scalar: bigint): Point {
   assertReduced(scalar)
-  // Noble refuses 0. It must not show in the time that a branch of a proof or a choice is 0.
+  // Noble refuses the scalar 0. Multiply anyway, so that the time does not reveal a zero choice or branch.
   const product = point.multiply(scalar === 0n ? 1n : scalar)
   return scalar === 0n ? IDENTITY : product
 }

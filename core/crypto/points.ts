@@ -13,15 +13,15 @@ let chosen: Arithmetic | undefined
 let start = startKernel
 
 /**
- * The arithmetic of this process: the kernel if it is there, otherwise plain BigInt. Both give the same
- * results.
+ * Returns the arithmetic of this process: the kernel if it is available, otherwise plain BigInt. Both give
+ * the same results.
  */
 export function arithmetic(): Arithmetic {
   chosen ??= start() ?? createPlainArithmetic()
   return chosen
 }
 
-/** Loads the kernel in a page, before work on many proofs. Elsewhere it is there already. */
+/** Loads the kernel in a page, before work on many proofs. Outside pages, this does nothing. */
 export async function loadArithmetic(): Promise<void> {
   chosen = (await loadKernel()) ?? chosen
 }
@@ -54,7 +54,7 @@ export function decodePoints(encoded: Uint8Array): readonly Point[] | undefined 
 }
 
 /**
- * For each of many points, the reason why {@link decodePoint} refuses it, or undefined. This is faster than
+ * Returns for each point why {@link decodePoint} refuses it, or undefined. This is faster than
  * decoding them one by one.
  */
 export function pointRefusals(points: readonly Uint8Array[]): readonly (PointRefusal | undefined)[] {
@@ -84,7 +84,7 @@ export function pointFromHex(text: string): Result<Point, PointRefusal> {
     : decodePoint(bytes)
 }
 
-/** [k1]P1 + [k2]P2 + ... for public scalars in 0..q-1. */
+/** Computes [k1]P1 + [k2]P2 + ... for public scalars in 0..q-1. */
 export function combination(terms: readonly (readonly [Point, bigint])[]): Point {
   return arithmetic().combination(terms)
 }

@@ -7,7 +7,7 @@ import { ORDER } from './group.ts'
  */
 export type Random = (length: number) => Uint8Array
 
-/** A random scalar in 0..q-1. It uses 64 random bytes, so the bias is below 2^-250. */
+/** Draws a random scalar in 0..q-1. It uses 64 random bytes, so the bias is below 2^-250. */
 export function randomScalar(random: Random): bigint {
   return bigEndian(random(64)) % ORDER
 }

@@ -1,7 +1,7 @@
 /**
  * Multiplies points by secret scalars: on the kernel for secrets, in constant time
- * (`kernel/assembly/secret/index.ts`), or with BigInt where that is missing. Scalars come as BigInt, whose
- * arithmetic modulo q is not constant-time, and whose memory the engine frees without wiping it.
+ * (`kernel/assembly/secret/index.ts`), or with BigInt if that kernel is missing. Scalars come as BigInt,
+ * whose arithmetic modulo q is not constant-time, and whose memory the engine frees without wiping it.
  */
 import type { Point } from './group.ts'
 import { loadSecretSums, startSecretSums } from './kernel/start.ts'
@@ -11,7 +11,7 @@ let chosen: SecretSums | undefined
 let start = startSecretSums
 let loading: Promise<void> | undefined
 
-/** [k]P for a secret k in 0..q-1. */
+/** Computes [k]P for a secret k in 0..q-1. */
 export function multiplySecret(point: Point, scalar: bigint): Point {
   return multiplySecrets([[[point, scalar]]])[0]!
 }
@@ -26,7 +26,7 @@ export function multiplySecrets(sums: readonly SecretSum[]): readonly Point[] {
 }
 
 /**
- * Loads the kernel for secrets in a page, once. Elsewhere it is there already. Never rejects; until it is
+ * Loads the kernel for secrets in a page, once. Outside pages, this does nothing. Never rejects; until it is
  * loaded, BigInt takes its place.
  */
 export function loadSecrets(): Promise<void> {

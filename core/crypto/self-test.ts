@@ -26,15 +26,15 @@ const POINTS = [
   '1627b3b05ee62438f70e6d7dd0a68fff6f0fe2ee4ce029485aed22585a383037',
 ] as const
 
-/** A scalar that looks random but is always the same for a name. */
+/** Derives a scalar that looks random but is always the same for a name. */
 function scalar(name: string): bigint {
   return modOrder(bigEndian(sha256(`psephos kernel self-test ${name}`)))
 }
 
 /**
- * A record contains a point P, a challenge c, a response r and a number. It comes with P, the commitment C =
- * [r]g + [c]P, two ciphertexts, and A = [r]g + [c]alpha and B = [r]y + [c](beta - [3]g) for the sum (alpha,
- * beta) of these ciphertexts. The number, P, alpha and C are hashed.
+ * The plan of the test's batch. A record contains a point P, a challenge c, a response r and a number. It
+ * comes with P, the commitment C = [r]g + [c]P, two ciphertexts, and A = [r]g + [c]alpha and B = [r]y +
+ * [c](beta - [3]g) for the sum (alpha, beta) of these ciphertexts. The number, P, alpha and C are hashed.
  */
 const PLAN: BatchPlan = {
   recordBytes: 4 * POINT_BYTES,
@@ -51,8 +51,8 @@ const PLAN: BatchPlan = {
 
 /**
  * A valid record for the key in {@link POINTS}, and the eighths of its points. P and the halves of the
- * ciphertexts are multiples of g by the {@link scalar}s k, l, m, o, p and q, and the number is n. These are
- * constants for the same reason.
+ * ciphertexts are multiples of g by the {@link scalar}s k, l, m, o, p and q, and the number is n. They are
+ * constants, like {@link POINTS}, to keep the test fast.
  */
 const RECORD = [
   '66c66a34f278731808a154add33d085fc24aeb9c7fb47c6cb0d72ecac98d2c12',
@@ -79,7 +79,7 @@ const EIGHTHS = [
   '150c5219c684cf7069981d95533fcd39f8a054df270d32291ca270328de13f2e',
 ] as const
 
-/** The valid record, one with another response, and one with another number. */
+/** Returns three records: the valid one, one with a changed response, and one with a changed number. */
 function records(): readonly BatchRecord[] {
   const right = fromHex(RECORD.join(''))!
   const eighths = fromHex(EIGHTHS.join(''))!
@@ -88,7 +88,8 @@ function records(): readonly BatchRecord[] {
 }
 
 /**
- * Fixed weights. They need not be unpredictable, because this test checks the arithmetic and not the records.
+ * Returns fixed weights. They need not be unpredictable, because this test checks the arithmetic and not the
+ * records.
  */
 function anyWeights(length: number): Uint8Array {
   return Uint8Array.from({ length }, (_, index) => (index * 151 + 7) % 256)
@@ -103,7 +104,7 @@ export function isSound(arithmetic: Arithmetic): boolean {
   }
 }
 
-/** The hash of an arithmetic's answers to all questions of the self-test, in hexadecimal. */
+/** Computes the hash of an arithmetic's answers to all questions of the self-test, in hexadecimal. */
 export function answersOf(arithmetic: Arithmetic): string {
   const [p, q, key] = POINTS.map((text) => unwrap(decodeCurvePoint(fromHex(text)!))) as [Point, Point, Point]
   const [first, second] = [encodePoint(p), encodePoint(q)]

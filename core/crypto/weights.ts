@@ -19,26 +19,25 @@ const LARGEST_DIGIT = 127
 /** Random bytes that choose the place and the value of one digit. */
 const DIGIT_BYTES = 3
 /**
- * Weights drawn in one call of the random generator. A call costs as much as 8 KB of its output, but a large
- * output needs new pages of memory.
+ * Maximum weights drawn in one call of the random generator. A call costs as much as 8 KB of its output, but
+ * a large output needs new pages of memory.
  */
 const DRAWN_AT_ONCE: number = Math.floor(16_384 / (DIGITS * DIGIT_BYTES))
 /**
- * The number of points, or pairs of points, from which digits of 8 bits save more additions than their 128
- * buckets cost.
+ * Minimum points, or pairs of points, for which 8-bit digits save more additions than their 128 buckets cost.
  */
 const WIDE_FROM = 320
 
 /**
- * The digit size in bits with which this many points are multiplied fastest: a whole digit of a weight, or
- * half of one.
+ * Returns the digit size in bits with which this many points are multiplied fastest: a whole digit of a
+ * weight, or half of one.
  */
 export function digitBits(points: number): 4 | 8 {
   return points < WIDE_FROM ? 4 : 8
 }
 
 /**
- * Draws `count` weights and returns them one after the other. What they will be multiplied by must already be
+ * Draws `count` weights and returns them one after the other. The equations that they weigh must already be
  * fixed.
  */
 export function drawWeights(random: Random, count: number): Uint8Array {
@@ -55,8 +54,8 @@ export function drawWeights(random: Random, count: number): Uint8Array {
     // taken, the last candidate is free.
     let taken = 0
     for (let last = PLACES - DIGITS; last < PLACES; last++) {
-      // 24 random bits are a fraction. Times the number of candidates, its whole part is the place, and the
-      // rest is a fraction that gives the digit.
+      // Read 24 random bits as a fraction, and multiply it by the number of candidates. The whole part is the
+      // place, and the remaining fraction gives the digit.
       const product = (bytes[next]! | (bytes[next + 1]! << 8) | (bytes[next + 2]! << 16)) * (last + 1)
       next += DIGIT_BYTES
       const any = product >> 24

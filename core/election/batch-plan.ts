@@ -110,7 +110,7 @@ function countedOf({ question, choices }: AnswerLayout): readonly [from: number,
   return [choices + 2 * firstCounted(question), choices + 2 * choiceCount(question)]
 }
 
-// ---- marks ---------------------------------------------------------------------------------------------------------
+// ---- marks ------------------------------------------------------------------------------------------------
 
 function mark(kind: string, index: number): Uint8Array {
   return sha256(`psephos mark of ${kind} ${index}`)
@@ -193,7 +193,7 @@ function fixedParts(bytes: Uint8Array, offsets: readonly number[]): BallotPlan['
   return parts
 }
 
-// ---- messages ------------------------------------------------------------------------------------------------------
+// ---- messages ---------------------------------------------------------------------------------------------
 
 function messagesOf(
   answers: readonly AnswerLayout[],
@@ -265,7 +265,7 @@ function meaningOf(text: string, { others, points }: MarkedBallot, offsets: Offs
   return other
 }
 
-// ---- equations -----------------------------------------------------------------------------------------------------
+// ---- equations --------------------------------------------------------------------------------------------
 
 function equationsOf(
   ballot: Ballot,

@@ -5,7 +5,7 @@
  */
 import { COORDINATES_BYTES, MAX_LOGARITHM } from '../crypto/index.ts'
 
-// ---- questions and ballots ----------------------------------------------------------------------------------------
+// ---- questions and ballots --------------------------------------------------------------------------------
 /** Maximum questions of one election. Each is one screen for the voter. */
 export const MAX_QUESTIONS = 64
 /**
@@ -51,7 +51,7 @@ export const MAX_BATCH_BALLOTS = 256
  */
 export const MAX_SEARCH_PASSES = 6
 
-// ---- the roll -----------------------------------------------------------------------------------------------------
+// ---- the roll ---------------------------------------------------------------------------------------------
 /** Maximum voters on a roll. The design asks for 1,000,000. */
 export const MAX_ROLL_ENTRIES: number = 2 ** 20
 /**
@@ -60,7 +60,7 @@ export const MAX_ROLL_ENTRIES: number = 2 ** 20
  */
 export const MAX_ROLL_JSON: number = MAX_ROLL_ENTRIES * 81 + 2
 
-// ---- trustees and tally -------------------------------------------------------------------------------------------
+// ---- trustees and tally -----------------------------------------------------------------------------------
 /**
  * Maximum items of a trustees structure, and members of one threshold item. The design asks for 100
  * validators.
@@ -84,7 +84,7 @@ export const MAX_DECRYPTION_BYTES: number = MAX_CHOICES * 96 + MAX_QUESTIONS * 8
 /** Maximum count in a result, because counts are found as discrete logarithms. */
 export const MAX_TOTAL_WEIGHT: bigint = MAX_LOGARITHM
 
-// ---- archives -----------------------------------------------------------------------------------------------------
+// ---- archives ---------------------------------------------------------------------------------------------
 /** Maximum files in an archive. With two for each event, 1,000,000 voters can vote four times each. */
 export const MAX_ARCHIVE_FILES: number = 2 ** 23
 /** Maximum size of a file in an archive: twice the largest roll, which has 1,000,000 lines of 80 bytes. */

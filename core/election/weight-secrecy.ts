@@ -72,7 +72,7 @@ export function readableVotes(groups: readonly WeightGroup[], maxCounted: number
   return ways <= maxCounted ? countedVotes(groups, ways) : estimatedVotes(groups)
 }
 
-// ---- small electorates ---------------------------------------------------------------------------------------------
+// ---- small electorates ------------------------------------------------------------------------------------
 
 /**
  * Goes through all ways of voting. A way says how many voters of each weight chose the first answer; these
@@ -125,7 +125,7 @@ function binomials(voters: number): readonly number[] {
   return logarithms.map((logarithm) => 2 ** logarithm)
 }
 
-// ---- large electorates ---------------------------------------------------------------------------------------------
+// ---- large electorates ------------------------------------------------------------------------------------
 
 /** Returns the entropy, in bits, of a normal distribution over whole numbers with this variance. */
 const rangeBits = (variance: number): number => Math.max(0, 0.5 * Math.log2(2 * Math.PI * Math.E * variance))
@@ -186,7 +186,7 @@ function nearlyUnanimous(voters: number): number {
   return chances.reduce((sum, chance, chosen) => sum + (isKnown(chosen / voters) ? chance : 0), 0)
 }
 
-// ---- coarser weights -----------------------------------------------------------------------------------------------
+// ---- coarser weights --------------------------------------------------------------------------------------
 
 export function isTooReadable(readable: number): boolean {
   return readable >= FEW_VOTES

@@ -49,8 +49,8 @@ export interface Schema<V> {
   // biome-ignore lint/suspicious/noExplicitAny: as above
   readonly fromSsz: (plain: any) => V
   /**
-   * For the schema of a codec: decoded bytes are views of the encoding. So they keep all of it in memory, and
-   * it must not change.
+   * If set on a codec's schema, decoded bytes are views of the encoding. They then keep all of it in memory,
+   * and it must not change.
    */
   readonly reuseBytes?: true
 }
@@ -64,7 +64,7 @@ export class Unreadable extends Error {
 }
 
 /**
- * The codec of a schema. `decode` refuses more than `maxBytes` at once. `encode` checks no limits; see
+ * Makes the codec of a schema. `decode` refuses more than `maxBytes` at once. `encode` checks no limits; see
  * {@link checkedCodecOf}.
  */
 export function codecOf<V>({ type, toSsz, fromSsz, ...options }: Schema<V>, maxBytes: number): Codec<V> {
@@ -82,7 +82,7 @@ export function codecOf<V>({ type, toSsz, fromSsz, ...options }: Schema<V>, maxB
         return refuse('malformed', error instanceof Error ? error.message : 'not decodable')
       }
     },
-    // A copy, because the library returns a view into a pool of 8 kB, which a stored root would keep in
+    // Copy the root, because the library returns a view of an 8 kB pool, which a stored root would keep in
     // memory.
     root: (value) => type.hashTreeRoot(toSsz(value)).slice(),
   }
@@ -123,7 +123,7 @@ function isWithin(type: Type<unknown>, plain: any): boolean {
   return true
 }
 
-/** The codec of a type of the library, whose plain value is the value itself. */
+/** Makes a codec directly from one of the library's types, without conversions. */
 // biome-ignore lint/suspicious/noExplicitAny: the library's own bound on views
 export function codec<S extends Type<any> | CompositeType<any, any, any>, T = ValueOf<S>>(
   type: S,

@@ -45,7 +45,10 @@ export const BOOLEAN: Schema<boolean> = plain(new BooleanType())
 export const UINT8: Schema<number> = plain(new UintNumberType(1))
 export const UINT16: Schema<number> = plain(new UintNumberType(2))
 export const UINT32: Schema<number> = plain(new UintNumberType(4))
-/** Also decodes numbers above 2^53 - 1, which are not exact. */
+/**
+ * A number of 8 bytes. Unlike {@link SAFE_UINT64}, it also decodes values above 2^53 - 1, which are not
+ * exact.
+ */
 export const UINT64: Schema<number> = plain(new UintNumberType(8))
 export const BIG_UINT64: Schema<bigint> = plain(new UintBigintType(8))
 /** A number of 8 bytes. Values above 2^53 - 1 are refused. */
@@ -64,7 +67,7 @@ export function bytesUpTo(limit: number): Schema<Uint8Array> {
   return plain<Uint8Array>(new ByteListType(limit))
 }
 
-/** A text of at most `limit` bytes of UTF-8. */
+/** Declares a text of at most `limit` bytes of UTF-8. */
 export function textUpTo(limit: number): Schema<string> {
   return converted(bytesUpTo(limit), utf8, (bytes) => {
     const text = fromUtf8(bytes)
@@ -73,10 +76,7 @@ export function textUpTo(limit: number): Schema<string> {
   })
 }
 
-/**
- * One of these names, as a byte: its place in the list, which starts at `first`. `what` is the noun for
- * errors.
- */
+/** Declares one of these names, encoded as one byte: its index plus `first`. Errors call the value `what`. */
 export function oneOf<N extends string>(what: string, names: readonly N[], first = 0): Schema<N> {
   return converted(
     UINT8,
@@ -99,7 +99,7 @@ export function listOf<V>({ type, toSsz, fromSsz }: Schema<V>, limit: number): S
   }
 }
 
-/** Exactly `length` elements, which are not numbers. */
+/** Declares a vector of exactly `length` elements, which must not be numbers. */
 export function vectorOf<V>(element: Schema<V>, length: number): Schema<readonly V[]> {
   return { ...listOf(element, length), type: new VectorCompositeType(element.type as never, length) }
 }
@@ -112,12 +112,12 @@ export function optional<V>(element: Schema<V>): Schema<V | undefined> {
   )
 }
 
-/** A record. Its type comes from the context, or is named: `container<Party>({...})`. */
+/** Declares a record. Its type comes from the context, or is named: `container<Party>({...})`. */
 export function container<T extends object>(fields: Fields<NoInfer<T>>, isRootKept = false): Schema<T> {
   const all = Object.entries(fields) as [keyof T & string, Schema<unknown>][]
   const types = Object.fromEntries(all.map(([name, { type }]) => [name, type]))
   return {
-    // The name stands in errors. The library's default lists all fields.
+    // Errors show this name. The library's default name would list all fields.
     type: new ContainerType(types, { typeName: 'record', cachePermanentRootStruct: isRootKept }),
     toSsz: all.every(([, { toSsz }]) => toSsz === same)
       ? same
@@ -140,9 +140,9 @@ export function container<T extends object>(fields: Fields<NoInfer<T>>, isRootKe
 }
 
 /**
- * A record that stays the same while the records that contain it change. Its root is computed once for each
- * object, which must never change. The fields must include one whose value is converted, such as a text,
- * because the library stores the root in the converted record.
+ * Declares a record that stays the same while the records that contain it change. Its root is computed once
+ * for each object, which must never change. The fields must include one whose value is converted, such as a
+ * text, because the library stores the root in the converted record.
  */
 export function constant<T extends object>(fields: Fields<NoInfer<T>>): Schema<T> {
   const schema = container<T>(fields, true)
@@ -150,7 +150,7 @@ export function constant<T extends object>(fields: Fields<NoInfer<T>>): Schema<T
   return { ...schema, toSsz: remembered(schema.toSsz) }
 }
 
-/** A value that is encoded as the value of another schema. `back` may throw {@link Unreadable}. */
+/** Declares a value that is encoded as the value of another schema. `back` may throw {@link Unreadable}. */
 export function converted<V, W>(schema: Schema<W>, to: (value: V) => W, back: (encoded: W) => V): Schema<V> {
   const { type, toSsz, fromSsz } = schema
   return { type, toSsz: (value) => toSsz(to(value)), fromSsz: (read) => back(fromSsz(read)) }

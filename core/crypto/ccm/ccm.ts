@@ -18,7 +18,7 @@ import { assert, concat } from '../../base/index.ts'
 export const CCM_KEY_BYTES = 32
 export const CCM_NONCE_BYTES = 13
 export const CCM_TAG_BYTES = 8
-/** The longest message, because its length is written in L = 2 bytes. */
+/** Maximum length of a message, because the length is written in L = 2 bytes. */
 export const MAX_CCM_BYTES = 65535
 
 const BLOCK_BYTES = 16
@@ -43,7 +43,9 @@ export function decryptCcm(key: Uint8Array, nonce: Uint8Array, bytes: Uint8Array
   return openBlocks(key, nonce, bytes, NO_DATA)
 }
 
-/** {@link encryptCcm} with any key size of AES, and with associated data of less than 65,280 bytes. */
+/**
+ * Like {@link encryptCcm}, but with any key size of AES, and with associated data of less than 65,280 bytes.
+ */
 export function sealBlocks(
   key: Uint8Array,
   nonce: Uint8Array,
@@ -56,7 +58,7 @@ export function sealBlocks(
   return concat(encrypted.subarray(BLOCK_BYTES), encrypted.subarray(0, CCM_TAG_BYTES))
 }
 
-/** {@link decryptCcm} with any key size of AES, and with associated data. */
+/** Like {@link decryptCcm}, but with any key size of AES, and with associated data. */
 export function openBlocks(
   key: Uint8Array,
   nonce: Uint8Array,
@@ -76,8 +78,8 @@ export function openBlocks(
 }
 
 /**
- * T (section 2.2): the last block of the CBC-MAC over B_0, the associated data and the message. Its first 8
- * bytes are the tag.
+ * Computes T (section 2.2): the last block of the CBC-MAC over B_0, the associated data and the message. Its
+ * first 8 bytes are the tag.
  */
 function authenticate(
   key: Uint8Array,

@@ -1,6 +1,6 @@
 /**
- * Imported for its effect by builds for pages that verify or make many ballots: they have the kernels from
- * the start.
+ * Pages that verify or make many ballots import this file for its side effect: it provides the kernels at
+ * once.
  */
 import { provideKernel } from '../points.ts'
 import { provideSecrets } from '../secrets.ts'

@@ -24,14 +24,14 @@ export interface BatchProgram {
 const HEAD_BYTES = 56
 const NUMBER_BYTES = 4
 /**
- * The longest part of a message: the text of a point or a hash, or of the longest scalar with the additional
- * bytes that writing it needs.
+ * Maximum length of a variable part of a message: a point, a hash, or the longest scalar plus the room needed
+ * to write it.
  */
 const MAX_PART_BYTES = 88
 
 const programs = new WeakMap<BatchPlan, BatchProgram>()
 
-/** The program of a plan. It is remembered for this very object. */
+/** Returns the program of a plan. Cached for each plan object. */
 export function batchProgram(plan: BatchPlan): BatchProgram {
   let program = programs.get(plan)
   if (program === undefined) {
@@ -92,7 +92,10 @@ function hashesIn(parts: readonly MessagePart[] = []): readonly number[] {
   return parts.flatMap((part) => ('hash' in part ? [part.hash] : []))
 }
 
-/** The key of a group of equations whose challenges are added up before they are multiplied by anything. */
+/**
+ * Returns the key of a group of equations whose challenges are added up before they are multiplied by
+ * anything.
+ */
 function rangeOf({ of, value }: BatchEquation): string {
   return `${of.join()} ${value}`
 }
@@ -141,7 +144,7 @@ function asBytes(values: readonly number[]): Uint8Array {
   return new Uint8Array(view.buffer)
 }
 
-/** The indexes of the first and the last pair in a range of places. */
+/** Returns the indexes of the first and the last pair in a range of places. */
 function pairsOf([from, to]: readonly [from: number, to: number]): readonly [first: number, last: number] {
   return [from / 2, Math.ceil(to / 2) - 1]
 }

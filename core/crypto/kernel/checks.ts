@@ -52,8 +52,8 @@ export function decodeChecked(
 }
 
 /**
- * The verdict on a decoded point. `flag` is not 0 if it is malformed. `inside` has a bit for each lane, which
- * is set if that point is in the subgroup.
+ * Returns the verdict on a decoded point. `flag` is not 0 if it is malformed. `inside` has a bit for each
+ * lane, which is set if that point is in the subgroup.
  */
 export function verdictOn(flag: number, inside: number, lane: number): PointVerdict {
   if (flag !== 0) return MALFORMED_POINT

@@ -11,7 +11,7 @@ export interface PlacedCiphertext {
   readonly halves: readonly [number, number]
 }
 
-/** The ciphertexts that the records of a plan contain, by place. */
+/** Lists the ciphertexts that the records of a plan contain, by place. */
 export function ciphertextsOf({ written }: BatchPlan): readonly PlacedCiphertext[] {
   const offsets = new Map(written.map(({ place, at }) => [place, at]))
   return [...offsets]

@@ -1,6 +1,6 @@
 /**
- * What both ways of computing the commitments of records share: `pair-commitments.ts` and
- * `wide-commitments.ts`.
+ * The plan that `pair-commitments.ts` and `wide-commitments.ts` both use to compute the commitments of
+ * records.
  */
 import { assert } from '../../base/index.ts'
 import type { BatchEquation, BatchPlan, BatchProof } from '../batch.ts'
@@ -13,7 +13,7 @@ export interface PlacedRecord {
   readonly own: number
 }
 
-/** The equations of a plan by the ciphertexts and sums that they are about. */
+/** The equations of a plan, each with the ciphertext or sum that it is about. */
 export interface ExactPlan {
   readonly ciphertexts: readonly PlacedCiphertext[]
   /** Ranges of ciphertexts, by their indexes. */

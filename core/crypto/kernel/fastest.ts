@@ -8,7 +8,9 @@ import type { WideKernel } from './wide-kernel.ts'
 
 let chosen: Arithmetic | undefined
 
-/** The fastest build of the kernel that runs here and passes its self-test; undefined if there is none. */
+/**
+ * Finds the fastest build of the kernel that runs here and passes its self-test; undefined if there is none.
+ */
 export function fastestKernel(wide?: WideKernel): Arithmetic | undefined {
   const builds = wide === undefined ? KERNEL_KINDS : [wide, ...KERNEL_KINDS]
   for (const build of chosen === undefined ? builds : []) {
@@ -19,7 +21,7 @@ export function fastestKernel(wide?: WideKernel): Arithmetic | undefined {
   return chosen
 }
 
-/** A new instance of a build; undefined if it does not run here, or if its `combine` is wrong. */
+/** Creates an instance of a build; undefined if it does not run here, or if its `combine` is wrong. */
 export function createKernel(build: KernelKind | WideKernel): Arithmetic | undefined {
   const [functions, wide] = typeof build === 'string' ? [build] : [build.functions, build]
   const memory = createKernelMemory(functions)

@@ -44,12 +44,14 @@ const SCALAR_BYTES = 32
 const COORDINATES_BYTES = 4 * SCALAR_BYTES
 const NO_BYTES = new Uint8Array()
 
-/** `commitWide` is for a memory with the functions of the wide kernel. */
+/**
+ * Creates the Arithmetic port on a kernel. Pass `commitWide` if the memory has the wide kernel's functions.
+ */
 export function createKernelArithmetic(memory: KernelMemory, commitWide?: WideKernel['commit']): Arithmetic {
   const { functions, sizes } = memory
   const tables = createTables(memory)
 
-  /** The verdicts on both points of a decoded pair. */
+  /** Returns the verdicts on both points of a decoded pair. */
   const verdictsOf = (flags: number, inside: number): readonly PointVerdict[] =>
     [0, 1].map((lane) => verdictOn(memory.byte(flags + lane), inside, lane))
 
@@ -270,10 +272,7 @@ export function createKernelArithmetic(memory: KernelMemory, commitWide?: WideKe
   }
 }
 
-/**
- * The tables of fixed pairs: one for the generator twice, and one for the generator and a key, for each of
- * the most recently used keys.
- */
+/** Manages the tables of fixed pairs: one for (g, g), and one for (g, key) for each recently used key. */
 function createTables(memory: KernelMemory): {
   readonly generator: () => number
   readonly key: (key: Point) => number

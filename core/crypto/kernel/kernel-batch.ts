@@ -74,8 +74,8 @@ export function createKernelBatch(
 }
 
 /**
- * Copies the records to the kernel, multiplies their points by 8 and encodes these. The flags say whose
- * coordinates all belong to points.
+ * Copies the records to the kernel, multiplies their points by 8 and encodes the results. A record's flag
+ * says whether all its coordinates are on the curve.
  */
 function openRecords(
   memory: KernelMemory,
@@ -116,9 +116,9 @@ function openRecords(
 }
 
 /**
- * For each record, whether everything except the equations holds: its flag is set, it contains the encodings
- * of its points, and its messages hash to its challenges. For records that come as texts, `isText` also
- * compares the text. It gets the address of the record's hashes.
+ * Checks for each record whether everything except the equations holds: its flag is set, it contains the
+ * encodings of its points, and its messages hash to its challenges. For records that come as texts, `isText`
+ * also compares the text. It gets the address of the record's hashes.
  */
 export function keepFaithful(
   memory: KernelMemory,
@@ -150,7 +150,7 @@ export function keepFaithful(
 }
 
 /**
- * What the sums of a batch are made of: the pairs of all groups as addends, and for each group the scalars of
+ * The inputs of a batch's sums. The pairs of all groups are the addends. Each group has the scalars of
  * its records' pairs and the records' shares in the scalars of g and the key. The addends with separate
  * scalars for each lane come first, as `sumOfMultiples` expects.
  */
@@ -201,7 +201,7 @@ function weighGroup(
 }
 
 /**
- * The number of pairs in the sums of some groups, and how many of them have separate scalars.
+ * Counts the pairs in the sums of some groups, and how many of them have separate scalars.
  * `assembly/record.ts` defines the order of a group's pairs.
  */
 function pairsIn(

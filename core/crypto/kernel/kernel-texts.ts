@@ -16,8 +16,8 @@ import type { KernelMemory } from './memory.ts'
 const HASH_BYTES = 32
 
 /**
- * See `Arithmetic.proveTexts`. `commit` writes the pairs of records, and says whose points are good. The
- * caller must have released the kernel's memory.
+ * See `Arithmetic.proveTexts`. `commit` writes the pairs of records, and says which records have good points.
+ * The caller must have released the kernel's memory.
  */
 export function proveTexts(
   memory: KernelMemory,

@@ -7,8 +7,8 @@ export const KERNEL_KINDS = ['fused', 'simd', 'scalar'] as const
 export type KernelKind = (typeof KERNEL_KINDS)[number]
 
 /**
- * The functions of the wide kernel. Each takes the memory of a fused kernel, and then the operands of its
- * namesake in `KernelFunctions`. There may also be `sha256`.
+ * The functions of the wide kernel. Each takes the memory of a fused kernel, and then the operands of the
+ * function with the same name in `KernelFunctions`. There may also be `sha256`.
  */
 export type WideFunctions = Readonly<
   Record<

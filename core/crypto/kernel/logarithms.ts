@@ -129,8 +129,8 @@ function createSearch(walker: Walker, { bound, size, width, giants }: LogarithmP
   const giantStrides = walker.createStrides(-width, giants)
 
   /**
-   * The matches between the current keys and the table: the position of the key, and a baby step that shares
-   * a little more than 32 bits with it.
+   * Yields each match between the current keys and the table: the key's position, and a baby step whose key
+   * agrees in a little more than 32 bits.
    */
   function* matches(count: number): Generator<readonly [place: number, baby: number]> {
     memory.write(cursor, NEW_CURSOR)

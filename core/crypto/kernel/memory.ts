@@ -28,7 +28,7 @@ type Numbers<N extends number, T extends readonly number[] = []> = T['length'] e
   : Numbers<N, readonly [...T, number]>
 
 /**
- * The functions of `assembly/index.ts`, which names the operands of those with many. Every number is an
+ * The functions of `assembly/index.ts`; see there for the names of long operand lists. Every number is an
  * address, a count or a width.
  */
 export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAssembly.Global>> {
@@ -73,9 +73,12 @@ export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAsse
   nextMatch(table: number, mask: number, keys: number, count: number, cursor: number): number
   countedMultiplications(): number
   countedSquarings(): number
-  /** Only the wide kernel has this: a list of `Combination`s (`wide/wide.h`), and their number. */
+  /** Computes a list of `count` `Combination`s (`wide/wide.h`). Only the wide kernel has this function. */
   combine?(list: number, count: number): void
-  /** Only the wide kernel has this, and only if Node.js offers its OpenSSL to addons. */
+  /**
+   * Hashes bytes in the memory. Only the wide kernel has this function, and only if Node.js offers OpenSSL to
+   * addons.
+   */
   sha256?(to: number, from: number, bytes: number): void
 }
 
@@ -124,15 +127,16 @@ export class KernelMemory {
   }
 
   /**
-   * Another instance of the same code, without tables. For work that needs much memory, which is freed when
-   * the instance is garbage-collected.
+   * Creates another instance of the same code, without tables. For work that needs much memory, which is
+   * freed when the instance is garbage-collected.
    */
   sibling(): KernelMemory {
     return new KernelMemory(this.#module, this.#build, 0)
   }
 
   /**
-   * The address of the slot for a fixed pair's table. Slot 0 is for the generator, the others are for keys.
+   * Returns the address of the slot for a fixed pair's table. Slot 0 is for the generator, the others are for
+   * keys.
    */
   table(slot: number): number {
     assert(slot >= 0 && slot < this.#tableCount, 'the slot of a table exists')
@@ -158,8 +162,8 @@ export class KernelMemory {
   }
 
   /**
-   * The current end of the scratch memory in use. `releaseTo` frees everything that was reserved after this
-   * call.
+   * Returns the current end of the scratch memory in use. `releaseTo` frees everything that was reserved
+   * after this call.
    */
   mark(): number {
     return this.#top

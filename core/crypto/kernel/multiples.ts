@@ -12,7 +12,7 @@ const SCALAR_BYTES = 32
 /** The scratch space that `sumOfMultiples` needs for each pair. */
 const LISTED_BYTES = 4
 
-/** [k1]P1 + [k2]P2 + ..., in parts that fit the memory. Undefined if a point is not on the curve. */
+/** Computes [k1]P1 + [k2]P2 + ..., in parts that fit the memory. Undefined if a point is not on the curve. */
 export function sumOfMultiples(
   memory: KernelMemory,
   encoded: Uint8Array,

@@ -12,8 +12,8 @@ const PAIR_BYTES: number = 2 * POINT_BYTES
 const NO_BYTES = new Uint8Array()
 
 /**
- * Proofs for one key from which its table costs less than it saves. Keys of trustees seldom have so many, and
- * would push out the tables of elections.
+ * Minimum proofs for which a key's table is worth building. Trustees' keys seldom have that many, so they do
+ * not evict the tables of elections.
  */
 const TABLE_FROM = 32
 

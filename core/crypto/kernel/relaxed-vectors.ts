@@ -19,7 +19,7 @@ export function wantsRelaxedFlag(version: string): boolean {
 }
 
 export function allowRelaxedVectors(): void {
-  // biome-ignore lint/style/noRestrictedGlobals: as in `core/crypto/openssl.ts`, what is done here changes speed only
+  // biome-ignore lint/style/noRestrictedGlobals: only affects speed; see `core/crypto/openssl.ts`
   const node = typeof process === 'object' ? process : undefined
   if (wantsRelaxedFlag(node?.versions?.v8 ?? '')) node?.getBuiltinModule?.('node:v8').setFlagsFromString(FLAG)
 }

@@ -30,7 +30,7 @@ const TABLE_BYTES = 26 * 16 * 128
 export const TABLES_BYTES: number = SECRET_TABLES * TABLE_BYTES
 const TABLE_SCRATCH_BYTES = 208 * (POINT_BYTES + FIELD_BYTES)
 
-/** The kernel for secrets from its binary in base64, compiled now; undefined if it does not work here. */
+/** Compiles the kernel for secrets from its binary in base64; undefined if it does not work here. */
 export function startSecretKernel(binary: string): SecretSums | undefined {
   try {
     return soundKernel(new WebAssembly.Module(bytesOf(binary)))
@@ -39,7 +39,10 @@ export function startSecretKernel(binary: string): SecretSums | undefined {
   }
 }
 
-/** The same for pages, whose main thread may not compile much code at once. */
+/**
+ * Like {@link startSecretKernel}, but asynchronous, because a page's main thread may not compile much code at
+ * once.
+ */
 export async function compileSecretKernel(binary: string): Promise<SecretSums | undefined> {
   try {
     return soundKernel(await WebAssembly.compile(bytesOf(binary)))
@@ -54,8 +57,8 @@ function bytesOf(binary: string): Uint8Array<ArrayBuffer> {
 }
 
 /**
- * A scalar k with all digits, and [k]G - [k]P for the eighth P of G. An engine that compiles vector
- * instructions wrongly must not encrypt votes.
+ * The self-test: a scalar k with every hexadecimal digit, and the result [k]G - [k]P for the eighth P of G.
+ * An engine that compiles vector instructions wrongly must not encrypt votes.
  */
 const TEST_SCALAR = 0x0123456789abcdeffedcba98765432100f1e2d3c4b5a69788796a5b4c3d2e1f0n
 const TEST_SUM = '39f112f7c3f97c7aadb4d96c6b95b6526e6cf7c5ea823dba7e9389f201dd4ad6'
@@ -76,7 +79,7 @@ export function createSecretSums(memory: SecretMemory): SecretSums {
   const multiplyFixed = (out: number, lanes: readonly [FixedTerms, FixedTerms]): void => {
     const count = Math.max(...lanes.map(({ length }) => length))
     const tables = memory.reserve(8 * count)
-    // The last digits are read with the bytes behind them, which must not be beyond the memory's end.
+    // Reserve four more bytes, because the kernel reads past the last digits.
     const scalars = memory.reserve(2 * count * SCALAR_BYTES + 4)
     for (const [lane, terms] of lanes.entries())
       for (let i = 0; i < count; i++) {
@@ -162,8 +165,8 @@ function sortTerms(
 }
 
 /**
- * The tables of the generator, which is the first one, and of the most recently used points among those that
- * were precomputed.
+ * Manages the tables of fixed points: the generator's in slot 0, then those of the most recently used
+ * precomputed points.
  */
 function createTables(memory: SecretMemory): (point: Point) => number | undefined {
   const { functions } = memory
@@ -198,7 +201,7 @@ function createTables(memory: SecretMemory): (point: Point) => number | undefine
       try {
         build(slot, point)
       } catch (error) {
-        // Another table may now lack its slot. All are built again.
+        // The failed build may have evicted another table, so rebuild all of them later.
         slots.clear()
         throw error
       }

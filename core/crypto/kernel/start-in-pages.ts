@@ -1,7 +1,7 @@
 /**
- * The kernels in pages, which load them on demand: the one that verifies only for many proofs, because
- * casting a ballot takes less time without it than starting it, and the much smaller one for secrets before
- * they make a ballot.
+ * Loads the kernels on demand in pages. The verifying kernel is loaded only for many proofs, because starting
+ * it takes longer than casting a ballot without it. The much smaller kernel for secrets is loaded before a
+ * ballot is made.
  */
 import type { Arithmetic } from '../arithmetic.ts'
 import type { SecretSums } from '../plain-secrets.ts'
@@ -23,7 +23,8 @@ export const startSecretSums = (): SecretSums | undefined => undefined
 
 export async function loadSecretSums(): Promise<SecretSums | undefined> {
   try {
-    // Only the binary comes later. If code did, what it shares with the page would become more files.
+    // Load only the binary lazily. Lazy code would split the modules that it shares with the page into more
+    // files.
     const { default: binaries } = await import('./secrets.json', { with: { type: 'json' } })
     return await compileSecretKernel(binaries.simd)
   } catch {

@@ -1,6 +1,6 @@
 /**
- * The kernels, there from the start. In pages, `start-in-pages.ts` replaces this file (`browser` in
- * package.json).
+ * Provides the kernels without loading anything later. In pages, `start-in-pages.ts` replaces this file
+ * (`browser` in package.json).
  */
 import type { Arithmetic } from '../arithmetic.ts'
 import type { SecretSums } from '../plain-secrets.ts'
@@ -9,12 +9,12 @@ import { startSecretKernel } from './secret-kernel.ts'
 import SECRETS from './secrets.json' with { type: 'json' }
 import { loadWideKernel } from './wide-kernel.ts'
 
-/** The kernel that is there at once, if it is. */
+/** Starts the fastest kernel that needs no loading; undefined if there is none. */
 export const startKernel = (): Arithmetic | undefined => fastestKernel(loadWideKernel())
 
-/** Loads the kernel if it was not there at once. Never rejects. */
+/** Loads the kernel if {@link startKernel} could not provide it. Never rejects. */
 export const loadKernel = async (): Promise<Arithmetic | undefined> => undefined
 
-/** The same for the kernel for secrets. */
+/** Starts the kernel for secrets; undefined if it does not work here. */
 export const startSecretSums = (): SecretSums | undefined => startSecretKernel(SECRETS.simd)
 export const loadSecretSums = async (): Promise<SecretSums | undefined> => undefined

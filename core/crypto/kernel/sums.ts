@@ -81,8 +81,8 @@ function hasEighths({ eighths }: WeightedPoints, width: number): boolean {
 }
 
 /**
- * The points that the eighths of some rows give, and their encodings. All are on the curve. So a point whose
- * encoding is in its row is the point of the row. This takes a sixth of the multiplications of decoding.
+ * Computes the rows' points from their eighths, and encodes them. All are on the curve, so a point whose
+ * encoding matches its row is the right one. This takes a sixth of the multiplications of decoding.
  */
 function fromEighths(
   memory: KernelMemory,

@@ -7,7 +7,10 @@ import type { WideFunctions } from './kinds.ts'
 import { commitWide } from './wide-commitments.ts'
 import { combinesRightly } from './wide-self-test.ts'
 
-/** `commit` and its self-test come with the functions, so that pages do not load their code. */
+/**
+ * The wide kernel's functions. `commit` and the self-test are included here, so that pages do not load their
+ * code.
+ */
 export interface WideKernel {
   readonly functions: WideFunctions
   readonly commit: typeof commitWide
@@ -16,9 +19,9 @@ export interface WideKernel {
 
 export const WIDE_KERNEL_FILE = 'wide-kernel.linux-x64.node'
 
-/** Returns undefined if the file is missing, or does not run on this system or processor. */
+/** Loads the addon. Returns undefined if the file is missing, or does not run on this system or processor. */
 export function loadWideKernel(path?: string): WideKernel | undefined {
-  // biome-ignore lint/style/noRestrictedGlobals: as in `core/crypto/openssl.ts`, what is done here changes speed only
+  // biome-ignore lint/style/noRestrictedGlobals: only affects speed; see `core/crypto/openssl.ts`
   const node = typeof process === 'object' ? process : undefined
   if (node === undefined) return undefined
   const addon: { exports: Partial<WideFunctions> } = { exports: {} }

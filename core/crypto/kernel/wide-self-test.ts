@@ -11,7 +11,8 @@ import { combine } from './wide-commitments.ts'
 /** The hash of the encodings of all results. */
 export const RIGHT_COMBINATIONS = '784e762bbc7c9963535fe28d023b757bf219806c2e5be0e0d29d5855a6719a6d'
 /**
- * The sizes of the two calls: all lanes once, and enough to share the multiples of P (`wide/combination.c`).
+ * The sizes of the test's two calls: one fills all lanes once, the other is large enough to share the
+ * multiples of P (`wide/combination.c`).
  */
 export const COMBINATIONS: readonly [number, number] = [4, 16]
 export const SCALARS: readonly bigint[] = [0, 1, 2, 3, 4].map((i) =>
@@ -20,8 +21,8 @@ export const SCALARS: readonly bigint[] = [0, 1, 2, 3, 4].map((i) =>
 const SCALAR_BYTES = 32
 
 /**
- * Whether `combine` gives the right results. Each combination has P = (g, g), and as Q the same in the first
- * call, and the first result in the second one.
+ * Whether `combine` gives the right results. P is always (g, g). Q is (g, g) in the first call, and the first
+ * result in the second call.
  */
 export function combinesRightly(memory: KernelMemory): boolean {
   const { functions, sizes } = memory

@@ -113,7 +113,7 @@ export function decodeShare(bytes: Uint8Array): Result<EncryptedShare, Refusal<'
   return points.ok ? ok({ ...points.value, data: bytes.slice(CIPHERTEXT.bytes) }) : points
 }
 
-// ---- messages between two members ----------------------------------------------------------------------------------
+// ---- messages between two members -------------------------------------------------------------------------
 
 /** `channel_msg` (4.6.3). */
 const channelShape: Shape<{ readonly recipient: Point; readonly message: string }> = objectShape({

@@ -1,8 +1,10 @@
 /**
  * The compact form of ballots: SSZ, about 40 % of the size of the JSON, lossless in both directions.
  *
- *     Ballot  uuid: List[byte, 64], electionHash: Bytes32, credential: Bytes32, answers: List[Answer, 64], signature: Proof
- *     Answer  choices: List[Choice, 512], overallProof: List[Proof, 514], blankProof: List[Vector[Proof, 2], 1]
+ *     Ballot  uuid: List[byte, 64], electionHash: Bytes32, credential: Bytes32,
+ *             answers: List[Answer, 64], signature: Proof
+ *     Answer  choices: List[Choice, 512], overallProof: List[Proof, 514],
+ *             blankProof: List[Vector[Proof, 2], 1]
  *     Choice  alpha: Bytes32, beta: Bytes32, proofs: Vector[Proof, 2]
  *     Proof   challenge: uint256, response: uint256
  *

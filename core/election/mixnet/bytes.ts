@@ -3,7 +3,8 @@
  * proofs one after the other, without lengths. So the reader has to know how many ciphertexts there are. Each
  * value has only one form, because scalars must be reduced.
  *
- *     shuffle     for each row: t1 t2 t3 t41 t42 s1 s2 s3 s4, then for each ciphertext alpha beta c c^ t^ s^ s'
+ *     shuffle     for each row: t1 t2 t3 t41 t42 s1 s2 s3 s4,
+ *                 then for each ciphertext: alpha beta c c^ t^ s^ s'
  *     decryption  for each ciphertext: factor challenge response
  */
 import { bigEndian, concatAll, ok, type Refusal, type Result, refuse, toBigEndian } from '../../base/index.ts'

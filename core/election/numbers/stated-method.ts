@@ -1,11 +1,15 @@
 /**
  * The counting method that a question states in its `extra`.
  *
- * Schulze, STV and majority judgment have the official server's forms:
- * `{"type":"PreferentialVoting","blank":true,"method":"Schulze"}`, the same with `"seats":2` before `"method":"STV"`, and `{"type":"ScoreVoting","blank":true,"method":"MajorityJudgment","grades":["Good","Poor"]}`,
- * best grade first. No document names the field of the grades, so the first array of texts is taken. The
- * official server does not know the other methods; they use the same form with our own names. Majority
- * judgment by its authors' rule also has its own name, because it can elect a different candidate.
+ * Schulze, STV and majority judgment have the official server's forms, with the best grade first:
+ *
+ *     {"type":"PreferentialVoting","blank":true,"method":"Schulze"}
+ *     {"type":"PreferentialVoting","blank":true,"seats":2,"method":"STV"}
+ *     {"type":"ScoreVoting","blank":true,"method":"MajorityJudgment","grades":["Good","Poor"]}
+ *
+ * No document names the field of the grades, so the first array of texts is taken. The official server does
+ * not know the other methods; they use the same form with our own names. Majority judgment by its authors'
+ * rule also has its own name, because it can elect a different candidate.
  *
  * Our own fields, written only if they differ from the default: `seats` also for other methods, `points` (the
  * maximum for an answer), `ties` and `tieOrder` (all answers, numbered from 0, in the order in which they win

@@ -3,12 +3,15 @@
  * a commitment before the reveal and with complaints that anyone can check. The trustees' daemons run it by
  * transactions. No person takes part, and no party ever has the whole key.
  *
- *   certificates  every member publishes its keys for this attempt, signed and bound to group, size, threshold and its own number
- *   commitments   every member commits to the hash of its coefficients, and every mandatory trustee to the hash of its key. So the last one
- *                 to reveal cannot choose the key (T17), and no trustee can present another's key as its own
- *   dealings      every member reveals its coefficients and publishes an encrypted share for each member; mandatory trustees reveal their
- *                 keys
- *   keys          every member checks its shares. It then publishes its public key share with a proof, or complains
+ *   certificates  every member publishes its keys for this attempt, signed and bound to group, size,
+ *                 threshold and its own number
+ *   commitments   every member commits to the hash of its coefficients, and every mandatory trustee to the
+ *                 hash of its key. So the last one to reveal cannot choose the key (T17), and no trustee can
+ *                 present another's key as its own
+ *   dealings      every member reveals its coefficients and publishes an encrypted share for each member;
+ *                 mandatory trustees reveal their keys
+ *   keys          every member checks its shares. It then publishes its public key share with a proof, or
+ *                 complains
  *   done          the ledger computes the sub-key, which is the product of the constant coefficients (T16)
  *
  * The block with the last missing part of a step begins the next step. If members have not published their

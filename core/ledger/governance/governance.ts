@@ -3,14 +3,15 @@
  * thereby approves it. When a quorum has approved, the measure is decided. It takes effect at the height that
  * it names. The rules, with their reasons:
  *
- *  G1  Only validators make and approve motions. Validators convicted of equivocation may not, because their keys may be in other hands. A
- *      quorum is a quorum of all validators, convicted ones included.
- *  G2  A measure takes effect at least `noticeBlocks` after the block that decides it, so that operators can react. When a motion can no
- *      longer be decided early enough for that, the state drops it. The state also drops a motion for a protocol version that is already in
- *      force.
- *  G3  A motion names the number of decisions made before it, and each decision ends all open motions. So approvals from an earlier
- *      situation decide nothing, two contradictory motions are never both decided, and neither a motion nor its approvals can be replayed.
- *      Amendments drop motions without a decision, so from protocol version 4 on a motion also names a step (steps.ts).
+ *  G1  Only validators make and approve motions. Validators convicted of equivocation may not, because their
+ *      keys may be in other hands. A quorum is a quorum of all validators, convicted ones included.
+ *  G2  A measure takes effect at least `noticeBlocks` after the block that decides it, so that operators can
+ *      react. When a motion can no longer be decided early enough for that, the state drops it. The state
+ *      also drops a motion for a protocol version that is already in force.
+ *  G3  A motion names the number of decisions made before it, and each decision ends all open motions. So
+ *      approvals from an earlier situation decide nothing, two contradictory motions are never both decided,
+ *      and neither a motion nor its approvals can be replayed. Amendments drop motions without a decision, so
+ *      from protocol version 4 on a motion also names a step (steps.ts).
  *  G4  A validator has at most two open motions, so it cannot use up the room of the others.
  *  G5  A measure must be valid on top of everything already decided (measure-rules.ts).
  *  G6  A change of the validator set ends all open motions, because approvals name places in the old set.

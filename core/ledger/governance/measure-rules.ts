@@ -1,12 +1,13 @@
 /**
  * The rules that a measure must satisfy on top of everything already decided, whether in force or not.
  *
- *  M1  An upgrade leads to the version after the present one. Until a decided upgrade is in force, another decision may move it to another
- *      height.
- *  M2  One validator seat changes at a time. The next change can be decided only after the last one has taken effect or lapsed. So two
- *      successive sets differ in at most one seat, and if f is at least 1, no quorum has more than f new, untried members.
- *  M3  Only the office of trustee may be empty, because drafts can name their own trustees. Two holders of one office never share a key or a
- *      name.
+ *  M1  An upgrade leads to the version after the present one. Until a decided upgrade is in force, another
+ *      decision may move it to another height.
+ *  M2  One validator seat changes at a time. The next change can be decided only after the last one has taken
+ *      effect or lapsed. So two successive sets differ in at most one seat, and if f is at least 1, no quorum
+ *      has more than f new, untried members.
+ *  M3  Only the office of trustee may be empty, because drafts can name their own trustees. Two holders of
+ *      one office never share a key or a name.
  *  M4  A key that was convicted of equivocation never belongs to a validator again.
  *  M5  Parameters stay within the limits of a genesis file.
  *

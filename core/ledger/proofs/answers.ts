@@ -40,7 +40,7 @@ import {
   verifyRecord,
 } from './proofs.ts'
 
-// ---- an election, whole ---------------------------------------------------------------------------------------------
+// ---- an election, whole -----------------------------------------------------------------------------------
 
 export interface ElectionProof {
   readonly record?: RecordProof
@@ -81,7 +81,7 @@ function absent(
   return verified.ok ? ok(undefined) : verified
 }
 
-// ---- an election, in outline ----------------------------------------------------------------------------------------
+// ---- an election, in outline ------------------------------------------------------------------------------
 
 export interface SummaryProof {
   readonly outline?: OutlineProof
@@ -119,7 +119,7 @@ function verifyFields<F extends OutlineField>(
   return found === uuid ? verified : refuse('bad-proof', `the outline is of election ${found}`)
 }
 
-// ---- a ballot and a credential --------------------------------------------------------------------------------------
+// ---- a ballot and a credential ----------------------------------------------------------------------------
 
 const BALLOT_FIELDS = [
   'uuid',
@@ -214,7 +214,7 @@ function presence<P, A>(
   return verified.ok ? ok(place) : verified
 }
 
-// ---- a board that grew ----------------------------------------------------------------------------------------------
+// ---- a board that grew ------------------------------------------------------------------------------------
 
 const BOARD_FIELDS: readonly ('uuid' | keyof BoardSize)[] = ['uuid', 'ballotsRoot', 'ballots']
 

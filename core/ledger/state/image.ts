@@ -3,21 +3,29 @@
  * affects. Storage keeps the last value of each key, and `load.ts` rebuilds the state from them. Keys by
  * their first byte (numbers are big-endian):
  *
- *   a                                  amendments, SSZ; absent until a measure amends the genesis file
- *   h                                  the head: height, id, time, state root, number of elections
- *   r <election: 4>                    the election's record, SSZ
- *   k <election: 4>                    the ceremony that makes the election's key, SSZ
- *   c <election: 4> <registrar: 32> <chunk: 4>   flat entries of a roll chunk, from its publication on; kept if the roll is accepted
- *   b <election: 4> <position: 4>      the ballots that one block appended to the board from this position on. Each has its id (32) and its
- *                                      voter's place on the roll (4). The last ballot of a place counts
- *   s <election: 4> <place: 4>         the registrars that have struck off the voter at this place on the roll: bit n is registrar n of the
- *                                      draft (4, little-endian)
- *   n <election: 4> <place: 4>         the ciphertexts for rankings and grades of the last ballot of the voter at this place on the roll
- *   p <election: 4> <trustee: 4> <part: 4>   a part of a trustee's shuffle or decryption that is not complete yet
- *   m <election: 4> <number: 4>        a shuffle, or after the shuffles a decryption, in order from 0; only if ballots are mixed
- *   t <election: 4> <number: 4>        a ticket that registrars have named, SSZ, in order from 0; see ticket-book.ts
- *   v <number: 4>                      a conviction, SSZ, in order from 0
- *   g                                  governance, SSZ; absent until the first motion
+ *   a                                           amendments, SSZ; absent until a measure amends the genesis
+ *                                               file
+ *   h                                           the head: height, id, time, state root, number of elections
+ *   r <election: 4>                             the election's record, SSZ
+ *   k <election: 4>                             the ceremony that makes the election's key, SSZ
+ *   c <election: 4> <registrar: 32> <chunk: 4>  flat entries of a roll chunk, from its publication on; kept
+ *                                               if the roll is accepted
+ *   b <election: 4> <position: 4>               the ballots that one block appended to the board from this
+ *                                               position on. Each has its id (32) and its voter's place on
+ *                                               the roll (4). The last ballot of a place counts
+ *   s <election: 4> <place: 4>                  the registrars that have struck off the voter at this place
+ *                                               on the roll: bit n is registrar n of the draft (4,
+ *                                               little-endian)
+ *   n <election: 4> <place: 4>                  the ciphertexts for rankings and grades of the last ballot of
+ *                                               the voter at this place on the roll
+ *   p <election: 4> <trustee: 4> <part: 4>      a part of a trustee's shuffle or decryption that is not
+ *                                               complete yet
+ *   m <election: 4> <number: 4>                 a shuffle, or after the shuffles a decryption, in order from
+ *                                               0; only if ballots are mixed
+ *   t <election: 4> <number: 4>                 a ticket that registrars have named, SSZ, in order from 0;
+ *                                               see ticket-book.ts
+ *   v <number: 4>                               a conviction, SSZ, in order from 0
+ *   g                                           governance, SSZ; absent until the first motion
  */
 import { concat, toBigEndian, toHex, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'

@@ -5,7 +5,8 @@
  * validators can execute several proposals side by side and discard them.
  *
  * `stateRoot` is the SSZ root of
- *   State { validators, administrators, registrars: List[Bytes32]; elections: List[ElectionRecord root, 2^20];
+ *   State { validators, administrators, registrars: List[Bytes32];
+ *           elections: List[ElectionRecord root, 2^20];
  *           convictions: List[Conviction, 256]; uuidsRoot: Bytes32; governance: Governance;
  *           amendments: List[Amendment, 512] }
  * The first three lists have the keys of the office holders at the next height. One branch proves a record.

@@ -7,11 +7,15 @@
  * validator set. So from protocol version 4 on these transactions name a step, and the step has moved on by
  * the time that they are dropped.
  *
- *  S1  A publication (a roll, a shuffle, a decryption) takes its author's next step. All its pieces name that step.
- *  S2  A trustee's step also moves on when its turn ends, so that a shuffle that came too late never counts as false.
- *  S3  A registrar's signature under a roll names that registrar's signature step. This step moves on with each of its
- *      signatures, and when it replaces its own roll. A new signature withdraws the registrar's earlier one.
- *  S4  A motion names the number of amendments in force. An approval names the motion's id, which covers that number.
+ *  S1  A publication (a roll, a shuffle, a decryption) takes its author's next step. All its pieces name that
+ *      step.
+ *  S2  A trustee's step also moves on when its turn ends, so that a shuffle that came too late never counts
+ *      as false.
+ *  S3  A registrar's signature under a roll names that registrar's signature step. This step moves on with
+ *      each of its signatures, and when it replaces its own roll. A new signature withdraws the registrar's
+ *      earlier one.
+ *  S4  A motion names the number of amendments in force. An approval names the motion's id, which covers that
+ *      number.
  *
  * Each party has its own steps in an election, so no party can make the transactions of another one stale at
  * will. Step 0 is left out of a transaction, which then has the bytes of the older versions.

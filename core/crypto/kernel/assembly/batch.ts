@@ -1,5 +1,5 @@
 /**
- * Two sums of many multiples, one in each lane: [k1]P1 + [k2]P2 + ... by Pippenger's bucket method
+ * Computes two sums of many multiples, one in each lane: [k1]P1 + [k2]P2 + ... by Pippenger's bucket method
  * (Bernstein, Doumen, Lange, Oosterwijk 2012, section 4). In most pairs both lanes have the same scalar, so
  * one addition puts both into a bucket. In the others, the lanes have separate scalars.
  */
@@ -44,8 +44,8 @@ export function sumOfMultiples(
     doubleRepeatedly(TOTAL, TOTAL, width)
     for (let size = 0; size <= most; size++) store<u8>(FILLED + size, 0)
     // Pairs with one scalar come first, because filling an empty bucket costs them less than adding to a full
-    // one. Half of their digits are 0, and no processor can predict which. So the others are first written to
-    // a list, without a branch.
+    // one. Half of their digits are 0, and no processor can predict which. So the non-zero digits are first
+    // written to a list, without a branch.
     let scalar = together
     let end = list
     for (let i = apart; i < count; i++) {
@@ -81,7 +81,7 @@ function toDigits(scalar: usize, width: i32): void {
   }
 }
 
-/** The digit whose lowest bit is bit `from`. */
+/** Returns the digit whose lowest bit is bit `from`. */
 // @ts-ignore: decorator
 @inline function digitAt(digits: usize, from: i32, width: i32): i32 {
   return (load<i8>(digits + (from >> 3)) as i32) << (32 - width - (from & 7)) >> (32 - width)

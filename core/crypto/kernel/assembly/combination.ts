@@ -30,9 +30,9 @@ const FIXED_WIDTH: i32 = 7
 const FIXED_DIGITS: i32 = 37
 const FIXED_HALF: i32 = 64
 export const FIXED: usize = AFFINE_ADDEND * 37 * 64
-/** Scalars that share one run of doublings. Their buckets, 84 kB, fit into the processor's cache. */
+/** Maximum scalars that share one run of doublings. Their buckets, 84 kB, fit into the processor's cache. */
 export const RUN_SCALARS: i32 = 32
-/** Buckets of a scalar, for the sizes 1, 3, ... 15. */
+/** Number of buckets of a scalar, for the sizes 1, 3, ... 15. */
 const ODD_BUCKETS: i32 = 8
 /**
  * Size of a digit in bits if the lanes have separate scalars. A zero digit of one lane then saves nothing.
@@ -59,7 +59,7 @@ const SECOND = memory.data(64)
 
 export function initialise(): void { recodeOdd(DIGITS, ORDER) }
 
-// ---- fixed pairs ---------------------------------------------------------------------------------------------------
+// ---- fixed pairs ------------------------------------------------------------------------------------------
 /**
  * Computes the table of a pair of points. `scratch` has room for a point and a field element for each entry.
  */
@@ -98,8 +98,8 @@ export function multiplyFixed(out: usize, fixed: usize, scalar: usize): void {
 export function multiplyFixedApart(out: usize, fixed: usize, a: usize, b: usize): void { multiplyApart(out, fixed, a, b, false) }
 
 /**
- * Multiplies the first point of a fixed pair by two scalars. So g needs no table besides that of g and a key,
- * which is in the cache already.
+ * Multiplies the first point of a fixed pair by two scalars. So multiples of g can use the table of (g, key),
+ * which is already in the cache.
  */
 export function multiplyFirstApart(out: usize, fixed: usize, a: usize, b: usize): void { multiplyApart(out, fixed, a, b, true) }
 
@@ -123,7 +123,7 @@ export function multiplyFirstApart(out: usize, fixed: usize, a: usize, b: usize)
   return digit == 0 ? NEUTRAL_ADDEND : fixed + (i * FIXED_HALF + abs(digit) - 1) * AFFINE_ADDEND
 }
 
-// ---- given pairs ---------------------------------------------------------------------------------------------------
+// ---- given pairs ------------------------------------------------------------------------------------------
 /**
  * For each of up to RUN_SCALARS scalars, adds [scalar] of a given pair to a point. `outs` has the addresses
  * of these points, 32 bits each. If `isChecked`, bits 0 and 1 of the result say whether the lanes are in the
@@ -179,8 +179,8 @@ function toBucket(k: i32, digit: i32): void {
 }
 
 /**
- * Adds 1 * bucket 0 + 3 * bucket 1 + 5 * bucket 2 + ...: the sum of all buckets, plus twice the sum of i *
- * bucket i, with running sums from the top.
+ * Adds 1 * bucket 0 + 3 * bucket 1 + 5 * bucket 2 + ..., with running sums from the top. That is the sum of
+ * all buckets, plus twice the sum of i * bucket i.
  */
 function addOddBuckets(out: usize, k: i32): void {
   const filled = load<u8>(FILLED + k) as i32

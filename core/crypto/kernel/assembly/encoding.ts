@@ -194,8 +194,8 @@ export function normalise(pairs: usize, count: i32, scratch: usize): void {
 }
 
 /**
- * The same, but traps if a Z is 0, because all points in its lane would then become (0, 0). No sum of points
- * on the curve has such a Z.
+ * Like `normalise`, but traps if a Z is 0, because all points in its lane would then become (0, 0). No sum of
+ * points on the curve has such a Z.
  */
 export function normaliseChecked(pairs: usize, count: i32, scratch: usize): void {
   normalise(pairs, count, scratch)

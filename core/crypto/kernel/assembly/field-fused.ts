@@ -5,12 +5,12 @@
  *
  * A product of two limbs has 102 bits, but a double has only 53. It is split by the method of Emmart, Zheng
  * and Weems ("Faster Modular Exponentiation Using Double Precision Floating Point Arithmetic on the GPU",
- * ARITH 2018). With |x y| <= 2^102
- * - `high` = x y + 3 * 2^102 lies in 2^103..2^104, where doubles are the multiples of 2^51: it is 3 * 2^102 +
- *   2^51 h, h being x y / 2^51 rounded. Its bits, as an integer, are those of 3 * 2^102, plus h.
- * - `low` = x y + (3 * 2^102 + 3 * 2^51 - high). The difference is 2^51 (3 - h) with |h| <= 2^51: exact. The
- *   sum is 3 * 2^51 + l with l = x y - 2^51 h, |l| <= 2^50: it lies in 2^52..2^53, where doubles are the
- *   whole numbers, so that nothing is rounded. Its bits are those of 3 * 2^51, plus l.
+ * ARITH 2018). Let |x y| <= 2^102, h = round(x y / 2^51) and l = x y - 2^51 h, so that |l| <= 2^50.
+ * - `high` = x y + 3 * 2^102 lies in 2^103..2^104, where doubles are the multiples of 2^51.
+ *   So it equals 3 * 2^102 + 2^51 h. Its bits, as an integer, are those of 3 * 2^102, plus h.
+ * - `low` = x y + (3 * 2^102 + 3 * 2^51 - high). The difference 2^51 (3 - h) is exact, because |h| <= 2^51.
+ *   The sum 3 * 2^51 + l lies in 2^52..2^53, where doubles are the whole numbers, so nothing is rounded.
+ *   Its bits are those of 3 * 2^51, plus l.
  * So the product of a k-fold and an m-fold element needs k m <= 3, because 3 (2^50 + 2^13)^2 < 2^102. In
  * squares, products of two limbs are doubled, so k = 1.
  *
@@ -76,12 +76,12 @@ const SQUARE_DOUBLED = memory.data<i64>([
   ADDED - 2 * ((2 + 19) * LOW_BITS + (2 + 19) * HIGH_BITS),
   ADDED - 2 * (3 * LOW_BITS + (2 + 19) * HIGH_BITS),
 ], 16)
-/** The low half of x y, for its high half `h`. `l` is the sum of HIGH and LOW. */
+/** Computes the low half of x y, for its high half `h`. `l` is the sum of HIGH and LOW. */
 // @ts-ignore: decorator
 @inline function low(x: v128, y: v128, l: v128, h: v128): v128 { return multiplyAdd(x, y, f64x2.sub(l, h)) }
 /**
- * True for every address, which the compiler does not know. No two of these conditions may have the same
- * `place`, or it would join them.
+ * Always true, but the compiler cannot know that. Each call needs its own `place`, or the compiler would
+ * merge the conditions.
  */
 // @ts-ignore: decorator
 @inline function always(address: usize, place: usize): bool { return address + 16 * place + 1 != 0 }
@@ -106,7 +106,7 @@ const SQUARE_DOUBLED = memory.data<i64>([
   v128.store(d, f64x2.sub(whole(x3, q2), REST), 48)
   v128.store(d, f64x2.sub(whole(x4, q3), REST), 64)
 }
-/** The same, after adding the constants of a table to the columns. */
+/** Like `reduce`, after adding the constants of a table to the columns. */
 // @ts-ignore: decorator
 @inline function reduceWith(d: usize, table: usize, c0: v128, c1: v128, c2: v128, c3: v128, c4: v128): void {
   reduce(
@@ -118,7 +118,7 @@ const SQUARE_DOUBLED = memory.data<i64>([
     plus(c4, v128.load64_splat(table, 32)),
   )
 }
-/** The sum of 2^52, the rest of a column and its neighbour's carry, as a double. */
+/** Returns the sum of 2^52, the rest of a column and its neighbour's carry, as a double. */
 // @ts-ignore: decorator
 @inline function whole(column: v128, carry: v128): v128 {
   return plus(plus(v128.and(column, v128.load64_splat(INTEGERS)), carry), v128.load64_splat(INTEGERS, 8))
@@ -283,7 +283,7 @@ const FACTORS = memory.data<f64>([1 / TWO_51, 19 / TWO_51], 16)
 /** Rounds a limb to a multiple of 2^51. */
 // @ts-ignore: decorator
 @inline function rounded(x: v128): v128 { return f64x2.sub(f64x2.add(x, v128.load64_splat(DOUBLES)), v128.load64_splat(DOUBLES)) }
-/** The rest of a limb plus its neighbour's carry. This is exact, even if it is not fused. */
+/** Adds the neighbour's carry to the rest of a limb. This is exact, even if it is not fused. */
 // @ts-ignore: decorator
 @inline function carried(x: v128, own: v128, from: v128, factor: v128): v128 {
   return multiplyAdd(from, factor, f64x2.sub(x, own))

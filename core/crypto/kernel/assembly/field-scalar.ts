@@ -4,7 +4,7 @@
  * adding half of the modulus.
  */
 
-/** Limb i of a lane. */
+/** Loads limb i of a lane. */
 // @ts-ignore: decorator
 @inline function limb(lane: usize, i: usize): i64 { return load<i32>(lane + 8 * i) as i64 }
 

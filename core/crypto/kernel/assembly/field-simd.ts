@@ -3,8 +3,8 @@
  * that make each step safe.
  *
  * Vector j of a pair is [a_2j, b_2j, a_2j+1, b_2j+1]: even limbs in its low half, odd limbs in its high half.
- * With u = 2^51, an element is E(u) + 2^26 O(u), where E has the five even limbs and O the odd ones, and u^5
- * = 19 modulo p. The product
+ * With u = 2^51, an element is E(u) + 2^26 O(u), where E has the five even limbs and O the odd ones, and
+ * u^5 = 19 modulo p. The product
  *
  *   E E' + 2^26 ((E + O)(E' + O') - E E' - O O') + 2 u O O'
  *
@@ -46,10 +46,10 @@ const NINETEEN = memory.data<i32>([19, 19, 19, 19], 16)
 @inline function swapped(x: v128): v128 {
   return i8x16.shuffle(x, x, 8, 9, 10, 11, 12, 13, 14, 15, 0, 1, 2, 3, 4, 5, 6, 7)
 }
-/** The sums of even and odd limbs, in both halves. */
+/** Adds even and odd limbs, and puts the sums in both halves. */
 // @ts-ignore: decorator
 @inline function folded(x: v128): v128 { return i32x4.add(x, swapped(x)) }
-/** The low 32 bits of four columns. */
+/** Packs the low 32 bits of four columns. */
 // @ts-ignore: decorator
 @inline function packed(x: v128, y: v128): v128 {
   return i32x4.sub(
@@ -161,7 +161,7 @@ export function multiply(d: usize, a: usize, b: usize): void {
   )
 }
 
-/** The schoolbook method with 55 multiplications. Limbs are multiplied by 2 and 19 only once. */
+/** Squares by the schoolbook method with 55 multiplications. Limbs are multiplied by 2 and 19 only once. */
 // @ts-ignore: decorator
 @inline function squareColumns(d: usize, a: usize, isDoubled: bool): void {
   const a0 = v128.load(a), a1 = v128.load(a, 16), a2 = v128.load(a, 32), a3 = v128.load(a, 48), a4 = v128.load(a, 64)
@@ -170,7 +170,7 @@ export function multiply(d: usize, a: usize, b: usize): void {
   // Odd limbs doubled, because the product of two odd limbs counts twice.
   const d0 = i32x4.add(a0, v128.and(a0, D)), d1 = i32x4.add(a1, v128.and(a1, D)), d2 = i32x4.add(a2, v128.and(a2, D))
   const d3 = i32x4.add(a3, v128.and(a3, D)), d4 = i32x4.add(a4, v128.and(a4, D))
-  // The same, doubled: products of two even limbs count twice, those of two odd limbs four times.
+  // All of these doubled again: products of two even limbs count twice, those of two odd limbs four times.
   const f0 = i32x4.shl(d0, 1), f1 = i32x4.shl(d1, 1), f2 = i32x4.shl(d2, 1), f3 = i32x4.shl(d3, 1)
   // Halves exchanged and doubled, for products of an even and an odd limb.
   const g0 = i32x4.shl(swapped(a0), 1), g1 = i32x4.shl(swapped(a1), 1), g2 = i32x4.shl(swapped(a2), 1)

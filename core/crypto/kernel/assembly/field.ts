@@ -11,9 +11,9 @@
  * Bounds. An element is *reduced* if |x_i| <= 1.01 * 2^25 for even i and 1.01 * 2^24 for odd i; in the fused
  * build, if |x_i| <= 2^50 + 2^13. `multiply` and `square` return reduced elements. `add` and `subtract` do
  * not carry, so the sum of k reduced elements is *k-fold*.
- * - `multiply` accepts a k-fold and an m-fold element with k m <= 25. A column is then at most (5 * 19 + 5 *
- *   19 * 2 / 4) 2^50 * 1.01^2 k m < 2^57.2 k m, and `reduce` accepts less than 2^62. A 32-bit limb has room
- *   for 60-fold elements.
+ * - `multiply` accepts a k-fold and an m-fold element with k m <= 25. A column is then at most
+ *   (5 * 19 + 5 * 19 * 2 / 4) 2^50 * 1.01^2 k m < 2^57.2 k m, and `reduce` accepts less than 2^62.
+ *   A 32-bit limb has room for 60-fold elements.
  * - `square` and `squareDoubled` accept up to 3-fold elements, because nineteen times a limb must stay below
  *   2^31.
  * - After `reduce`, column 1 is at most 2^24 + 2^16 and column 5 at most 2^24 + 2^12, because of the last
@@ -62,7 +62,7 @@ export let squaringsDone: i64 = 0
   else scalar.square(d, a)
   if (IS_CHECKING && foldsOf(d) > 1) unreachable()
 }
-/** 2 a^2, reduced. */
+/** Computes 2 a^2, reduced. */
 // @ts-ignore: decorator
 @inline export function squareDoubled(d: usize, a: usize): void {
   if (IS_COUNTING) squaringsDone++
@@ -173,13 +173,13 @@ export function isFused(): bool { return ASC_FEATURE_RELAXED_SIMD ? fusedLanes.i
   else scalar.negateWhere(d, a, isA, isB)
 }
 
-/** a^(2^times) */
+/** Computes a^(2^times). */
 export function squareRepeatedly(d: usize, a: usize, times: i32): void {
   square(d, a)
   for (let i = 1; i < times; i++) square(d, d)
 }
 
-// ---- exponentiation ------------------------------------------------------------------------------------------------
+// ---- exponentiation ---------------------------------------------------------------------------------------
 const T0 = memory.data(80)
 const T1 = memory.data(80)
 const T2 = memory.data(80)
@@ -187,8 +187,8 @@ const T3 = memory.data(80)
 const BASE = memory.data(80)
 
 /**
- * T2 = a^(2^250 - 1), T1 = a^11: the addition chain of Bernstein's implementation, 249 squarings and 10
- * multiplications.
+ * Computes T2 = a^(2^250 - 1) and T0 = a^11 by the addition chain of Bernstein's implementation, 249
+ * squarings and 10 multiplications.
  */
 function powerChain(a: usize): void {
   square(T0, a)
@@ -213,7 +213,7 @@ function powerChain(a: usize): void {
   multiply(T2, T2, T1) // 2^250 - 1
 }
 
-/** 1/a = a^(p - 2); 0 for 0. `a` is at most 3-fold. */
+/** Computes 1/a = a^(p - 2); 0 for 0. `a` is at most 3-fold. */
 export function invert(d: usize, a: usize): void {
   tighten(BASE, a)
   powerChain(BASE)
@@ -221,7 +221,7 @@ export function invert(d: usize, a: usize): void {
   multiply(d, T2, T0) // 2^255 - 21
 }
 
-/** a^((p - 5) / 8), which the square root of a fraction needs (RFC 8032, section 5.1.3). */
+/** Computes a^((p - 5) / 8), which the square root of a fraction needs (RFC 8032, section 5.1.3). */
 export function powerForRoot(d: usize, a: usize): void {
   tighten(BASE, a)
   powerChain(BASE)

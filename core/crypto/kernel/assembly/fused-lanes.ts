@@ -11,7 +11,7 @@ const FUSED_TEST = memory.data<f64>([1.000000000931322574615478515625, 1.0000000
 /** Set in a build for tests, which rounds twice, as an engine without fused multiply-add may do. */
 const IS_ROUNDING_TWICE: bool = isDefined(ROUND_TWICE)
 
-/** x y + z. The calculations of field-fused.ts are exact only if this is rounded once. */
+/** Computes x y + z. The calculations of field-fused.ts are exact only if this is rounded once. */
 // @ts-ignore: decorator
 @inline export function multiplyAdd(x: v128, y: v128, z: v128): v128 {
   return IS_ROUNDING_TWICE ? f64x2.add(f64x2.mul(x, y), z) : f64x2.relaxed_madd(x, y, z)
@@ -26,7 +26,7 @@ export function isFused(): bool {
   return load<f64>(FUSED_TEST, 16) * TWO_60 == 1 && load<f64>(FUSED_TEST, 24) * TWO_60 == 1
 }
 
-/** The smallest k for which both lanes are k-fold; infinity if a limb is not a whole number. */
+/** Returns the smallest k for which both lanes are k-fold; infinity if a limb is not a whole number. */
 export function foldsOf(pair: usize): f64 {
   let most: f64 = 1
   for (let i: usize = 0; i < 80; i += 8) {
@@ -56,8 +56,7 @@ export function laneFromWords(lane: usize, w0: u64, w1: u64, w2: u64, w3: u64): 
 export function laneToBytes(out: usize, lane: usize): void {
   let x0 = load<f64>(lane) as i64, x1 = load<f64>(lane, 16) as i64, x2 = load<f64>(lane, 32) as i64
   let x3 = load<f64>(lane, 48) as i64, x4 = load<f64>(lane, 64) as i64
-  // The quotient of x and p, rounded down. It equals that of x + 19 and 2^255, which the carries compute (|x|
-  // < p).
+  // Computes floor(x / p) from the carries of (x + 19) / 2^255, which is the same for |x| < p.
   let q = (19 * x4 + (1 << 50)) >> 51
   q = (x0 + q) >> 51
   q = (x1 + q) >> 51

@@ -28,7 +28,7 @@ export { isFused } from './field'
 export { addMultiples } from './sums'
 export { addPoint, blendPoint, copyPoint, setNeutral, spreadPoint } from './point'
 
-// ---- sizes for the caller's memory -----------------------------------------------------------------------------------
+// ---- sizes for the caller's memory ------------------------------------------------------------------------
 export const pointBytes: i32 = points.POINT as i32
 export const affineAddendBytes: i32 = points.AFFINE_ADDEND_WITH_T as i32
 export const fieldBytes: i32 = FIELD as i32
@@ -47,7 +47,7 @@ combination.initialise()
 subgroup.initialise()
 text.initialise()
 
-// ---- for measuring -------------------------------------------------------------------------------------------------
+// ---- for measuring ----------------------------------------------------------------------------------------
 /**
  * Returns the number of multiplications of pairs so far, in the build that counts them; 0 in others.
  * `countedSquarings` does the same for squarings.

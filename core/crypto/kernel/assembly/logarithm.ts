@@ -22,7 +22,7 @@ export const STRIDE: usize = 3 * FIELD
  * Scratch space for a pair of strides: `prepareStrides` needs a point and a field element, `stepKeys` less.
  */
 export const STEP_SCRATCH: usize = POINT + FIELD
-/** u, 1 - u^2, and the product of those before it. */
+/** Size of a step's scratch values: u, 1 - u^2, and the product of all earlier 1 - u^2. */
 const STEP: usize = 3 * FIELD
 
 const U: usize = 0

@@ -50,7 +50,8 @@ const G = memory.data(80)
 const H = memory.data(80)
 
 /**
- * d = -121665/121666 (RFC 8032, section 5.1), and 2^((p - 1)/4), a square root of -1 since 2 is no square.
+ * Computes the constants: d = -121665/121666 (RFC 8032, section 5.1), and 2^((p - 1)/4), which is a square
+ * root of -1 because 2 is not a square.
  */
 export function initialise(): void {
   setSmall(ONE, 1)
@@ -82,8 +83,8 @@ export function copyPoint(d: usize, p: usize): void {
 }
 
 /**
- * [2]P. Without T, it takes 7 multiplications instead of 8. None needs the result of the one before it, so
- * that a processor can overlap them.
+ * Computes [2]P. Without T, it takes 7 multiplications instead of 8. None needs the result of the one before
+ * it, so that a processor can overlap them.
  */
 export function double(d: usize, p: usize, hasT: bool): void {
   addTight(E, p + X, p + Y)
@@ -102,19 +103,19 @@ export function double(d: usize, p: usize, hasT: bool): void {
   if (hasT) multiply(d + T, E, H)
 }
 
-/** [2^times]P */
+/** Computes [2^times]P. */
 export function doubleRepeatedly(d: usize, p: usize, times: i32): void {
   double(d, p, times == 1)
   for (let i = 1; i < times; i++) double(d, d, i == times - 1)
 }
 
-/** P + Q, or P - Q where `isNegative`, for an addend: 8 multiplications. */
+/** Computes P + Q, or P - Q if `isNegative`, for an addend Q: 8 multiplications. */
 export function addAddend(d: usize, p: usize, q: usize, isNegative: bool): void {
   multiply(C, p + Z, q + Z2)
   addCommon(d, p, q, isNegative)
 }
 
-/** The same for an affine addend: 7 multiplications. */
+/** Like `addAddend`, for an affine addend: 7 multiplications. */
 export function addAffine(d: usize, p: usize, q: usize, isNegative: bool): void {
   add(C, p + Z, p + Z)
   addCommon(d, p, q, isNegative)
@@ -176,7 +177,7 @@ export function fromAffine(d: usize, q: usize, isNegative: bool): void {
   multiply(d + T, q + T2D, INVERSE_D)
   fromCommon(d, q, isNegative)
 }
-/** The same for an affine addend with T, which needs no multiplication. */
+/** Converts an affine addend with T to a point, which needs no multiplication. */
 export function fromAffineWithT(d: usize, q: usize, isNegative: bool): void {
   setSmall(d + Z, 2)
   addTight(d + T, q + AFFINE_ADDEND, q + AFFINE_ADDEND)
@@ -191,7 +192,7 @@ export function fromAffineWithT(d: usize, q: usize, isNegative: bool): void {
   } else subtractTight(d + X, q + PLUS, q + MINUS)
 }
 
-/** P + Q for two points: 9 multiplications. */
+/** Computes P + Q for two points: 9 multiplications. */
 export function addPoint(d: usize, p: usize, q: usize): void {
   toAddend(SUM_ADDEND, q)
   addAddend(d, p, SUM_ADDEND, false)

@@ -20,7 +20,7 @@ const ENCODED: usize = 32
 const AFFINE: usize = 64
 
 /**
- * Positions in a program's head of its five lists. For each, the head has the address and the length, 32 bits
+ * Offsets of the five lists in a program's head. For each, the head has the address and the length, 32 bits
  * each.
  */
 const SUMS: usize = 0
@@ -215,20 +215,21 @@ export function isChallenge(program: usize, message: i32, record: usize, hash: u
   return equalScalars(NUMBER, PRODUCT)
 }
 
-// ---- the sums of all equations -------------------------------------------------------------------------------------
+// ---- the sums of all equations ----------------------------------------------------------------------------
 /*
- * There are two sums, one in each lane. Both halves of an equation about a pair have the same weight, challenge and response, so each pair has one scalar.
- * Signatures are about single points, so those of two neighbouring records share a pair.
+ * There are two sums, one in each lane. Both halves of an equation about a pair have the same weight,
+ * challenge and response, so each pair has one scalar. Signatures are about single points, so those of two
+ * neighbouring records share a pair.
  *
- * The order of the pairs is: (g, key) and (g, g); for each two records (credential, credential) and (commitment, commitment); then the other pairs that
- * came with each record.
+ * The order of the pairs is: (g, key) and (g, g); for each two records (credential, credential) and
+ * (commitment, commitment); then the other pairs that came with each record.
  */
 
 /** Returns the number of pairs whose lanes have separate scalars. These come first. */
 export function pairsApart(count: i32): i32 { return 2 + 2 * ((count + 1) >> 1) }
 
 /**
- * Writes the affine addends of all pairs in this order. `pairs` has (g, key), followed by the pairs of
+ * Writes the affine addends of all pairs in the order above. `pairs` has (g, key), followed by the pairs of
  * `count` records, all with Z = 1.
  */
 export function arrangePairs(program: usize, addends: usize, pairs: usize, count: i32): void {
@@ -310,8 +311,7 @@ function spreadRanges(program: usize, wide: usize, scalars: usize, values: usize
 }
 
 /**
- * Writes the scalars for the sums over the selected ones of `count` records, in the order of `arrangePairs`.
- * Those of other records are 0.
+ * Writes the scalars of `count` records in the order of `arrangePairs`. Records that are not selected get 0.
  */
 export function selectRecords(
   program: usize, out: usize, scalars: usize, shared: usize, selected: usize, count: i32,

@@ -125,7 +125,7 @@ export function reduce(out: usize, wide: usize): void {
   copyScalar(out, PLUS)
 }
 
-/** The same for a number of 256 bits. Here h is below 16, so l - d h + q is positive and below 2q. */
+/** Like `reduce`, for a number of 256 bits. Here h is below 16, so l - d h + q is positive and below 2q. */
 function reduceShort(out: usize, number: usize): void {
   const high = load<u32>(number, 28) >>> 28
   let carry: i64 = 0

@@ -7,23 +7,29 @@
  * pairing", 2022) it ends with the residue symbol of a function. The symbol alone would need eighth roots of
  * unity, but p = 5 modulo 8, so there are only fourth roots. Therefore one isogeny is inverted first.
  *
- * The curve is M: v^2 = u^3 + A u^2 + u with A = 486662 = c^2 - 2, u = (1 + y)/(1 - y), v = i c u / x for i^2
- * = -1. Its 8 q points are a group Z8 x Zq. The 2-isogenous M': V^2 = U (U - c^2) (U - c^2 + 4) has as many,
- * Z4 x Z2 x Zq, and a dual isogeny M' -> M of kernel {0, (0, 0)}, u = (V / 2U)^2. So
+ * With i^2 = -1 and A = 486662 = c^2 - 2, the curve is
  *
- * 1. P has preimages P' where u, that is 1 - y^2, is a square; elsewhere P is not even the double of a point.
- *    With s^2 = 1 - y^2 they are U - c^2 = 2 (2 x y - i c s) / (x (1 - y)), V = 2 U s / (1 - y): one for each
- *    s.
- * 2. P is in the subgroup where P' is in Zq + {0, (0, 0)}. That is the kernel of the reduced Tate pairing
- *    with a point T' of order 4 that has (0, 0) in the kernel: the pairing with T' takes four values, and of
- *    M' they leave a kernel of 2 q. T' = (c^2 - 2c, 2c (c - 2)) is such a point: its double is (c^2, 0), and
- *    the symbol of (0, 0) comes to whether 2c (c - 2) is a square. It is for the c below, and not for -c.
- * 3. With the tangent l = V - (2 - c)(U - c^2) at T' the function of 4 T' - 4 0 is l^2 / (U - c^2). P is
- *    inside where it is a fourth power. Cleared of denominators by fourth powers it is n below, whose (p -
- *    1)/4th power is to be 1.
+ *   M:  v^2 = u^3 + A u^2 + u,   u = (1 + y) / (1 - y),   v = i c u / x.
  *
- * n is zero where x, 1 - y, U - c^2 or l is: there P' is 0, (0, 0), T' or its double, so that P is neutral or
- * of order 2 or 4.
+ * Its 8 q points form the group Z8 x Zq. The 2-isogenous curve
+ *
+ *   M': V^2 = U (U - c^2) (U - c^2 + 4)
+ *
+ * has the group Z4 x Z2 x Zq. The dual isogeny M' -> M is u = (V / 2U)^2, with the kernel {0, (0, 0)}.
+ *
+ * 1. P has preimages P' if u, or equivalently 1 - y^2, is a square. Otherwise P is not even the double of a
+ *    point. Each root s of 1 - y^2 gives one preimage:
+ *      U - c^2 = 2 (2 x y - i c s) / (x (1 - y)),   V = 2 U s / (1 - y).
+ * 2. P is in the subgroup if P' is in Zq + {0, (0, 0)}. That set is the kernel of the reduced Tate pairing
+ *    with a point T' of order 4 whose pairing with (0, 0) is trivial: the pairing takes four values, so its
+ *    kernel has 2 q points. T' = (c^2 - 2c, 2c (c - 2)) is such a point. Its double is (c^2, 0), and the
+ *    symbol of (0, 0) is trivial if 2c (c - 2) is a square. That holds for the c below, and not for -c.
+ * 3. The tangent at T' is l = V - (2 - c)(U - c^2), so the function of 4 T' - 4 0 is l^2 / (U - c^2). P is in
+ *    the subgroup if this is a fourth power. Clearing its denominators by fourth powers gives n below. The
+ *    test is n^((p - 1)/4) = 1.
+ *
+ * n is zero if x, 1 - y, U - c^2 or l is. Then P' is 0, (0, 0), T' or its double, so P is neutral or has
+ * order 2 or 4.
  *
  * This takes 508 squarings and some 40 multiplications; [q]P takes 2,300 of both. The alternative, 128 random
  * subset sums of a batch (wrong with probability 2^-128), would be slower for the 256 pairs in a chunk of a
@@ -97,11 +103,11 @@ export function areInSubgroup(pair: usize): i32 {
   // From here on 1 - y is REST.
   subtract(REST, ONE, y)
   multiply(W, x, REST)
-  // k = 2 x y - i c s, half of what U - c^2 has above x (1 - y).
+  // k = 2 x y - i c s, so that U - c^2 = 2k / (x (1 - y)).
   multiply(K, ROOT_C, S)
   subtract(K, pair + 3 * FIELD, K)
   addTight(K, K, pair + 3 * FIELD)
-  // l = s (c^2 w + 2k) - (2 - c) k (1 - y), half of what the tangent has above x (1 - y)^2.
+  // l = s (c^2 w + 2k) - (2 - c) k (1 - y), so that the tangent is 2l / (x (1 - y)^2).
   multiply(L, C_SQUARED, W)
   add(L, L, K)
   add(L, L, K)
@@ -126,7 +132,7 @@ export function areInSubgroup(pair: usize): i32 {
   return good
 }
 
-/** The same for `count` pairs. Writes one byte for each. */
+/** Runs `areInSubgroup` on `count` pairs, and writes one byte for each. */
 export function checkSubgroup(results: usize, pairs: usize, count: i32): void {
   for (let i = 0; i < count; i++) store<u8>(results + i, areInSubgroup(pairs + i * POINT))
 }

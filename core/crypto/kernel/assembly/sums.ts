@@ -33,7 +33,7 @@ export function addMultiples(sums: usize, pairs: usize, count: i32, scalar: usiz
   }
 }
 
-/** The position of the highest bit that is set in 32 bytes; -1 for zero. */
+/** Returns the position of the highest bit that is set in 32 bytes; -1 for zero. */
 function highestBit(scalar: usize): i32 {
   for (let word = 3; word >= 0; word--) {
     const value = load<u64>(scalar + 8 * word)

@@ -22,7 +22,7 @@ const GROUPS = memory.data(40)
 const MAX_GROUPS: i32 = 10
 const GROUP: u64 = 100_000_000
 /**
- * These groups for 2^0, 2^32, ... 2^224: first the lowest group of each, then the next ones. A number's
+ * The decimal groups of 2^0, 2^32, ... 2^224: first the lowest group of each power, then the next. A number's
  * groups are sums of these, weighted with its limbs.
  */
 const POWERS = memory.data(320)
@@ -147,8 +147,8 @@ export function writeDecimal(out: usize, scalar: usize): usize {
 }
 
 /**
- * The eight digits of a number below 10^8, one in each byte, the first digit in the lowest. Splits the number
- * in halves three times, all parts at once.
+ * Returns the eight digits of a number below 10^8, one in each byte, the first digit in the lowest. Splits
+ * the number in halves three times, all parts at once.
  */
 function digitsOf(number: u64): u64 {
   const high = number / 10000

@@ -1,8 +1,10 @@
 /**
- * Makes the wide kernel an addon of Node.js. Each function takes the kernel's memory as a Uint8Array, and then the numbers that `KernelFunctions` in
- * `memory.ts` names. It throws if an operand is not inside that memory.
+ * Makes the wide kernel an addon of Node.js. Each function takes the kernel's memory as a Uint8Array, and
+ * then the numbers that `KernelFunctions` in `memory.ts` names. It throws if an operand is not inside that
+ * memory.
  *
- * This file is compiled without vector instructions, so it runs on every processor. If the processor lacks them, the addon exports nothing.
+ * This file is compiled without vector instructions, so it runs on every processor. If the processor lacks
+ * them, the addon exports nothing.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -101,7 +103,7 @@ __attribute__((constructor)) static void find_openssl(void) {
   openssl.final = dlsym(RTLD_DEFAULT, "SHA256_Final");
 }
 
-/** Node.js' own function for this takes longer to begin and to end than a ballot's messages take to hash. */
+/** Calls OpenSSL directly, because the overhead of Node.js' hash function exceeds the hashing itself. */
 static void sha256(Call *call, const uint32_t *n) {
   uint8_t *digest = inside(call, n[0], 1, 32);
   uint8_t *bytes = inside(call, n[1], 1, n[2]);
@@ -143,7 +145,10 @@ static napi_value run(napi_env env, napi_callback_info info) {
   return NULL;
 }
 
-/** Whether the processor has the instructions of this build. The compiler's test also asks whether the system saves their registers. */
+/**
+ * Whether the processor has the instructions of this build. The compiler's test also asks whether the system
+ * saves their registers.
+ */
 static bool is_supported(void) {
 #ifdef PORTABLE
   return true;

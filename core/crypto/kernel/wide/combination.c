@@ -1,10 +1,13 @@
-/** Computes [a]P + [b]Q in each lane with one run of doublings (Straus 1964). All lanes take the same steps, so digits have fixed places. */
+/**
+ * Computes [a]P + [b]Q in each lane with one run of doublings (Straus 1964). All lanes take the same steps,
+ * so digits have fixed places.
+ */
 #include "digits.h"
 #include "pairs.h"
 #include "shared-multiples.h"
 
 enum { WIDTH = 4, LARGEST_DIGIT = 8 };
-/** From this many combinations with the same P on, its shared multiples save more additions than they cost. */
+/** Minimum combinations with the same P for which its shared multiples save more additions than they cost. */
 enum { SHARED_FROM = 16 };
 
 /** One of the two summands: the multiples of its points from 0 on, and its scalars. */

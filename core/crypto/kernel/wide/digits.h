@@ -6,7 +6,10 @@ typedef struct {
   uint64_t word[4];
 } Biased;
 
-/** Adds half of the base 2^width to each digit of a scalar below 2^253, with carries. Each digit of the result, less that half, is a signed digit of the scalar. */
+/**
+ * Adds half of the base 2^width to each digit of a scalar below 2^253, with carries. Each digit of the
+ * result, less that half, is a signed digit of the scalar.
+ */
 INLINE Biased biased(const uint8_t *scalar, int width) {
   Biased d;
   unsigned __int128 carry = 0;
@@ -18,7 +21,10 @@ INLINE Biased biased(const uint8_t *scalar, int width) {
   return d;
 }
 
-/** The digit whose lowest bit is bit `from`. Its size is at most half of the base, whatever the scalar was. */
+/**
+ * Returns the digit whose lowest bit is bit `from`. Its size is at most half of the base, whatever the scalar
+ * was.
+ */
 INLINE int digit_at(const Biased *scalar, int from, int width) {
   return (int)((scalar->word[from / 64] >> from % 64) & ((1u << width) - 1)) - (1 << (width - 1));
 }

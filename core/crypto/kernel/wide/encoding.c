@@ -25,7 +25,10 @@ void wide_decode(uint8_t *pairs, uint8_t *flags, const uint8_t *source, size_t c
   }
 }
 
-/** Reads affine coordinates, and returns the lanes in which they are canonical and on the curve -x^2 + y^2 = 1 + d x^2 y^2. */
+/**
+ * Reads affine coordinates, and returns the lanes in which they are canonical and on the curve
+ * -x^2 + y^2 = 1 + d x^2 y^2.
+ */
 static Mask read_affine(Point *d, const uint8_t *sent[LANES]) {
   Lanes words[LANES];
   for (int lane = 0; lane < LANES; lane++) memcpy(&words[lane], sent[lane], AFFINE_BYTES);

@@ -1,7 +1,9 @@
 /**
- * Eight elements of the field with p = 2^255 - 19, one in each lane. An element has five unsigned limbs, and its value is the sum of x_i 2^(51 i).
+ * Eight elements of the field with p = 2^255 - 19, one in each lane. An element has five unsigned limbs, and
+ * its value is the sum of x_i 2^(51 i).
  *
- * There is one bound: every operation accepts and returns limbs below 2^51 + 2^18. So they fit the 52 bits of a factor, and are less than the limbs of 2p.
+ * There is one bound: every operation accepts and returns limbs below 2^51 + 2^18. So they fit the 52 bits of
+ * a factor, and are less than the limbs of 2p.
  */
 #pragma once
 #include "lanes.h"
@@ -13,7 +15,7 @@ typedef struct {
   Lanes limb[LIMBS];
 } Field;
 
-/** A number by its limbs, in all lanes. */
+/** Sets all lanes to the number with these limbs. */
 INLINE Field constant(uint64_t x0, uint64_t x1, uint64_t x2, uint64_t x3, uint64_t x4) {
   return (Field){{in_all_lanes(x0), in_all_lanes(x1), in_all_lanes(x2), in_all_lanes(x3), in_all_lanes(x4)}};
 }
@@ -25,7 +27,10 @@ INLINE Field small(uint64_t number) { return constant(number, 0, 0, 0, 0); }
 /** Limb i of p. */
 INLINE uint64_t modulus_limb(int i) { return i == 0 ? LIMB_MASK - 18 : LIMB_MASK; }
 
-/** Carries all limbs at once, whatever their size. A carry is below 2^13, and the highest one counts 19 times, because 2^255 = 19. */
+/**
+ * Carries all limbs at once, whatever their size. A carry is below 2^13, and the highest one counts 19 times,
+ * because 2^255 = 19.
+ */
 INLINE Field carried(Field a) {
   Field d;
   d.limb[0] = plus_low(a.limb[0] & LIMB_MASK, a.limb[4] >> 51, in_all_lanes(19));
@@ -45,7 +50,9 @@ FIELD_OPERATION Field difference(Field a, Field b) {
 
 INLINE Field negated(Field a) { return difference(small(0), a); }
 
-/** Reduces the ten columns of a product. Each is below 2^56, so with 19 times another one it is below 2^61. */
+/**
+ * Reduces the ten columns of a product. Each is below 2^56, so with 19 times another one it is below 2^61.
+ */
 INLINE Field from_columns(const Lanes columns[2 * LIMBS]) {
   Field d;
   UNROLLED for (int i = 0; i < LIMBS; i++) {
@@ -81,7 +88,7 @@ FIELD_OPERATION Field square(Field a) {
   return from_columns(once);
 }
 
-/** A product that is called and not copied, for formulas that run seldom. */
+/** Multiplies without being inlined, for formulas that seldom run. */
 NOT_INLINE Field times(Field a, Field b) { return product(a, b); }
 
 FIELD_OPERATION Field choose(Mask is_first, Field first, Field second) {
@@ -89,7 +96,10 @@ FIELD_OPERATION Field choose(Mask is_first, Field first, Field second) {
   return first;
 }
 
-/** The value in 0..p-1, with limbs below 2^51. An element is below 2p, so p is subtracted once if adding 19 carries to 2^255. */
+/**
+ * Returns the value in 0..p-1, with limbs below 2^51. An element is below 2p, so p is subtracted once if
+ * adding 19 carries to 2^255.
+ */
 NOT_INLINE Field canonical(Field a) {
   Lanes carry = in_all_lanes(19);
   UNROLLED for (int i = 0; i < LIMBS; i++) carry = (a.limb[i] + carry) >> 51;
@@ -111,7 +121,7 @@ INLINE Mask has_same_limbs(Field a, Field b) {
 NOT_INLINE Mask is_zero(Field a) { return has_same_limbs(canonical(a), small(0)); }
 INLINE Mask is_equal(Field a, Field b) { return is_zero(difference(a, b)); }
 
-/** The number in bits 0 to 254 of four little-endian words. It may be p or more. */
+/** Reads the number in bits 0 to 254 of four little-endian words. It may be p or more. */
 INLINE Field from_words(const Lanes words[4]) {
   return (Field){{
     words[0] & LIMB_MASK,
@@ -125,13 +135,13 @@ INLINE Field from_words(const Lanes words[4]) {
 /** Whether a result of `from_words` is below p. */
 INLINE Mask is_canonical(Field a) { return has_same_limbs(canonical(a), a); }
 
-/** a^(2^count) b */
+/** Computes a^(2^count) b. */
 NOT_INLINE Field squared_and_times(Field a, int count, Field b) {
   for (int i = 0; i < count; i++) a = square(a);
   return times(a, b);
 }
 
-/** a^((p - 5)/8) = a^(2^252 - 3). Each `ones_n` is a^(2^n - 1). */
+/** Computes a^((p - 5)/8) = a^(2^252 - 3). Each `ones_n` is a^(2^n - 1). */
 NOT_INLINE Field power_for_root(Field a) {
   Field ones_2 = squared_and_times(a, 1, a);
   Field ones_5 = squared_and_times(squared_and_times(ones_2, 2, ones_2), 1, a);
@@ -143,7 +153,7 @@ NOT_INLINE Field power_for_root(Field a) {
   return squared_and_times(ones_250, 2, a);
 }
 
-/** 1/a = a^(p - 2), and p - 2 = 8 (2^252 - 3) + 3. */
+/** Computes 1/a = a^(p - 2), and p - 2 = 8 (2^252 - 3) + 3. */
 NOT_INLINE Field inverse(Field a) { return squared_and_times(power_for_root(a), 3, squared_and_times(a, 1, a)); }
 
 /** Computes a square root of u/v (RFC 8032, section 5.1.3), and returns the lanes in which there is one. */

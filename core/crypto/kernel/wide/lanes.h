@@ -1,6 +1,7 @@
 /**
- * Eight numbers of 64 bits, one in each lane of a vector. The compiler's operators work on all lanes. Only the two halves of a product need special
- * instructions (AVX-512 IFMA). A build without them computes the same lane by lane, so that tests run on every processor.
+ * Eight numbers of 64 bits, one in each lane of a vector. The compiler's operators work on all lanes. Only
+ * the two halves of a product need special instructions (AVX-512 IFMA). A build without them computes the
+ * same lane by lane, so that tests run on every processor.
  */
 #pragma once
 #include <stdbool.h>
@@ -14,27 +15,31 @@
 enum { LANES = 8 };
 
 typedef uint64_t Lanes __attribute__((vector_size(64)));
-/** The result of a comparison: -1 in the lanes in which it holds, otherwise 0. Also signed numbers. */
+/** The result of a comparison: -1 in the lanes in which it holds, otherwise 0. Also used for signed numbers. */
 typedef int64_t Mask __attribute__((vector_size(64)));
 
 #ifdef __AVX512IFMA__
 #include <immintrin.h>
-/** The field's operations are part of the formulas that use them, so that their operands stay in registers. */
+/**
+ * Inlines the field's operations into the formulas that use them, so that their operands stay in registers.
+ */
 #define FIELD_OPERATION INLINE
 
-/** The sum plus bits 0 to 51 of a b. Both factors are below 2^52. */
+/** Returns the sum plus bits 0 to 51 of a b. Both factors are below 2^52. */
 INLINE Lanes plus_low(Lanes sum, Lanes a, Lanes b) {
   return (Lanes)_mm512_madd52lo_epu64((__m512i)sum, (__m512i)a, (__m512i)b);
 }
 
-/** The sum plus bits 52 to 103 of a b. */
+/** Returns the sum plus bits 52 to 103 of a b. */
 INLINE Lanes plus_high(Lanes sum, Lanes a, Lanes b) {
   return (Lanes)_mm512_madd52hi_epu64((__m512i)sum, (__m512i)a, (__m512i)b);
 }
 #else
 #define FIELD_OPERATION NOT_INLINE
 
-/** The instructions ignore higher bits of a factor. This build traps on them, so tests notice a wrong bound. */
+/**
+ * The instructions ignore higher bits of a factor. This build traps on them, so tests notice a wrong bound.
+ */
 NOT_INLINE Lanes plus_half(Lanes sum, Lanes a, Lanes b, int from) {
   for (int lane = 0; lane < LANES; lane++) {
     if ((a[lane] | b[lane]) >> 52) __builtin_trap();

@@ -1,8 +1,10 @@
 /**
- * Two sums of many multiples by Pippenger's bucket method, like `assembly/batch.ts`. The eight lanes handle four neighbouring digits of both sums.
+ * Two sums of many multiples by Pippenger's bucket method, like `assembly/batch.ts`. The eight lanes handle
+ * four neighbouring digits of both sums.
  *
- * Each lane sorts the points by the size of its digit, and adds them up from the largest size down. When it has added the last point of a size, its sum
- * is that size's *level*. A point whose digit has size s is in s levels, so the sum of all levels is the sum of the multiples.
+ * Each lane sorts the points by the size of its digit, and adds them up from the largest size down. When it
+ * has added the last point of a size, its sum is that size's *level*. A point whose digit has size s is in s
+ * levels, so the sum of all levels is the sum of the multiples.
  */
 #include <stdlib.h>
 #include "digits.h"
@@ -36,7 +38,7 @@ typedef struct {
   Mask has_level[MAX_DIGIT + 1];
   size_t count;
   int width;
-  /** These have an item for each lane of each pair. */
+  /** These arrays have an item for each lane of each pair. */
   Row *rows;
   Biased *scalars;
   /** For each lane `count` entries, and one of size 0 that ends them. */
@@ -74,7 +76,10 @@ static size_t sort_by_digit(const Work *work, Entry *list, int side, int from) {
   return length;
 }
 
-/** Adds up the first `steps` entries of all lists, and notes the levels. Entries of size 0 follow the last level, so they change none. */
+/**
+ * Adds up the first `steps` entries of all lists, and notes the levels. Entries of size 0 follow the last
+ * level, so they change none.
+ */
 static void find_levels(Work *work, size_t steps) {
   PointLimbs running = {neutral()};
   memset(work->has_level, 0, sizeof work->has_level);
@@ -121,7 +126,10 @@ static void add_digits(Work *work, Point *total, int from) {
   }
 }
 
-/** Writes the sum of the four pairs of `parts`, each of which counts 2^width times as much as the one before it. */
+/**
+ * Writes the sum of the four pairs of `parts`, each of which counts 2^width times as much as the one before
+ * it.
+ */
 static void store_joined(uint8_t *out, const PointLimbs *parts, int width) {
   Point total = neutral();
   for (int pair = PAIRS - 1; pair >= 0; pair--) {

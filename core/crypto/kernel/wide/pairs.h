@@ -1,6 +1,6 @@
 /**
- * Reads and writes the memory of the fused kernel, whose values are pairs (`assembly/field-fused.ts`): five limbs, each with two whole numbers in double
- * precision. Four pairs fill the eight lanes.
+ * Reads and writes the memory of the fused kernel, whose values are pairs (`assembly/field-fused.ts`): five
+ * limbs, each with two whole numbers in double precision. Four pairs fill the eight lanes.
  */
 #pragma once
 #include "point.h"
@@ -16,17 +16,23 @@ typedef struct {
   uint8_t *at[PAIRS];
 } Pairs;
 
-/** An index, or the last one if it is beyond the end. Lanes without work of their own repeat the last item, and write the same result again. */
+/**
+ * Limits an index to the last item. Lanes without work of their own repeat the last item, and write the same
+ * result again.
+ */
 INLINE size_t clamped(size_t index, size_t count) { return index < count ? index : count - 1; }
 
-/** Four neighbours in a list of `count` pairs of points. */
+/** Returns four neighbours in a list of `count` pairs of points. */
 INLINE Pairs neighbours(uint8_t *list, size_t from, size_t count) {
   Pairs pairs;
   UNROLLED for (int i = 0; i < PAIRS; i++) pairs.at[i] = list + clamped(from + i, count) * POINT_BYTES;
   return pairs;
 }
 
-/** Reads the coordinate with this number. Its limbs are signed and at most 7-fold, so adding 8p makes them positive. */
+/**
+ * Reads the coordinate with this number. Its limbs are signed and at most 7-fold, so adding 8p makes them
+ * positive.
+ */
 NOT_INLINE Field load_field(const Pairs *pairs, int coordinate) {
   Field d;
   UNROLLED for (int i = 0; i < LIMBS; i++) {
@@ -39,7 +45,10 @@ NOT_INLINE Field load_field(const Pairs *pairs, int coordinate) {
   return carried(d);
 }
 
-/** Writes a coordinate in reduced form: a limb of 2^50 or more gives 2^51 to its neighbour, so that its size is at most 2^50 + 19. */
+/**
+ * Writes a coordinate in reduced form: a limb of 2^50 or more gives 2^51 to its neighbour, so that its size
+ * is at most 2^50 + 19.
+ */
 NOT_INLINE void store_field(const Pairs *pairs, int coordinate, Field a) {
   Lanes carries[LIMBS];
   UNROLLED for (int i = 0; i < LIMBS; i++) carries[i] = (a.limb[i] + (1ull << 50)) >> 51;

@@ -1,4 +1,7 @@
-/** Eight points of edwards25519, one in each lane, with the complete formulas of `assembly/point.ts` (Hisil, Wong, Carter, Dawson 2008, a = -1). */
+/**
+ * Eight points of edwards25519, one in each lane, with the complete formulas of `assembly/point.ts` (Hisil,
+ * Wong, Carter, Dawson 2008, a = -1).
+ */
 #pragma once
 #include "field.h"
 
@@ -14,7 +17,7 @@ typedef struct {
   Field plus, minus, t2d;
 } AffineAddend;
 
-/** The same for any point, with 2Z. */
+/** An addend for any point, with 2Z. */
 typedef struct {
   AffineAddend rest;
   Field z2;
@@ -22,7 +25,10 @@ typedef struct {
 
 INLINE Point neutral(void) { return (Point){small(0), small(1), small(1), small(0)}; }
 
-/** The point (x, y) in the good lanes, and the neutral element in the others. So no computation ever sees a point that is not on the curve (T43). */
+/**
+ * Returns the point (x, y) in the good lanes, and the neutral element in the others. So no computation ever
+ * sees a point that is not on the curve (T43).
+ */
 NOT_INLINE void from_affine(Point *d, Mask is_good, Field x, Field y) {
   d->x = choose(is_good, x, small(0));
   d->y = choose(is_good, y, small(1));

@@ -1,4 +1,7 @@
-/** The multiples of one pair of points that many combinations share. There are so many of them that digits have eight bits, which halves the additions. */
+/**
+ * The multiples of one pair of points that many combinations share. There are so many of them that digits
+ * have eight bits, which halves the additions.
+ */
 #pragma once
 #include "digits.h"
 #include "pairs.h"

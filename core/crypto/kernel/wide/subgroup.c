@@ -1,4 +1,7 @@
-/** Checks whether points are in the subgroup of prime order. `assembly/subgroup.ts` derives the formulas and names their values. */
+/**
+ * Checks whether points are in the subgroup of prime order. `assembly/subgroup.ts` derives the formulas and
+ * names their values.
+ */
 #include "pairs.h"
 
 /** The c with c^2 = A + 2 for which 2c (c - 2) is a square. */

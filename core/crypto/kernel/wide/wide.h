@@ -1,22 +1,33 @@
 /**
- * The wide kernel: the most costly functions of the kernel (`assembly/index.ts`) for processors with AVX-512 IFMA, with eight lanes instead of two. They
- * work in the memory of the fused kernel and have the contracts of their namesakes there. For PUBLIC data only.
+ * The wide kernel: the most costly functions of the kernel (`assembly/index.ts`) for processors with AVX-512
+ * IFMA, with eight lanes instead of two. They work in the memory of the fused kernel and have the contracts
+ * of the functions with the same names there. For PUBLIC data only.
  *
- * `binding.c` checks all addresses and counts, which only psephos chooses. Received bytes are points and scalars of a fixed length. They influence no
- * address, except that the digits of scalars choose among the buckets of `multiples.c`.
+ * `binding.c` checks all addresses and counts, which only psephos chooses. Received bytes are points and
+ * scalars of a fixed length. They influence no address, except that the digits of scalars choose among the
+ * buckets of `multiples.c`.
  */
 #pragma once
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-/** Sizes of an encoded point, a scalar, the affine coordinates of a point, a pair of field elements, and a pair of points or addends. */
+/**
+ * Sizes of an encoded point, a scalar, the affine coordinates of a point, a pair of field elements, and a
+ * pair of points or addends.
+ */
 enum { ENCODED_BYTES = 32, SCALAR_BYTES = 32, AFFINE_BYTES = 64, FIELD_BYTES = 80, POINT_BYTES = 320 };
 
-/** The largest count in one call. It keeps all sizes far from an overflow, and is more than fit into MAX_KERNEL_BYTES. */
+/**
+ * Maximum count in one call. It keeps all sizes far from an overflow, and is more than fit into
+ * MAX_KERNEL_BYTES.
+ */
 enum { MAX_COUNT = 1 << 21 };
 
-/** The addresses in out = [a]P + [b]Q for pairs of points. Each lane has its own scalars, which are below 2^253. `out` may be this P or Q. */
+/**
+ * The addresses in out = [a]P + [b]Q for pairs of points. Each lane has its own scalars, which are below
+ * 2^253. `out` may be this P or Q.
+ */
 typedef struct {
   uint32_t out, p, a[2], q, b[2];
 } Combination;
@@ -26,6 +37,6 @@ void wide_read_eighths(uint8_t *pairs, uint8_t *flags, const uint8_t *sent, size
 void wide_check_subgroup(uint8_t *results, uint8_t *pairs, size_t count);
 void wide_combine(uint8_t *memory, const Combination *list, size_t count);
 
-/** These return NULL, or the reason why they failed. */
+/** These functions return NULL, or the reason why they failed. */
 const char *wide_normalise(uint8_t *pairs, size_t count);
 const char *wide_sum_of_multiples(uint8_t *out, uint8_t *addends, const uint8_t *scalars, size_t apart, size_t count, int width);

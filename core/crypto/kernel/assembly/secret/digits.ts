@@ -36,13 +36,13 @@ export function recode(scalar: usize, halves: usize): void {
   return (((load<u8>(scalar + (i >> 1)) as u32 >>> (4 * (i & 1))) & 15) as i32) - 8
 }
 
-/** Two numbers, one for each lane. */
+/** Puts one number in each lane. */
 // @ts-ignore: decorator
 @inline function inLanes(a: i32, b: i32): v128 {
   return i64x2.splat((a as u32 as i64) | ((b as i64) << 32))
 }
 
-// ---- tables of single points ---------------------------------------------------------------------------------------
+// ---- tables of single points ------------------------------------------------------------------------------
 /** An entry has the 30 limbs of one lane of an affine addend, and 8 free bytes. */
 export const ENTRY: usize = 128
 export const ENTRIES: i32 = 16
@@ -101,7 +101,7 @@ function chooseEntry(out: usize, row: usize, size: v128): void {
   v128.store(out, x7, 112)
 }
 
-// ---- tables of pairs -----------------------------------------------------------------------------------------------
+// ---- tables of pairs --------------------------------------------------------------------------------------
 /**
  * Writes [a] of the first lane and [b] of the second from a table of the addends [1] to [8] of a pair, for
  * digits in -8..7.

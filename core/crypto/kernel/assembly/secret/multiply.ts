@@ -50,9 +50,8 @@ export function prepareFixed(table: usize, pair: usize, scratch: usize): void {
 }
 
 /**
- * For each lane, computes the sum of `count` multiples of points with tables. `tables` has the address of the
- * first lane's table and that of the second's for each of them, and `scalars` their two scalars, which are
- * overwritten.
+ * For each lane, computes the sum of `count` multiples of points with tables. For each multiple, `tables` has
+ * the addresses of both lanes' tables, and `scalars` has both scalars, which are overwritten.
  */
 export function multiplyFixed(out: usize, tables: usize, scalars: usize, count: i32): void {
   for (let i = 0; i < 2 * count; i++) recode(scalars + i * SCALAR, HALVES_5)

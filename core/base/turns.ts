@@ -1,4 +1,4 @@
-/** Runs asynchronous tasks one after the other, in the order of the calls. */
+/** Runs asynchronous work one piece after the other, in the order of the calls. */
 export class Turns {
   #tail: Promise<unknown> = Promise.resolve()
 

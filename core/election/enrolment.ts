@@ -8,8 +8,8 @@
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import { decodePoint, encodePoint, IDENTITY, type Random } from '../crypto/index.ts'
+import { decodeProof, encodeProof } from './compact.ts'
 import { credentialSecret, publicCredential } from './credentials.ts'
-import { decodeProof, encodeProof } from './formats/compact.ts'
 import { proveKnowledge, verifyKnowledge } from './schnorr.ts'
 
 /** The entry that a voter submits. All of it is public. */

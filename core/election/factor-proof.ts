@@ -30,8 +30,8 @@ import {
   sha256,
   sha256Hex,
 } from '../crypto/index.ts'
+import { decodeProof, encodeProof } from './compact.ts'
 import { encodedAlphas } from './decryption.ts'
-import { decodeProof, encodeProof } from './formats/compact.ts'
 import { verifySamePower } from './schnorr.ts'
 import type { Election, EncryptedTally, PartialDecryption } from './types.ts'
 

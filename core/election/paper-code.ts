@@ -17,9 +17,9 @@ import {
   toHex,
 } from '../base/index.ts'
 import { decodePoint, encodePoint, IDENTITY, POINT_BYTES, type Random } from '../crypto/index.ts'
+import { decodeProof, encodeProof } from './compact.ts'
 import { credentialSecret, publicCredential } from './credentials.ts'
 import { isUuid } from './election.ts'
-import { decodeProof, encodeProof } from './formats/compact.ts'
 import { proveKnowledge, verifyKnowledge } from './schnorr.ts'
 
 /** A credential that its owner gives up. All of it is public. */

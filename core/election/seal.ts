@@ -7,7 +7,7 @@
  */
 import { concatAll, toHex } from '../base/index.ts'
 import { arithmetic, combination, IDENTITY, modOrder, type Random, sha256Hex } from '../crypto/index.ts'
-import { decodeProof, encodeProof } from './formats/compact.ts'
+import { decodeProof, encodeProof } from './compact.ts'
 import { proveKnowledge, verifyKnowledge } from './schnorr.ts'
 
 /** A line of a register. */

@@ -21,7 +21,7 @@ import {
   type Random,
 } from '../crypto/index.ts'
 import { signedMessageShape } from './ceremony/messages.ts'
-import { compactForm } from './formats/compact.ts'
+import { compactForm } from './compact.ts'
 import {
   arrayShape,
   decodeJson,

@@ -1,4 +1,4 @@
-/** Describes exchanges (`core/election/exchange/exchange.ts`) for the terminal and for scripts. */
+/** Describes exchanges (`core/election/any/exchange.ts`) for the terminal and for scripts. */
 import type { CertifiedExchange } from '../../../client/index.ts'
 import { type Exchange, exchangeIn, isReserveOf } from '../../../core/election/any/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'

@@ -9,8 +9,8 @@
  */
 import { assert, bigEndian } from '../../base/index.ts'
 import { GENERATOR, modOrder, multiplySecrets, type Point, type Random, sha256 } from '../../crypto/index.ts'
+import { compactForm, type Decode, type Encode } from '../compact.ts'
 import { base58Digits } from '../credentials.ts'
-import { compactForm, type Decode, type Encode } from '../formats/compact.ts'
 import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES } from '../limits.ts'
 import { signMessage, verifyMessage } from '../schnorr.ts'
 import { certificateText } from './messages.ts'

@@ -18,7 +18,7 @@ import {
   type Random,
   sha256,
 } from '../../crypto/index.ts'
-import { compactForm, type Decode, type Encode } from '../formats/compact.ts'
+import { compactForm, type Decode, type Encode } from '../compact.ts'
 import { proveSamePower, verifySamePower } from '../schnorr.ts'
 import { shareWithin } from './share.ts'
 import type { Complaint, EncryptedShare, SharePlace } from './types.ts'

@@ -6,7 +6,7 @@
  */
 import { assert, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { type Point, pointToHex, type Random } from '../../crypto/index.ts'
-import { compactForm, type Decode } from '../formats/compact.ts'
+import { compactForm, type Decode } from '../compact.ts'
 import { signMessage, verifyMessage } from '../schnorr.ts'
 import { createTrusteeKey, verifyTrusteeKey } from '../trustees.ts'
 import type { TrusteePublicKey } from '../types.ts'

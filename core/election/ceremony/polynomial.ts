@@ -9,7 +9,7 @@
  */
 import { assert, concat, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { decodePoint, POINT_BYTES, type Point, type Random } from '../../crypto/index.ts'
-import { compactForm } from '../formats/compact.ts'
+import { compactForm } from '../compact.ts'
 import { MAX_TRUSTEES } from '../limits.ts'
 import { signMessage, verifyMessage } from '../schnorr.ts'
 import { coefficientBytes, coefficientPoints } from './coefficients.ts'

@@ -29,7 +29,7 @@ import {
   randomScalar,
   sha256,
 } from '../../crypto/index.ts'
-import { compactForm } from '../formats/compact.ts'
+import { compactForm } from '../compact.ts'
 import { decodeJson, objectShape, type Shape, textShape } from '../formats/json.ts'
 import { pointShape, scalarShape } from '../formats/json-values.ts'
 import { MAX_SHARE_BYTES } from '../limits.ts'

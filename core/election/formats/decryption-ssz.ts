@@ -10,9 +10,9 @@ import {
   type Schema,
   Unreadable,
 } from '../../base/ssz/index.ts'
+import { decodeProof, type Encode, encodeProof, PROOF_BYTES } from '../compact.ts'
 import { MAX_CHOICES, MAX_DECRYPTION_BYTES, MAX_QUESTIONS } from '../limits.ts'
 import type { PartialDecryption, Proof } from '../types.ts'
-import { decodeProof, type Encode, encodeProof, PROOF_BYTES } from './compact.ts'
 
 const PROOF: Schema<Proof> = converted(fixedBytes(PROOF_BYTES), encodeProof, (bytes) => {
   const proof = decodeProof(bytes)

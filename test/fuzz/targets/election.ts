@@ -1,6 +1,7 @@
 /** Decoders of the Belenios protocol: JSON of the board, compact forms, ceremonies. */
 
 import { decodeProofsFile } from '../../../core/election/audit/proofs-file.ts'
+import { decodeProof, encodeProof } from '../../../core/election/compact.ts'
 import { parsePartialDecryption } from '../../../core/election/decryption.ts'
 import {
   archiveHeaderJson,
@@ -10,7 +11,6 @@ import {
   parseSetup,
   setupJson,
 } from '../../../core/election/events.ts'
-import { decodeProof, encodeProof } from '../../../core/election/formats/compact.ts'
 import * as election from '../../../core/election/index.ts'
 import { ownedDecryptionJson } from '../../../core/election/index.ts'
 import { parseResult, resultJson } from '../../../core/election/result.ts'
@@ -231,7 +231,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: 'proof',
-        covers: 'core/election/formats/compact.ts decodeProof',
+        covers: 'core/election/compact.ts decodeProof',
         form: 'bytes',
         samples: [encodeProof({ challenge: 5n, response: 7n })],
       },

@@ -11,7 +11,7 @@ import {
   certificateText,
   coefficientsText,
 } from '../../../core/election/ceremony/messages.ts'
-import { encodeProof } from '../../../core/election/formats/compact.ts'
+import { encodeProof } from '../../../core/election/compact.ts'
 import {
   type CeremonyContext,
   coefficientBytes,

@@ -11,7 +11,7 @@ import { ticked } from '../../../apps/desk/polling/paper-file.ts'
 import { TEXTS } from '../../../apps/desk/texts/en.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
-import { encodeProof } from '../../../core/election/formats/compact.ts'
+import { encodeProof } from '../../../core/election/compact.ts'
 import {
   compareCredentials,
   paperCodeText,

@@ -12,9 +12,9 @@ import {
   type Result,
   refuse,
   toBigEndian,
-} from '../../base/index.ts'
-import { decodePoint, encodePoint, ORDER, POINT_BYTES, type Point } from '../../crypto/index.ts'
-import type { Proof } from '../types.ts'
+} from '../base/index.ts'
+import { decodePoint, encodePoint, ORDER, POINT_BYTES, type Point } from '../crypto/index.ts'
+import type { Proof } from './types.ts'
 
 const SCALAR_BYTES = 32
 export const PROOF_BYTES: number = 2 * SCALAR_BYTES

@@ -8,6 +8,6 @@ import { ROOT } from '../support/source/source-files.ts'
 describe('the kernel in the repository @long', () => {
   it('is what its source compiles to (else: npm run build:kernel)', async () => {
     for (const [name, text] of Object.entries(await kernelBinaries()))
-      assert.ok(text === readFileSync(join(ROOT, 'crypto/kernel', name), 'utf8'), name)
+      assert.ok(text === readFileSync(join(ROOT, 'core/crypto/kernel', name), 'utf8'), name)
   })
 })

@@ -20,6 +20,7 @@ export async function readCredential(
   if (link.value.election === uuid) return link.value.code
   throw new OfficeError(
     'unknown-credential',
-    `this link is for election ${link.value.election}, not for ${uuid}; use the letter for ${uuid}, or repeat the command with ${link.value.election}`,
+    `this link is for election ${link.value.election}, not for ${uuid}; ` +
+      `use the letter for ${uuid}, or repeat the command with ${link.value.election}`,
   )
 }

@@ -19,7 +19,7 @@ const KNOWN: ReadonlySet<string> = new Set(['OfficeError', 'NodeError', 'Storage
  * Errors that a daemon's restart may cure; its exit code tells a supervisor so. After any other error, a
  * person must act first.
  */
-const PASSING: ReadonlySet<string> = new Set([
+const TRANSIENT: ReadonlySet<string> = new Set([
   'storage-failed',
   'failed',
   'internal',
@@ -43,7 +43,7 @@ export function failureOf(error: unknown, isDaemon = false): Failure {
     detail: isKnown
       ? detail
       : `${detail}; this is a defect of psephos: repeat the command with --debug, and report what it prints`,
-    exitCode: isDaemon && PASSING.has(code) ? 75 : code === 'usage' ? 2 : 1,
+    exitCode: isDaemon && TRANSIENT.has(code) ? 75 : code === 'usage' ? 2 : 1,
   }
 }
 

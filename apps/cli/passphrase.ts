@@ -105,10 +105,8 @@ async function readPassphrase(file: string, sources: Sources): Promise<string> {
 async function readSecretText(file: string, bytesMax: number, { stdin }: Sources): Promise<string> {
   const read = unicodeText(file === '-' ? await readStdin(stdin, bytesMax) : await readInput(file, bytesMax))
   if (read !== undefined) return read.text
-  throw new OfficeError(
-    'file-unreadable',
-    `${file === '-' ? 'standard input' : file} is not a text in UTF-8; save it in that encoding`,
-  )
+  const source = file === '-' ? 'standard input' : file
+  throw new OfficeError('file-unreadable', `${source} is not a text in UTF-8; save it in that encoding`)
 }
 
 async function readStdin(stdin: Context['stdin'], bytesMax: number): Promise<Uint8Array> {

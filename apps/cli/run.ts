@@ -107,7 +107,8 @@ export function requirePlatform(command: string, platform: NodeJS.Platform): voi
   if (platform === 'win32' && OF_NODES.some((one) => `${command} `.startsWith(`${one} `)))
     throw new OfficeError(
       'unsupported-platform',
-      `${command} does not run on Windows, because nodes need a system that makes files durable: use Linux, for example in WSL 2. Commands for clerks, voters and auditors work here`,
+      `${command} does not run on Windows, because nodes need a system that makes files durable: ` +
+        'use Linux, for example in WSL 2. Commands for clerks, voters and auditors work here',
     )
 }
 

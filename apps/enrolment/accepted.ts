@@ -35,7 +35,7 @@ export function withAcceptedRolls(
   hashOf: (roll: readonly Enrollee[]) => string,
 ): Merged & { readonly acceptedEntries: readonly Found[] } {
   if (accepted.size === 0) return { ...merged, acceptedEntries: [] }
-  const { terms, desks } = merged
+  const { terms, desks: servers } = merged
   const exchanges = exchangesOf(terms)
   const all = [...counts()]
   const own = all[0]!.entries
@@ -46,7 +46,7 @@ export function withAcceptedRolls(
    */
   const hasTakenKey = (entries: readonly Found[], { held }: Count): boolean => {
     const others = entries.filter(({ person, nonce }) => nonces.get(person) !== nonce)
-    return others.length > 0 && sharedKeys(others, [...common, ...held()], desks.length).size > 0
+    return others.length > 0 && sharedKeys(others, [...common, ...held()], servers.length).size > 0
   }
   const rolls = new Map(merged.rolls)
   const named = new Map<string, Named>()
@@ -63,7 +63,7 @@ export function withAcceptedRolls(
       const entries = lists.find((list) => hashOf(rollOf(election, list)) === hash)
       return entries === undefined || hasTakenKey(entries, count) ? [] : [{ ...count, entries }]
     })
-    return namedRoll(election, own, desks.length, matching)
+    return namedRoll(election, own, servers.length, matching)
   }
   // Repeat, because finding the names of one group can depend on the names of another.
   for (let before = -1; named.size > before; ) {
@@ -82,7 +82,7 @@ export function withAcceptedRolls(
     rolls.set(election, roll)
   }
   const acceptedEntries = [...named.values()].flatMap(({ entries }) => entries)
-  const shared = sharedKeys(acceptedEntries, verified, desks.length)
+  const shared = sharedKeys(acceptedEntries, verified, servers.length)
   const faults = [
     ...withoutRepeats([...shared.values(), ...merged.faults]),
     ...faultOf('other-group', leftOut),
@@ -117,12 +117,12 @@ function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<Listed>): reado
 function namedRoll(
   election: string,
   own: readonly Found[],
-  desks: number,
+  servers: number,
   matching: readonly Count[],
 ): Named | undefined {
   const keyOf = (entry: Found): string | undefined => keyIn(election, entry)
   const ownEntries = new Map(own.map((entry) => [entry.person, entry]))
-  const isCommon = ({ files }: Found): boolean => 2 * files.size > desks
+  const isCommon = ({ files }: Found): boolean => 2 * files.size > servers
   // An honest enrolment server's early file can have a key that the voter has replaced since.
   const isReplaced = (entry: Found): boolean => {
     const current = ownEntries.get(entry.person)

@@ -3,7 +3,7 @@ import type { JWK } from 'jose'
 import { calendarTime } from '../../core/base/index.ts'
 import { OfficeError } from '../office/error.ts'
 import type { EvidenceHead } from './evidence.ts'
-import { DESK_NOTES_MAX, FILE_KEYS_MAX } from './limits.ts'
+import { FILE_KEYS_MAX, FILE_NOTES_MAX } from './limits.ts'
 import { quoted } from './names.ts'
 import { termsText } from './terms.ts'
 import { keyId, ProviderKeys } from './token.ts'
@@ -72,11 +72,11 @@ export function commonKeys(heads: readonly EvidenceHead[]): {
     'so log-ins signed with it do not count'
   return {
     keys: [...copies.values()].filter(isCommon).map(bareKey),
-    faults: heads.flatMap(({ registrar: desk }, i) => {
+    faults: heads.flatMap(({ registrar }, i) => {
       const others = own[i]!.filter((key) => !isCommon(copies.get(keyId(key))!))
-      const details = others.slice(0, DESK_NOTES_MAX).map(noteOn)
+      const details = others.slice(0, FILE_NOTES_MAX).map(noteOn)
       if (others.length > details.length) details.push(`it has ${others.length} such keys in all`)
-      return details.map((detail): HeadFault => ({ code: 'other-keys', desk, people: [], detail }))
+      return details.map((detail): HeadFault => ({ code: 'other-keys', desk: registrar, people: [], detail }))
     }),
   }
 }

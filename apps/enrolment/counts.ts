@@ -36,16 +36,19 @@ export function* countsOf(
 ): Iterable<Count> {
   const numbers = [...sources.keys()]
   const counting = numbers.filter((file) => sources[file]!.isCounting)
-  const changes = numbers.map((file) => ({ desk: sources[file]!.registrar, file }))
-  const changed = (files: readonly number[], { desk, file }: (typeof changes)[number]): readonly number[] => {
-    const others = files.filter((one) => sources[one]!.registrar !== desk)
+  const changes = numbers.map((file) => ({ registrar: sources[file]!.registrar, file }))
+  const changed = (
+    files: readonly number[],
+    { registrar, file }: (typeof changes)[number],
+  ): readonly number[] => {
+    const others = files.filter((one) => sources[one]!.registrar !== registrar)
     return counting.includes(file) ? others : [...others, file]
   }
   const once = changes.map((change) => changed(counting, change))
   const twice = changes.flatMap((first, i) =>
     changes
       .slice(i + 1)
-      .filter(({ desk }) => desk !== first.desk)
+      .filter(({ registrar }) => registrar !== first.registrar)
       .map((second) => changed(once[i]!, second)),
   )
   for (const files of [counting, ...once, ...twice]) {

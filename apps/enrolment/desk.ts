@@ -47,7 +47,7 @@ interface EntryAnswer extends EntryReceipt {
   readonly person: EnrolledAs & { readonly signature: string }
 }
 
-export interface DeskParts {
+export interface EnrolmentParts {
   /** The public description of the enrolment server, without its key. */
   readonly notice: Omit<DeskNotice, 'key'>
   readonly key: DeskSigner
@@ -59,7 +59,7 @@ export interface DeskParts {
   readonly book: Book
   readonly keys: KeyWatch
   readonly provider: Provider
-  readonly passages: LogInStates
+  readonly logInStates: LogInStates
   readonly now: () => number
   /** Called for each new entry. Only set if this enrolment server tells people of their entries. */
   readonly onEntry?: (id: string) => void
@@ -81,7 +81,7 @@ const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> 
 }
 
 export class EnrolmentDesk {
-  readonly #parts: DeskParts
+  readonly #parts: EnrolmentParts
   /**
    * The log-ins that already count towards their person's rate limit. Another enrolment server sees all
    * log-ins, and could replay one to use up the limit.
@@ -93,10 +93,10 @@ export class EnrolmentDesk {
     keys: PERSONS_REMEMBERED,
   })
   readonly #references: References
-  readonly #entries = lineOf(WAITING_MAX)
-  readonly #logIns = lineOf(LOG_INS_MAX)
+  readonly #entries = queueOf(WAITING_MAX)
+  readonly #logIns = queueOf(LOG_INS_MAX)
 
-  constructor(parts: DeskParts) {
+  constructor(parts: EnrolmentParts) {
     this.#parts = parts
     this.#references = new References(parts.now)
   }
@@ -110,11 +110,11 @@ export class EnrolmentDesk {
    * Returns the address at which a person logs in. `returnTo` must be one that {@link returnAddress} accepts.
    */
   async logIn(nonce: string, returnTo: string, isByReference = false): Promise<string> {
-    const { passages, provider } = this.#parts
+    const { logInStates, provider } = this.#parts
     if (!/^[0-9a-f]{64}$/.test(nonce))
       throw new RefusedEntry('malformed', 'the nonce has 64 hexadecimal digits')
     this.#requireOpen(0)
-    const { state, verifier } = passages.seal({ nonce, returnTo, isByReference })
+    const { state, verifier } = logInStates.seal({ nonce, returnTo, isByReference })
     try {
       return await provider.logInAddress({ redirect: this.#redirect, nonce, state, verifier })
     } catch (error) {
@@ -127,17 +127,17 @@ export class EnrolmentDesk {
    * for a refusal. `query` begins with a question mark.
    */
   async loggedIn(query: string, host = ''): Promise<string> {
-    const { passages, provider } = this.#parts
-    const passage = passages.open(new URLSearchParams(query).get('state') ?? '')
-    if (passage === undefined)
+    const { logInStates, provider } = this.#parts
+    const logInState = logInStates.open(new URLSearchParams(query).get('state') ?? '')
+    if (logInState === undefined)
       throw new RefusedEntry('not-logged-in', 'it was not begun at this desk, or took too long')
-    const { returnTo } = passage
+    const { returnTo } = logInState
     const leave = await this.#logIns.enter(host)
     if (leave === undefined) return `${returnTo}#log-in-refused=busy`
     try {
-      const token = await provider.token(new URL(query, this.#redirect), passage)
-      if (passage.isByReference !== true) return `${returnTo}#log-in=${token}`
-      return `${returnTo}#log-in-reference=${passage.nonce}.${this.#references.keep(token)}`
+      const token = await provider.token(new URL(query, this.#redirect), logInState)
+      if (logInState.isByReference !== true) return `${returnTo}#log-in=${token}`
+      return `${returnTo}#log-in-reference=${logInState.nonce}.${this.#references.keep(token)}`
     } catch (error) {
       return `${returnTo}#log-in-refused=${refusalOf(error).code}`
     } finally {
@@ -276,7 +276,7 @@ export class EnrolmentDesk {
 /**
  * Creates a queue in which one host, such as a proxy, may use all places. If it is full, hosts take turns.
  */
-function lineOf(places: number): RequestQueue {
+function queueOf(places: number): RequestQueue {
   return new RequestQueue({ atOnce: places, atOncePerHost: places, waiting: places, waitingPerHost: places })
 }
 

@@ -35,7 +35,7 @@ const FILE = z.object({
   privateKey: HEX(PRIVATE_KEY_BYTES),
 })
 
-export interface DeskKeyOptions extends OfficeOptions {
+export interface EnrolmentKeyOptions extends OfficeOptions {
   /** The path of the new key file. */
   readonly out: string
   /** Until when the enrolment server may sign receipts. By default, until the election opens. */
@@ -46,9 +46,9 @@ export interface DeskKeyOptions extends OfficeOptions {
  * Makes the key of an enrolment server for an election, signed by one of the election's registrars, and
  * writes it into a new file.
  */
-export async function createDeskKey(
+export async function createEnrolmentKey(
   election: string,
-  { out, until: text, ...options }: DeskKeyOptions,
+  { out, until: text, ...options }: EnrolmentKeyOptions,
   prompter: Prompter,
 ): Promise<{ readonly registrar: string; readonly until: number; readonly electionName: string }> {
   await requireFree(out)
@@ -60,7 +60,8 @@ export async function createDeskKey(
     if (!draft.registrars.some((key) => toHex(key) === registrar))
       throw new OfficeError(
         'unknown-registrar',
-        `the key in ${options.key} belongs to no registrar of election ${election}; voters would refuse the receipts of its desk`,
+        `the key in ${options.key} belongs to no registrar of election ${election}; ` +
+          'voters would refuse the receipts of its desk',
       )
     const until = wanted?.value ?? draft.opensAt
     if (until <= Date.now())

@@ -53,7 +53,8 @@ export async function readLetters(
     else if (sealed.uuid !== election)
       throw new OfficeError(
         'letters-invalid',
-        `${register} was made for ${sealed.uuid}, so its codes cannot vote in ${election}; ask for new letters`,
+        `${register} was made for ${sealed.uuid}, so its codes cannot vote in ${election}; ` +
+          'ask for new letters',
       )
     return read.people.map((holder) => {
       const person = find(holder)
@@ -84,7 +85,8 @@ export async function readLetters(
     if (twice.length > 0)
       throw new OfficeError(
         'letters-invalid',
-        `${listText(twice)} got a letter and have also logged in, so they could vote twice; make letters only for the people in missing.csv`,
+        `${listText(twice)} got a letter and have also logged in, so they could vote twice; ` +
+          'make letters only for the people in missing.csv',
       )
     for (const { person } of holders) {
       const problem = holderProblem(person, enrolled, exchanges.get(election))
@@ -191,7 +193,10 @@ function holderProblem(
 ): string | undefined {
   if (served.has(place)) return 'has two letters, and could vote twice'
   if (exchange === undefined || exchange.weight === weight) return undefined
-  return `has weight ${weight} on the list of voters, but a letter for an exchange of weight ${exchange.weight}`
+  return (
+    `has weight ${weight} on the list of voters, ` +
+    `but a letter for an exchange of weight ${exchange.weight}`
+  )
 }
 
 /**
@@ -210,8 +215,8 @@ function requireNamedReserves(
       throw new OfficeError(
         'letters-invalid',
         `the letters have ${tickets.length} tickets for exchange ${uuid}, which is in reserve, but the ` +
-          `register of its first exchange names ${named.length} people; give the letters of both exchanges, ` +
-          'each once',
+          `register of its first exchange names ${named.length} people; ` +
+          'give the letters of both exchanges, each once',
       )
   }
 }
@@ -234,7 +239,8 @@ function placeOf(
   const election = uuid ?? (elections.length === 1 ? elections[0] : undefined)
   if (election === undefined || !isUuid(election) || !elections.includes(election))
     throw usageError(
-      `--letters ${option}: say for which exchange the letters are: ${elections.map((one) => `${one}=DIR`).join(' or ')}`,
+      `--letters ${option}: say for which exchange the letters are: ` +
+        `${elections.map((one) => `${one}=DIR`).join(' or ')}`,
     )
   return { election, directory }
 }

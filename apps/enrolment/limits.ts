@@ -116,7 +116,7 @@ export const LONE_FILE_TRIES_MAX = 16
  * Maximum number of notes of one kind about an enrolment server's file. A cheating server could cause one
  * with each line.
  */
-export const DESK_NOTES_MAX = 10
+export const FILE_NOTES_MAX = 10
 /**
  * Maximum number of shared keys with a note of their own. A cheating enrolment server could cause one for
  * each voter.

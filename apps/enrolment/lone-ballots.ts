@@ -33,13 +33,13 @@ const idOf = ({ person, nonce }: Found): string => `${person.place}/${nonce}`
 export function loneAmong(
   entries: readonly Found[],
   copies: readonly Found[],
-  desks: number,
+  servers: number,
 ): readonly Found[] {
   const held = new Map(entries.map((entry) => [idOf(entry), { entry, holders: new Set<number>() }]))
   for (const copy of copies.filter(({ problem }) => problem === undefined))
-    for (const file of copy.files) if (file < desks) held.get(idOf(copy))?.holders.add(file)
+    for (const file of copy.files) if (file < servers) held.get(idOf(copy))?.holders.add(file)
   return [...held.values()]
-    .filter(({ holders }) => 2 * holders.size <= desks)
+    .filter(({ holders }) => 2 * holders.size <= servers)
     .map(({ entry }) => entry)
     .sort((a, b) => a.person.place - b.person.place)
 }

@@ -14,7 +14,7 @@ import { type Count, countsOf, heldIn, type Source } from './counts.ts'
 import { EntryCheck } from './entry.ts'
 import { type EvidenceHead, readEntries, readHead } from './evidence.ts'
 import { Judge } from './judge.ts'
-import { DESK_NOTES_MAX, LONE_FILE_TRIES_MAX } from './limits.ts'
+import { FILE_NOTES_MAX, LONE_FILE_TRIES_MAX } from './limits.ts'
 import { ballotsOf, loneAmong } from './lone-ballots.ts'
 import { quoted, withAgreedNames } from './names.ts'
 import { capGroups } from './overfull.ts'
@@ -145,13 +145,15 @@ export async function mergeChoices(
       onEntry?.(++done)
     }
     faults.push(...replacedAt(heads[file]!.registrar, replaced))
-    for (const [reason, count] of [...refused].sort(([a], [b]) => (a < b ? -1 : 1)))
+    for (const [reason, count] of [...refused].sort(([a], [b]) => (a < b ? -1 : 1))) {
+      const entriesDo = count === 1 ? 'one entry does' : `${count} entries do`
       faults.push({
         code: 'entries-invalid',
         desk: heads[file]!.registrar,
         people: [],
-        detail: `${count === 1 ? 'one entry does' : `${count} entries do`} not count: ${reason}`,
+        detail: `${entriesDo} not count: ${reason}`,
       })
+    }
   }
   const sources = heads.map((head) => sourceOf(head, true))
   const sourcePaths = files.map(({ path }) => path)
@@ -241,7 +243,7 @@ export async function verifyEvidence(path: string): Promise<void> {
 }
 
 function countReason(counts: Map<string, number>, reason: string): void {
-  const kept = counts.has(reason) || counts.size < DESK_NOTES_MAX ? reason : 'other reasons'
+  const kept = counts.has(reason) || counts.size < FILE_NOTES_MAX ? reason : 'other reasons'
   counts.set(kept, (counts.get(kept) ?? 0) + 1)
 }
 
@@ -282,9 +284,9 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
     if (witness === undefined && !lacks(certified)) continue
     throw new OfficeError(
       'evidence-invalid',
-      `${path} is from a desk of the key ${head.key.registrar}, which is no registrar of this election ` +
-        `according to ${witness?.path ?? 'the network'}; leave out the file that is wrong, and tell the other ` +
-        'registrars',
+      `${path} is from a desk of the key ${head.key.registrar}, ` +
+        `which is no registrar of this election according to ${witness?.path ?? 'the network'}; ` +
+        'leave out the file that is wrong, and tell the other registrars',
     )
   }
 }
@@ -293,28 +295,28 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
  * Lists the people whose entry an enrolment server says it has replaced. It cannot prove that, so each server
  * gets its own list, and a cheating one cannot hide a true name among many false ones.
  */
-function replacedAt(desk: string, replaced: ReadonlySet<Listed>): readonly MergeFault[] {
+function replacedAt(registrar: string, replaced: ReadonlySet<Listed>): readonly MergeFault[] {
   if (replaced.size === 0) return []
   const people = [...replaced].sort((a, b) => a.place - b.place).map(({ name }) => name)
   const detail = 'it has had entries with different keys in their names. Ask them whether they enrolled again'
-  return [{ code: 'entries-replaced', desk, people, detail }]
+  return [{ code: 'entries-replaced', desk: registrar, people, detail }]
 }
 
 function withoutRoom(dropped: readonly Found[]): readonly MergeFault[] {
   if (dropped.length === 0) return []
   const detail =
-    'their group of the exchange is full, so they are not on the roll. A desk may have filled it on purpose. ' +
-    'Tell the other registrars, and send these people letters'
+    'their group of the exchange is full, so they are not on the roll. ' +
+    'A desk may have filled it on purpose. Tell the other registrars, and send these people letters'
   return [{ code: 'group-full', detail, people: dropped.map(({ person }) => person.name) }]
 }
 
-function missingIn(file: number, desk: string, entries: readonly Found[]): readonly MergeFault[] {
+function missingIn(file: number, registrar: string, entries: readonly Found[]): readonly MergeFault[] {
   const missing = entries.filter(({ files }) => !files.has(file))
   if (missing.length === 0) return []
   return [
     {
       code: 'entries-missing',
-      desk,
+      desk: registrar,
       people: missing.map(({ person }) => person.name),
       detail:
         `it lacks ${missing.length} of ${entries.length} entries that other desks have: it was away for a ` +

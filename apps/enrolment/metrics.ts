@@ -14,7 +14,7 @@ import { FAILURE_LOG_MS } from './limits.ts'
 import type { Terms } from './terms.ts'
 
 /** The current values behind the metrics. */
-export interface MeteredDesk {
+export interface MeteredServer {
   readonly terms: Pick<Terms, 'opensAt' | 'closesAt'>
   readonly eligible: number
   readonly count: DayCount
@@ -29,8 +29,8 @@ export interface MeteredDesk {
 }
 
 /** Serves the metrics at `/metrics` of this address, HOST:PORT. */
-export async function serveMetrics(listen: string, desk: MeteredDesk): Promise<HttpServer> {
-  const read = createMetrics(desk)
+export async function serveMetrics(listen: string, server: MeteredServer): Promise<HttpServer> {
+  const read = createMetrics(server)
   const contentType = 'text/plain; version=0.0.4; charset=utf-8'
   const answer = async () => ({ status: 200, contentType, body: await read() })
   return startHttpServer({ address: parseHttpListen(listen)! }, [{ path: '/metrics', answer }]).catch(
@@ -45,7 +45,7 @@ export async function serveMetrics(listen: string, desk: MeteredDesk): Promise<H
 }
 
 /** Returns a function that reads all metrics as text. */
-export function createMetrics(desk: MeteredDesk): () => Promise<string> {
+export function createMetrics(server: MeteredServer): () => Promise<string> {
   const instruments = new Instruments()
   const gauge = (name: string, help: string) => instruments.gauge(`enrolment_${name}`, help)
   const open = gauge('open', 'Whether voters can log in now.')
@@ -65,19 +65,19 @@ export function createMetrics(desk: MeteredDesk): () => Promise<string> {
   const ballots = instruments.gauge('enrolment_exchange_ballots', 'Ballots of exchanges.', 'state')
   let day = ''
   return () => {
-    const now = desk.now()
+    const now = server.now()
     const today = new Date(now).toISOString().slice(0, 10)
-    if (today !== day) enrolled.set(desk.enrolled())
+    if (today !== day) enrolled.set(server.enrolled())
     day = today
-    const { opensAt, closesAt } = desk.terms
+    const { opensAt, closesAt } = server.terms
     open.set(Number(opensAt <= now && now < closesAt))
-    eligible.set(desk.eligible)
+    eligible.set(server.eligible)
     requests.reset()
-    for (const [what, count] of Object.entries(desk.count.lastDay)) requests.set({ what }, count)
-    provider.set(Number(desk.isProviderUp()))
-    mail.set(Number(desk.isMailUp() ?? true))
-    failing.set(Number(now - desk.count.failedAt < FAILURE_LOG_MS))
-    const states = Object.values(desk.exchanges())
+    for (const [what, count] of Object.entries(server.count.lastDay)) requests.set({ what }, count)
+    provider.set(Number(server.isProviderUp()))
+    mail.set(Number(server.isMailUp() ?? true))
+    failing.set(Number(now - server.count.failedAt < FAILURE_LOG_MS))
+    const states = Object.values(server.exchanges())
     const sum = (of: 'ballots' | 'onBoard' | 'notOnRoll'): number =>
       states.reduce((all, one) => all + one[of], 0)
     ballots.set({ state: 'all' }, sum('ballots'))

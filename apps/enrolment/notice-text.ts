@@ -31,6 +31,7 @@ export function messagesOf(confirmation: Confirmation, facts: NoticeFacts): Mess
 }
 
 function standardText({ electionName, registrar, contact }: NoticeFacts): MailText {
+  const ending = contact === undefined ? '.' : `: ${contact}`
   return {
     subject: `You are enrolled: ${electionName}`,
     text: `Dear {voter},
@@ -38,9 +39,7 @@ function standardText({ electionName, registrar, contact }: NoticeFacts): MailTe
 somebody has logged in with your account and enrolled to vote in your name: ${electionName}.
 
 If it was you, and the page said that you are enrolled, there is nothing to do.
-Otherwise tell us at once, and change the password of your account${
-      contact === undefined ? '.' : `: ${contact}`
-    }
+Otherwise tell us at once, and change the password of your account${ending}
 
 ${registrar}
 `,

@@ -69,7 +69,8 @@ async function readKeyed(settings: EnrolmentSettings): Promise<Pick<DeskFiles, '
   if (key.until < settings.closesAt)
     throw new OfficeError(
       'desk-key-expires',
-      `${settings.key} is valid until ${new Date(key.until).toISOString()}, but enrolment ends later: make a new key with a later --until`,
+      `${settings.key} is valid until ${new Date(key.until).toISOString()}, but enrolment ends later: ` +
+        'make a new key with a later --until',
     )
   return { trust, network, key }
 }

@@ -34,7 +34,7 @@ export async function withRecords<T>(
   try {
     await copyLevelDatabase({ from, staging, to: copy }).catch((error: unknown) => {
       if (!(error instanceof StorageError && error.code === 'missing')) throw error
-      throw noDesk(settings.data, error)
+      throw noEntries(settings.data, error)
     })
     const { book } = await Book.open(await openLevelDatabase(copy), (entry) => placeOf(people, entry))
     try {
@@ -103,7 +103,7 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
   const network = toHex((await readTrust(genesis)).networkId)
   const key = await readDeskKey(settings.key, { network, election })
   const facts = await keptFacts(data, election)
-  if (facts === undefined) throw noDesk(data)
+  if (facts === undefined) throw noEntries(data)
   const { electionName, exchanges } = facts
   const terms = termsOf(settings, { network, exchanges })
   const registrars = facts.registrars.map(([publicKey]) => publicKey)
@@ -123,20 +123,21 @@ export async function forgetEntries(
   prompter: Pick<Prompter, 'agrees'>,
 ): Promise<boolean> {
   const entries = join(data, 'entries')
-  if (!(await stat(entries).catch(() => undefined))?.isDirectory()) throw noDesk(data)
+  if (!(await stat(entries).catch(() => undefined))?.isDirectory()) throw noEntries(data)
   const database = await openLevelDatabase(entries).catch((error: unknown) => {
     if (!(error instanceof StorageError && error.code === 'locked')) throw error
     throw new OfficeError('desk-running', 'the desk is running; stop it first')
   })
   await database.close()
   const isWanted = await prompter.agrees(
-    `This deletes all entries in ${data}: who enrolled, with which ticket, and the log-ins that prove it. It cannot be undone. Do it after the deadline for complaints.`,
+    `This deletes all entries in ${data}: who enrolled, with which ticket, ` +
+      'and the log-ins that prove it. It cannot be undone. Do it after the deadline for complaints.',
   )
   if (isWanted) await rm(data, { recursive: true })
   return isWanted
 }
 
-function noDesk(data: string, cause?: unknown): OfficeError {
+function noEntries(data: string, cause?: unknown): OfficeError {
   return new OfficeError(
     'no-entries',
     `there are no entries in ${data}; start the desk with psephos enrolment run`,

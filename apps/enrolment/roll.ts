@@ -108,14 +108,13 @@ export async function makeRolls(
   const merged = withAcceptedRolls(choices, options.accepted ?? new Map(), (roll) =>
     formHash(publicCredentialsJson(entriesOf(roll), isWeighted), acceptedHash),
   )
-  const { terms, people, enrolled, desks, electionName } = merged
+  const { terms, people, enrolled, desks: servers, electionName } = merged
   const faults = withFewKeyNotes(merged.faults)
   warnOfFiles(merged, prompter)
-  if ([...merged.rolls.values()].every((roll) => roll.length === 0))
-    throw new OfficeError(
-      'nobody-enrolled',
-      `no entry counts, so the roll would be empty${faults.length === 0 ? '' : `: ${faults.map(({ detail }) => detail).join('; ')}`}`,
-    )
+  if ([...merged.rolls.values()].every((roll) => roll.length === 0)) {
+    const reasons = faults.length === 0 ? '' : `: ${faults.map(({ detail }) => detail).join('; ')}`
+    throw new OfficeError('nobody-enrolled', `no entry counts, so the roll would be empty${reasons}`)
+  }
   const letters = await readLetters(options.letters ?? [], merged.rolls, people, exchanges, prompter)
   const all = [...merged.rolls].map(([uuid, enrollees]) => {
     const own = letters.filter(({ election }) => election === uuid)
@@ -149,7 +148,7 @@ export async function makeRolls(
     election: terms.election,
     electionName,
     isExchange,
-    desks,
+    desks: servers,
     enrolled,
     ...(await withLoneBallots(choices, merged.acceptedEntries, out, faults)),
     eligible: people.all.length,
@@ -180,18 +179,20 @@ async function withLoneBallots(
   if (lone.length === 0) return { faults }
   const people = [...new Set(lone.map(({ person }) => person))].map(({ name }) => name)
   const detail =
-    'too few desks have their ballots for the exchange, so they may get no credential. Before you sign, copy ' +
-    'ballots.json, which psephos enrolment roll writes, into the data directory of your desk, and restart the desk'
+    'too few desks have their ballots for the exchange, so they may get no credential. ' +
+    'Before you sign, copy ballots.json, which psephos enrolment roll writes, ' +
+    'into the data directory of your desk, and restart the desk'
   return {
     ballots: await writeLoneBallots(out, await choices.ballots(lone)),
     faults: [...faults, { code: 'ballots-needed', detail, people }],
   }
 }
 
-function warnOfFiles({ terms, desks, given }: Merged, prompter: Prompter): void {
-  if (2 * desks.length <= terms.audiences.length)
+function warnOfFiles({ terms, desks: servers, given }: Merged, prompter: Prompter): void {
+  if (2 * servers.length <= terms.audiences.length)
     prompter.warn(
-      `The election has ${terms.audiences.length} enrolment desks, but the files of only ${desks.length} count. ` +
+      `The election has ${terms.audiences.length} enrolment desks, ` +
+        `but the files of only ${servers.length} count. ` +
         'A cheating desk could decide the roll: get the other files before you publish or sign it.',
     )
   for (const warning of completenessWarnings(given, terms, Date.now())) prompter.warn(warning)
@@ -200,9 +201,9 @@ function warnOfFiles({ terms, desks, given }: Merged, prompter: Prompter): void 
 function warnOfUnnamed(reserve: string, count: number, prompter: Prompter): void {
   if (count > 0)
     prompter.warn(
-      `The register of exchange ${reserve}, which is in reserve, lacks ${count} of the voters with letters. ` +
-        'If it is held, they cannot be struck off by name, and could also vote on paper. Ask for ' +
-        'reserve-register.csv of the letters; letters of earlier releases have none.',
+      `The register of exchange ${reserve}, which is in reserve, lacks ${count} of the voters with ` +
+        'letters. If it is held, they cannot be struck off by name, and could also vote on paper. ' +
+        'Ask for reserve-register.csv of the letters; letters of earlier releases have none.',
     )
 }
 

@@ -168,8 +168,10 @@ export async function readSettings(path: string): Promise<EnrolmentSettings> {
 
 /** Parses the text of a settings file. Relative paths start at the file's directory. */
 export function parseSettings(text: string, path: string): EnrolmentSettings {
-  const wrong = (reason: string, line?: number): OfficeError =>
-    new OfficeError('settings-invalid', `${path}${line === undefined ? '' : `:${line}`}: ${reason}`)
+  const wrong = (reason: string, line?: number): OfficeError => {
+    const atLine = line === undefined ? '' : `:${line}`
+    return new OfficeError('settings-invalid', `${path}${atLine}: ${reason}`)
+  }
   if (text.length > SETTINGS_BYTES_MAX)
     throw wrong(`the file has ${text.length} characters, at most ${SETTINGS_BYTES_MAX}`)
   const { document, fault } = parseYaml(text)
@@ -188,8 +190,10 @@ export function parseSettings(text: string, path: string): EnrolmentSettings {
   const [opensAt, closesAt] = [timeOf('opens', opens), timeOf('closes', closes)]
   if (closesAt <= opensAt) throw wrong('closes: must be later than opens')
   const { listen, address, certificate, certificateKey: key } = settings
-  for (const [place, reason] of pagesFaults({ listen, address, certificate, key }))
-    throw wrong(`${place[0] === 'key' ? 'certificateKey' : place.join('.')}: ${reason}`)
+  for (const [place, reason] of pagesFaults({ listen, address, certificate, key })) {
+    const setting = place[0] === 'key' ? 'certificateKey' : place.join('.')
+    throw wrong(`${setting}: ${reason}`)
+  }
   return placed({ ...settings, opensAt, closesAt }, dirname(resolve(path)))
 }
 
@@ -212,7 +216,8 @@ function faultText(issue: z.core.$ZodIssue, written: unknown): string {
     written,
   )
   const isMissing = issue.code === 'invalid_type' && value === undefined
-  return `${place}: ${isMissing ? 'is missing' : issue.message.replace(/^Invalid \w+: /, '')}`
+  const reason = isMissing ? 'is missing' : issue.message.replace(/^Invalid \w+: /, '')
+  return `${place}: ${reason}`
 }
 
 function placed(settings: EnrolmentSettings, directory: string): EnrolmentSettings {

@@ -57,8 +57,8 @@ export interface ConflictFault {
 const DETAILS: Readonly<Record<Conflict, string>> = {
   'log-in-used': 'two entries came from one log-in, so neither counts',
   'entries-disputed':
-    'the desks have different entries in their names, and most desks have none of them, so none counts. Ask ' +
-    'them how often they logged in, and send them letters',
+    'the desks have different entries in their names, and most desks have none of them, so none counts. ' +
+    'Ask them how often they logged in, and send them letters',
   'entries-outvoted':
     'a later entry in their names does not count, because most desks do not have it. Ask them whether they ' +
     'enrolled again',
@@ -86,13 +86,13 @@ interface Standing {
 }
 
 /** Decides which entries count, and names the people with conflicts. */
-export function standingEntries(entries: readonly Found[], desks: number): Standing {
+export function standingEntries(entries: readonly Found[], servers: number): Standing {
   const ofPeople = [...grouped(entries, ({ person }) => [person.place])].sort(([a], [b]) => a - b)
   const conflicts: { readonly code: Conflict; readonly name: string }[] = []
   const chosen: Found[] = []
   const common: Found[] = []
   for (const [, own] of ofPeople) {
-    const held = [...grouped(own, ({ nonce }) => [nonce]).values()].map((copies) => joined(copies, desks))
+    const held = [...grouped(own, ({ nonce }) => [nonce]).values()].map((copies) => joined(copies, servers))
     common.push(...held.filter(({ isCommon }) => isCommon))
     const { entry, conflict } = choose(held)
     const { name } = own[0]!.person
@@ -100,10 +100,10 @@ export function standingEntries(entries: readonly Found[], desks: number): Stand
     if (entry === undefined) continue
     // One usable copy is enough, so an enrolment server gains nothing by spoiling its own copy.
     const usable = own.filter(({ nonce, problem }) => nonce === entry.nonce && problem === undefined)
-    if (usable.length > 0) chosen.push({ ...joined(usable, desks), files: entry.files })
+    if (usable.length > 0) chosen.push({ ...joined(usable, servers), files: entry.files })
     else conflicts.push({ code: 'entries-unusable', name })
   }
-  const losers = sharedKeys(chosen, entries, desks)
+  const losers = sharedKeys(chosen, entries, servers)
   for (const { person } of losers.keys()) conflicts.push({ code: 'ticket-shared', name: person.name })
   const faults = (Object.keys(DETAILS) as Conflict[]).flatMap((code) => {
     const people = conflicts.filter((one) => one.code === code).map(({ name }) => name)
@@ -124,12 +124,12 @@ export function standingEntries(entries: readonly Found[], desks: number): Stand
 export function sharedKeys(
   holders: readonly Found[],
   entries: readonly Found[],
-  desks: number,
+  servers: number,
 ): ReadonlyMap<Found, ConflictFault> {
   const owners = new Map<string, readonly Listed[]>()
   for (const [ticket, copies] of grouped(entries, ({ listed }) => new Set(listed)))
     if (copies.some(({ person }) => person !== copies[0]!.person))
-      owners.set(ticket, ownersOf(ticket, copies, desks))
+      owners.set(ticket, ownersOf(ticket, copies, servers))
   const shared = new Map<Found, ConflictFault>()
   for (const holder of holders) {
     const other = holder.listed
@@ -148,7 +148,7 @@ export function sharedKeys(
  * a device has its token, it shows its nonce to only one enrolment server, and its tickets to none. Next, the
  * majority of servers decides. Entries with the same nonce do not tie: the first person in the list wins.
  */
-function ownersOf(ticket: string, copies: readonly Found[], desks: number): readonly Listed[] {
+function ownersOf(ticket: string, copies: readonly Found[], servers: number): readonly Listed[] {
   const proofs = copies.filter((one) => one.isProven && countingIn(one).includes(ticket))
   const proven = new Set(proofs.map(({ nonce }) => nonce))
   const compare = (a: Held, b: Held): number =>
@@ -156,7 +156,7 @@ function ownersOf(ticket: string, copies: readonly Found[], desks: number): read
     a.issuedAt - b.issuedAt ||
     Number(b.isCommon) - Number(a.isCommon)
   const claims = [...grouped(copies, ({ person, nonce }) => [`${person.place} ${nonce}`]).values()]
-    .map((same) => joined(same, desks))
+    .map((same) => joined(same, servers))
     .sort((a, b) => compare(a, b) || a.person.place - b.person.place)
   const best = claims[0]!
   const tied = claims.find(
@@ -169,7 +169,7 @@ function ownersOf(ticket: string, copies: readonly Found[], desks: number): read
  * Joins the copies of an entry. It gets the latest time for which most enrolment servers have a copy at least
  * as new, so one server cannot move the time.
  */
-function joined(copies: readonly Found[], desks: number): Held {
+function joined(copies: readonly Found[], servers: number): Held {
   const latestFirst = copies.toSorted((a, b) => b.at - a.at)
   const isProven = copies.some((one) => one.isProven)
   const { issuedAt, client } = copies.toSorted(
@@ -179,7 +179,7 @@ function joined(copies: readonly Found[], desks: number): Held {
   let reached: Found | undefined
   for (const copy of latestFirst) {
     for (const file of copy.files) files.add(file)
-    if (2 * files.size > desks) reached ??= copy
+    if (2 * files.size > servers) reached ??= copy
   }
   const isCommon = reached !== undefined
   return { ...(reached ?? latestFirst[0]!), files, issuedAt, client, isProven, isCommon }

@@ -13,7 +13,7 @@ import { EntryCheck } from './entry.ts'
 import { KeyWatch } from './key-watch.ts'
 import { LogInStates } from './log-in-state.ts'
 import { Messenger } from './messenger.ts'
-import { type MeteredDesk, serveMetrics } from './metrics.ts'
+import { type MeteredServer, serveMetrics } from './metrics.ts'
 import { messagesOf } from './notice-text.ts'
 import { People } from './people.ts'
 import { Provider } from './provider.ts'
@@ -114,13 +114,13 @@ export async function startEnrolmentServer(
     book,
     keys,
     provider,
-    passages: new LogInStates(key.privateKey, now),
+    logInStates: new LogInStates(key.privateKey, now),
     now,
     ...(messenger && { onEntry: (id) => messenger.add(id) }),
   })
   const count = new DayCount(logger, now)
   let caster: Caster | undefined
-  const metered: MeteredDesk = {
+  const metered: MeteredServer = {
     terms,
     eligible: people.all.length,
     count,
@@ -163,7 +163,7 @@ export async function startEnrolmentServer(
 async function serve(
   desk: EnrolmentDesk,
   { listen, address, certificate, certificateKey, metrics }: EnrolmentSettings,
-  metered: MeteredDesk,
+  metered: MeteredServer,
   logger: Logger,
 ): Promise<RunningServer> {
   const observed = metrics === undefined ? undefined : await serveMetrics(metrics, metered)

@@ -92,7 +92,7 @@ export function termsText(terms: Terms): string {
 
 /** Returns the terms that the settings of an enrolment server state. */
 export function termsOf(
-  { election, opensAt, closesAt, person, provider, desks }: EnrolmentSettings,
+  { election, opensAt, closesAt, person, provider, desks: servers }: EnrolmentSettings,
   {
     network,
     exchanges = [],
@@ -109,6 +109,6 @@ export function termsOf(
     exchanges,
     ...(provider.assignsAddresses === true && { assignsAddresses: true }),
     issuer: new URL(issuer).href,
-    audiences: [clientId, ...desks.map((desk) => desk.clientId)],
+    audiences: [clientId, ...servers.map((server) => server.clientId)],
   }
 }

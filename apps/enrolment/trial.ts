@@ -45,7 +45,7 @@ export async function trySettings(
     ['provider', () => tryProvider(settings, files)],
     ['certificate', () => tryCertificate(settings)],
     ['mail', () => tryMail(settings, files)],
-    ['desks', () => tryDesks(settings, files)],
+    ['desks', () => tryOtherServers(settings, files)],
   ]
   const found = await Promise.all(
     trials.map(async ([about, attempt]) =>
@@ -85,8 +85,10 @@ function unfindableText({ lines, names, reason }: Unfindable, columns: readonly 
   const who = `${listText(names.map((name) => `"${name}"`))} (line ${listText(lines.map(String))})`
   const what = listText(columns.map((column) => `"${column}"`))
   return reason === 'same'
-    ? `${who} have the same ${what}, so none of them can log in; correct the list, or name one more claim under person`
-    : `${who}: nothing in ${what}, so no log-in fits; complete the list, or give such people credentials by letter`
+    ? `${who} have the same ${what}, so none of them can log in; ` +
+        'correct the list, or name one more claim under person'
+    : `${who}: nothing in ${what}, so no log-in fits; ` +
+        'complete the list, or give such people credentials by letter'
 }
 
 async function tryNetwork(
@@ -99,10 +101,11 @@ async function tryNetwork(
   if (facts === undefined)
     return [warning('the trustees are still making the keys of the exchange; the desk waits for them')]
   const { electionName, exchanges, opensAt } = facts
+  const exchangesHide = exchanges.length === 1 ? 'exchange hides' : `${exchanges.length} exchanges hide`
   const hiding =
     exchanges.length === 0
       ? 'It has no exchange, so registrars can see who voted'
-      : `Its ${exchanges.length === 1 ? 'exchange hides' : `${exchanges.length} exchanges hide`} who voted`
+      : `Its ${exchangesHide} who voted`
   return [
     fine(`"${electionName}"; this desk belongs to ${registrarOf(facts, files.key)}. ${hiding}`),
     ...(closesAt < opensAt
@@ -116,11 +119,14 @@ function weightProblem(exchanges: readonly string[], { voters }: VoterList): rea
   const weights = weightsWithoutExchange([...exchangesOf({ exchanges }).values()], voters)
   if (weights.length === 0) return []
   const people = voters.filter(({ weight }) => weights.includes(weight)).length
+  const votersHave = people === 1 ? 'voter has a weight' : 'voters have weights'
   return [
     problem(
       new OfficeError(
         'voters-invalid',
-        `${people} ${people === 1 ? 'voter has a weight' : 'voters have weights'} for which the election has no exchange (${listText(weights.map(String))}), so they cannot log in; correct the list, or draft the election again with psephos election draft --voters`,
+        `${people} ${votersHave} for which the election has no exchange ` +
+          `(${listText(weights.map(String))}), so they cannot log in; ` +
+          'correct the list, or draft the election again with psephos election draft --voters',
       ),
     ),
   ]
@@ -137,20 +143,22 @@ async function tryProvider(
   const unknown = claims.filter((claim) => known.claims !== undefined && !known.claims.includes(claim))
   return [
     fine(
-      `${issuer} answers (keys: ${known.keys}). It must know this desk as "${clientId}", with the address ${new URL('logged-in', address).href}`,
+      `${issuer} answers (keys: ${known.keys}). ` +
+        `It must know this desk as "${clientId}", with the address ${new URL('logged-in', address).href}`,
     ),
     ...(unknown.length === 0
       ? []
       : [
           warning(
-            `the provider does not list the claim ${listText(unknown)}; log in once and see whether a person is found`,
+            `the provider does not list the claim ${listText(unknown)}; ` +
+              'log in once and see whether a person is found',
           ),
         ]),
     ...(needsVerified && known.claims?.includes('email_verified') === false
       ? [
           warning(
-            'the provider does not list the claim email_verified, without which no e-mail address counts; if ' +
-              'people cannot choose their addresses there, set provider.assignsAddresses: true',
+            'the provider does not list the claim email_verified, without which no e-mail address ' +
+              'counts; if people cannot choose their addresses there, set provider.assignsAddresses: true',
           ),
         ]
       : []),
@@ -182,12 +190,12 @@ async function tryMail(
   return [fine(`${messages.server.host} takes e-mails`)]
 }
 
-async function tryDesks(
-  { desks, election }: EnrolmentSettings,
+async function tryOtherServers(
+  { desks: servers, election }: EnrolmentSettings,
   { network }: DeskFiles,
 ): Promise<readonly Outcome[]> {
   return Promise.all(
-    desks.map(async ({ address }) => {
+    servers.map(async ({ address }) => {
       try {
         const answer = await fetch(new URL('enrolment.json', address), {
           signal: AbortSignal.timeout(PROVIDER_TIMEOUT_MS),

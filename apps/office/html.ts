@@ -90,5 +90,6 @@ export function pageHead({ language, direction, title, style }: Head): Html {
  * Returns a policy that forbids the page to load, send or run anything. A hash allows the page's own style.
  */
 function policyOf(style: string): string {
-  return `default-src 'none'; style-src 'sha256-${toBase64(sha256(style))}='; base-uri 'none'; form-action 'none'`
+  const hash = toBase64(sha256(style))
+  return `default-src 'none'; style-src 'sha256-${hash}='; base-uri 'none'; form-action 'none'`
 }

@@ -79,7 +79,7 @@ export const CELL_LENGTH_MAX = 32_767
 export const GENESIS_BYTES_MAX: number = 1 << 20
 export const LOOK_INTERVAL_MS = 300
 /** How long a final transaction may take to reach the peers that a command asks: a few blocks. */
-export const ON_ITS_WAY_MS = 5_000
+export const PROPAGATION_MS = 5_000
 /** Maximum size of a site's settings: some addresses, and the office that helps voters. */
 export const SITE_BYTES_MAX: number = 64 * 1024
 /** How long a site may take to send its description. A person waits for it. */

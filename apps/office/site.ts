@@ -47,7 +47,8 @@ function siteIn(bytes: Uint8Array): Site | undefined {
 function notASite(address: string): OfficeError {
   return new OfficeError(
     'site-invalid',
-    `${address} answers, but it is not the address of a psephos voting page; compare it with a voter's letter, or ask the institution that runs the page`,
+    `${address} answers, but it is not the address of a psephos voting page; ` +
+      "compare it with a voter's letter, or ask the institution that runs the page",
   )
 }
 

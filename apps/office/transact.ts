@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { type CertifiedElection, fateOf } from '../../client/index.ts'
 import type { ElectionRecord, Transaction } from '../../core/ledger/index.ts'
 import { OfficeError, orFail } from './error.ts'
-import { LOOK_INTERVAL_MS, ON_ITS_WAY_MS } from './limits.ts'
+import { LOOK_INTERVAL_MS, PROPAGATION_MS } from './limits.ts'
 import type { Connection } from './network.ts'
 
 /** Maximum attempts to send transactions while a peer is busy, and how long to wait between two attempts. */
@@ -70,7 +70,7 @@ export async function sendAndWait(
  * behind the peers at which another party has just seen it become final.
  */
 export async function lookUntil<T>(read: () => Promise<T>, isThere: (value: T) => boolean): Promise<T> {
-  const until = performance.now() + ON_ITS_WAY_MS
+  const until = performance.now() + PROPAGATION_MS
   let last = await read()
   while (!isThere(last) && performance.now() < until) {
     await wait(LOOK_INTERVAL_MS)

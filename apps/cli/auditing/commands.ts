@@ -28,9 +28,9 @@ When trustees have decrypted, the command also writes the proofs of their decryp
     .argument('<uuid>', 'the election, or a poll for all its electorates and their sum in the report')
     .option('--html <file>', REPORT)
     .explain(`
-The acts are the draft, key ceremony, roll, signatures, opening, closing, decryptions and result, and any evidence
-against validators from that time. The command asks two peers where the acts are. The record of the election, which a
-quorum certified, shows that none is missing. Ballots are only counted, not listed.`)
+The acts are the draft, key ceremony, roll, signatures, opening, closing, decryptions and result, and any
+evidence against validators from that time. The command asks two peers where the acts are. The record of the
+election, which a quorum certified, shows that none is missing. Ballots are only counted, not listed.`)
     .examples(
       'psephos records UUID --home ./town/node-1',
       'psephos records UUID --html report.html --home ./town/node-1',
@@ -47,9 +47,9 @@ quorum certified, shows that none is missing. Ballots are only counted, not list
     .option('--hints <file>', 'hints of psephos export, for speed; wrong ones cannot make a check pass')
     .option('--html <file>', REPORT)
     .explain(`
-The command reports every failed check with its place, and exits with 1 if there is one. It needs no network, and no
-other party has to be trusted. An archive alone does not fully prove its decryptions: without the .proofs file of
-psephos export, a note says what is left open.`)
+The command reports every failed check with its place, and exits with 1 if there is one. It needs no network,
+and no other party has to be trusted. An archive alone does not fully prove its decryptions: without the
+.proofs file of psephos export, a note says what is left open.`)
     .examples('psephos audit election.bel', 'psephos audit election.bel --json')
     .runs(async () => (await import('./audit.ts')).runAudit)
 
@@ -70,9 +70,9 @@ psephos export, a note says what is left open.`)
     .argument('<earlier>', 'a .bel archive')
     .argument('<later>', 'a .bel archive of the same election, taken later or by others')
     .explain(`
-The exit code is 1 if the later archive does not begin with all that the earlier one has. This also happens if people
-voted on paper, because an election drops their electronic ballots when it closes: psephos verify says whether only
-those are missing. psephos audit says whether an archive is sound.`)
+The exit code is 1 if the later archive does not begin with all that the earlier one has. This also happens
+if people voted on paper, because an election drops their electronic ballots when it closes: psephos verify
+says whether only those are missing. psephos audit says whether an archive is sound.`)
     .examples('psephos compare monday.bel tuesday.bel')
     .runs(async () => (await import('./verify.ts')).runCompare)
 }

@@ -25,13 +25,15 @@ export async function runExport(
   const views = archives.map(({ electorate, archive, proofs, bytes, record, isUpdate }, i) => {
     const { draft, phase, board } = record
     const ballots = record.ballots - (record.paper?.leftOut ?? 0)
+    const hintsOption = hints[i] === undefined ? '' : ` --hints ${hints[i]}`
     context.say(
-      `${archive}: ${bytes} bytes, ${ballots} ballots, phase ${phase}; its last event is certified by a quorum.`,
+      `${archive}: ${bytes} bytes, ${ballots} ballots, phase ${phase}; ` +
+        'its last event is certified by a quorum.',
       ...(isUpdate ? ['It extends the earlier archive in this file: nothing is missing or changed.'] : []),
       ...(proofs === undefined
         ? []
         : [`${proofs}: the proofs of the decryptions. Keep it beside the archive.`]),
-      `Recount it: psephos audit ${archive}${hints[i] === undefined ? '' : ` --hints ${hints[i]}`}`,
+      `Recount it: psephos audit ${archive}${hintsOption}`,
     )
     const events = (board?.height ?? -1) + 1
     const about = { election: draft.uuid, archive, bytes, phase, events, ballots }
@@ -77,9 +79,9 @@ async function reportOne(uuid: string, file: string, network: Connection, contex
   const { chain, summary, problem } = await reportElection(uuid, file, network, context)
   const { read, acts } = chain.records
   const outcome = problem === undefined ? 'every check passed' : 'a check that FAILED'
+  const audited = summary === undefined ? '' : ` and ${outcome}`
   context.say(
-    `${file}: the report of ${oneLine(read.record.draft.name)}, with ${acts.length} acts` +
-      `${summary === undefined ? '' : ` and ${outcome}`}. ` +
+    `${file}: the report of ${oneLine(read.record.draft.name)}, with ${acts.length} acts${audited}. ` +
       'It is a single file; open or print it in any browser.',
   )
   const audit = summary && { audit: summary }
@@ -94,10 +96,10 @@ async function reportAll(
   context: Context,
 ): Promise<void> {
   const { problem } = await reportPoll(poll, file, network, context)
+  const failure = problem === undefined ? '' : ' and a check that FAILED'
   context.say(
     `${file}: the report of ${oneLine(poll.name)}, with the sum of ${poll.electorates.length} ` +
-      `electorates${problem === undefined ? '' : ' and a check that FAILED'}. ` +
-      'For all acts in one of them: psephos records UUID --html FILE',
+      `electorates${failure}. For all acts in one of them: psephos records UUID --html FILE`,
   )
   context.end({ ok: problem === undefined, poll: poll.id, name: poll.name, report: file })
   if (problem !== undefined) throw auditFailure(problem)

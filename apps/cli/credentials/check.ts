@@ -35,11 +35,14 @@ export async function runCheck(
     if (!standing.isOnRoll)
       throw new OfficeError(
         'unknown-credential',
-        `this credential is not among the ${record.roll.voters} on the roll of election ${uuid}. ${complaint}`,
+        `this credential is not among the ${record.roll.voters} on the roll of election ${uuid}. ` +
+          `${complaint}`,
       )
     const { height, time, weight } = standing
+    const weighted = weight === 1n ? '' : `, with weight ${weight}`
     context.say(
-      `This credential is on the roll of election ${uuid}${weight === 1n ? '' : `, with weight ${weight}`}. Certified at height ${height}, ${localTime(time)}.`,
+      `This credential is on the roll of election ${uuid}${weighted}. ` +
+        `Certified at height ${height}, ${localTime(time)}.`,
     )
     context.end({ ok: true, election: uuid, weight, height })
   })
@@ -49,18 +52,30 @@ export async function runCheck(
 function abandoned(what: string, reason = 'no reason is given'): OfficeError {
   return new OfficeError(
     'abandoned',
-    `${what} was abandoned: ${reason}. So this credential is void. If the vote is held anew, enrol again; ask the registrars`,
+    `${what} was abandoned: ${reason}. So this credential is void. ` +
+      'If the vote is held anew, enrol again; ask the registrars',
   )
 }
 
 /** Returns the advice for a voter who is missing from a roll. */
 function complaintText(file: string, enrolled: EnrolmentFile | undefined): string {
   if (enrolled === undefined)
-    return 'First check it for typing errors: capital and small letters differ. If it is correct, ask a registrar, and show what you handed in'
+    return (
+      'First check it for typing errors: capital and small letters differ. ' +
+      'If it is correct, ask a registrar, and show what you handed in'
+    )
   const { receipts, registrar, contact } = enrolled
   if (receipts.length === 0)
-    return `No desk has given a receipt for it, so you have not enrolled with it. Repeat \`credentials enrol\` with --out ${file} as long as enrolment is open, or ask ${registrar}`
-  return `Complain at once, while the roll can still be corrected: show ${enrolmentPath(file)} to ${registrar}${contact === undefined ? '' : ` (${contact})`}. It has the receipts of ${receipts.length} desks, and no secret. Never show the credential itself`
+    return (
+      'No desk has given a receipt for it, so you have not enrolled with it. ' +
+      `Repeat \`credentials enrol\` with --out ${file} as long as enrolment is open, or ask ${registrar}`
+    )
+  const help = contact === undefined ? '' : ` (${contact})`
+  return (
+    'Complain at once, while the roll can still be corrected: ' +
+    `show ${enrolmentPath(file)} to ${registrar}${help}. ` +
+    `It has the receipts of ${receipts.length} desks, and no secret. Never show the credential itself`
+  )
 }
 
 /**
@@ -92,7 +107,8 @@ async function withoutRoll(
   const found = held.find(({ isOnRoll }) => isOnRoll)
   if (found !== undefined)
     return missing(
-      `but you are enrolled: your entry is on the roll of the exchange, which ends on ${localTime(found.closesAt)}. Look again after that`,
+      'but you are enrolled: your entry is on the roll of the exchange, ' +
+        `which ends on ${localTime(found.closesAt)}. Look again after that`,
     )
   return held.some(({ hasRoll }) => !hasRoll)
     ? missing(`the registrars make it after ${localTime(enrolled.closesAt)}; look again then`)

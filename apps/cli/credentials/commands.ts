@@ -31,15 +31,16 @@ export function defineCredentials(program: Command): void {
     .option('--reserve <uuid>', 'the exchange in reserve, for which the same letters shall be valid')
     .option('--yes', 'do it without asking whether the list was understood')
     .explain(`
-The list needs names, or numbers or e-mail addresses instead. Headings in many languages are known. The voters' numbers of
-votes come only from a column whose heading says so, such as weight or Stimmen, or from --weight-column. A number or an
-e-mail address tells two people of one name apart. All other columns are copied, for letters.
+The list needs names, or numbers or e-mail addresses instead. Headings in many languages are known. The
+voters' numbers of votes come only from a column whose heading says so, such as weight or Stimmen, or from
+--weight-column. A number or an e-mail address tells two people of one name apart. All other columns are
+copied, for letters.
 
-The command first says what it understood: which columns, how many voters and votes, and which lines it left out, such as
-titles and sums. What is not clear is refused, with the option that settles it.
+The command first says what it understood: which columns, how many voters and votes, and which lines it left
+out, such as titles and sums. What is not clear is refused, with the option that settles it.
 
-If the election has exchanges, use \`psephos credentials tickets\`. With the UUID of a single exchange, this command makes
-tickets, too.
+If the election has exchanges, use \`psephos credentials tickets\`. With the UUID of a single exchange, this
+command makes tickets, too.
 
 The command sends nothing, so it can run on a machine without a network.`)
     .examples('psephos credentials generate --voters voters.csv --election UUID --out ./letters')
@@ -64,11 +65,13 @@ function defineTickets(credentials: Command): void {
     .addOption(votersPage(LINKS))
     .option('--yes', 'do it without asking whether the list was understood')
     .explain(`
-Each voter gets a letter for one exchange: that for the voter's number of votes or, if there are several, one of them by
-chance. The same letter is valid for the exchange in reserve. Voters exchange their letters while the exchange is open, on
-the voters' page or with \`psephos credentials exchange\`. Only their own devices have the credentials with which they vote.
+Each voter gets a letter for one exchange: that for the voter's number of votes or, if there are several, one
+of them by chance. The same letter is valid for the exchange in reserve. Voters exchange their letters while
+the exchange is open, on the voters' page or with \`psephos credentials exchange\`. Only their own devices
+have the credentials with which they vote.
 
-The directory of an exchange has its roll, the private letters, and exchange.json, from which \`credentials letters\` prints them.`)
+The directory of an exchange has its roll, the private letters, and exchange.json, from which \`credentials
+letters\` prints them.`)
     .examples(
       'psephos election show UUID --json --home ./town/node-1 > show.json',
       'psephos credentials tickets show.json --voters voters.csv --out ./tickets',
@@ -102,27 +105,30 @@ function defineLetters(credentials: Command): void {
       "for example Europe/Athens, instead of the draft's or this machine's time zone",
     )
     .explain(`
-The file is AS SECRET AS THE CREDENTIALS: anybody who has it can vote in the place of all voters. Only its owner can
-read it, and the command never overwrites another file. Print it on a machine and a printer that you trust, then delete
-it with \`psephos credentials forget\`.
+The file is AS SECRET AS THE CREDENTIALS: anybody who has it can vote in the place of all voters. Only its
+owner can read it, and the command never overwrites another file. Print it on a machine and a printer that
+you trust, then delete it with \`psephos credentials forget\`.
 
-The name and the times come from --draft, which is not checked against the network. Make that file yourself with
-\`psephos election show UUID --json\`: a file from the administrator could give voters false times.
+The name and the times come from --draft, which is not checked against the network. Make that file yourself
+with \`psephos election show UUID --json\`: a file from the administrator could give voters false times.
 
 More than 500 letters go into several files beside it: letters-001.html, letters-002.html and so on.
 
-Each letter has the voter's name, and the credential as text and as a QR code. It says where, how and until when to
-vote, and how to check the vote. With --page, a telephone that scans the code opens your voters' page, and the credential
-is already there. The address must begin with https, and stands in the letter for people who type it. The command first compares each credential with roll.json, so that no voter gets a
-credential that cannot vote. If the list of voters has addresses (a column "address", or street, postcode and city), each
-letter begins with one, where a window envelope shows it.
+Each letter has the voter's name, and the credential as text and as a QR code. It says where, how and until
+when to vote, and how to check the vote. With --page, a telephone that scans the code opens your voters'
+page, and the credential is already there. The address must begin with https, and stands in the letter for
+people who type it. The command first compares each credential with roll.json, so that no voter gets a
+credential that cannot vote. If the list of voters has addresses (a column "address", or street, postcode and
+city), each letter begins with one, where a window envelope shows it.
 
-The text comes in Arabic, English, French, German, Japanese, Russian and Spanish. For another text or another language,
-change the output of \`psephos credentials template\`, and give the file with --template.`)
+The text comes in Arabic, English, French, German, Japanese, Russian and Spanish. For another text or another
+language, change the output of \`psephos credentials template\`, and give the file with --template.`)
     .examples(
       'psephos election show UUID --json --home ./town/node-1 > show.json',
-      'psephos credentials letters ./letters --draft show.json --page https://vote.athens.example/ --contact "Town hall, 21 0555 0100" --out ./letters/letters.html',
-      'psephos credentials letters ./letters --draft show.json --template letter.txt --language el --out ./letters/letters.html',
+      'psephos credentials letters ./letters --draft show.json --page https://vote.athens.example/ ' +
+        '--contact "Town hall, 21 0555 0100" --out ./letters/letters.html',
+      'psephos credentials letters ./letters --draft show.json ' +
+        '--template letter.txt --language el --out ./letters/letters.html',
     )
     .runs(async () => (await import('./registrar.ts')).runLetters)
   credentials
@@ -132,7 +138,8 @@ change the output of \`psephos credentials template\`, and give the file with --
     .option('--page', "the text for `letters --page`, which leads to your voters' page")
     .option('--exchange', 'the text for letters of an exchange')
     .explain(`
-A template is plain text. A line that begins with "# " is a heading, and an empty line ends a paragraph. The letters
+A template is plain text. A line that begins with "# " is a heading, and an empty line ends a paragraph. The \
+letters
 replace these fields in braces, and any column of the list of voters, such as {Street}:
 ${pairs(Object.entries(FIELDS).map(([name, what]) => [`  {${name}}`, what]))}`)
     .examples('psephos credentials template --page --language de > letter.txt')
@@ -144,7 +151,8 @@ ${pairs(Object.entries(FIELDS).map(([name, what]) => [`  {${name}}`, what]))}`)
     .option('--keep-register', 'keep register.csv, which you need to strike off voters who vote on paper')
     .option('--yes', 'do it without asking')
     .explain(`
-The command first says what will be lost, and asks. It keeps the public roll and all files that psephos did not write.`)
+The command first says what will be lost, and asks. It keeps the public roll and all files that psephos did
+not write.`)
     .examples('psephos credentials forget ./letters')
     .runs(async () => (await import('./registrar.ts')).runForget)
 }
@@ -179,18 +187,20 @@ function defineEnrolment(credentials: Command): void {
     .option('--name <name>', "by hand: your name or number, exactly as the registrar's list has it")
     .option('--entry <file>', 'by hand: a file for the public part, which is also printed')
     .explain(`
-Only you have the private credential, so only you can vote with it. If you lose it after enrolment has ended, it cannot
-be replaced.
+Only you have the private credential, so only you can vote with it. If you lose it after enrolment has ended,
+it cannot be replaced.
 
-With --log-in, the command prints an address to open in a browser. After you have logged in there, it hands your entry in
-and keeps the receipts beside your credential. If you stop it, repeat the same command. On a machine without a browser, log
-in on another device: the command says how.
+With --log-in, the command prints an address to open in a browser. After you have logged in there, it hands
+your entry in and keeps the receipts beside your credential. If you stop it, repeat the same command. On a
+machine without a browser, log in on another device: the command says how.
 
-By hand, it needs no network. The public part contains a proof that you know the private one. It is valid for this election
-and this name only. Hand it in in such a way that the registrar knows that it comes from you.`)
+By hand, it needs no network. The public part contains a proof that you know the private one. It is valid for
+this election and this name only. Hand it in in such a way that the registrar knows that it comes from you.`)
     .examples(
-      'psephos credentials enrol --election UUID --log-in https://enrol.example/ --out credential.txt --genesis genesis.json',
-      'psephos credentials enrol --election UUID --name "Ada Lovelace" --out credential.txt --entry entry.csv',
+      'psephos credentials enrol --election UUID --log-in https://enrol.example/ ' +
+        '--out credential.txt --genesis genesis.json',
+      'psephos credentials enrol --election UUID ' +
+        '--name "Ada Lovelace" --out credential.txt --entry entry.csv',
     )
     .runs(async () => (await import('./voter.ts')).runEnrol)
   credentials
@@ -208,16 +218,17 @@ and this name only. Hand it in in such a way that the registrar knows that it co
     .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
     .addOption(votersPage(`with --missing issue: ${LINKS}`))
     .explain(`
-If an entry was altered, copied or handed in twice, or if its name is not on the list, the command names the file and
-the line and says what to do. Then it writes no roll. Without --missing issue, the same files give the same roll on
-every machine. So each registrar can collect alone, and sign the result.
+If an entry was altered, copied or handed in twice, or if its name is not on the list, the command names the
+file and the line and says what to do. Then it writes no roll. Without --missing issue, the same files give
+the same roll on every machine. So each registrar can collect alone, and sign the result.
 
 An entry does not prove who made it, and a file can show another name than it enrols. So the command writes
 entries-matched.csv, which has the voter from your own list for each file and line. Compare this table, not
 the files, with the senders before you publish or sign the roll.`)
     .examples(
       'psephos credentials collect ./entries/*.csv --voters voters.csv --election UUID --out ./roll',
-      'psephos credentials collect entries.json --voters voters.csv --election UUID --out ./roll --missing issue',
+      'psephos credentials collect entries.json --voters voters.csv ' +
+        '--election UUID --out ./roll --missing issue',
     )
     .runs(async () => (await import('./registrar.ts')).runCollect)
   credentials
@@ -230,9 +241,9 @@ the files, with the senders before you publish or sign the roll.`)
     .requiredOption('--out <file>', 'the file for your private credential: keep it, because you vote with it')
     .option('--keep <dir>', 'where to keep what was sent until it is final')
     .explain(`
-Letters of an election with an exchange cannot vote. They are worth a credential as long as the exchange is open, and your
-device makes it: so those who printed the letter do not learn whether you vote. You can exchange again, for example after
-you have lost the file. The last exchange counts.`)
+Letters of an election with an exchange cannot vote. They are worth a credential as long as the exchange is
+open, and your device makes it: so those who printed the letter do not learn whether you vote. You can
+exchange again, for example after you have lost the file. The last exchange counts.`)
     .examples(
       'psephos credentials exchange UUID --letter letter.txt --out credential.txt --genesis genesis.json',
     )

@@ -40,7 +40,8 @@ export async function runExchange(uuid: string, options: ExchangeOptions, contex
       await tellCustody(client, election, context)
       if (wasExchanged)
         context.warn(
-          'this letter has been exchanged before. The last exchange counts, so only the new credential will be on the roll. If it was not you, tell the registrars',
+          'this letter has been exchanged before. The last exchange counts, ' +
+            'so only the new credential will be on the roll. If it was not you, tell the registrars',
         )
       await writeNewFile(out, `${credential}\n`, 0o600)
       const { height } = await prepared
@@ -67,7 +68,8 @@ function explained(error: unknown, out: string): unknown {
   if (!(error instanceof PsephosError || error instanceof OfficeError)) return error
   return new OfficeError(
     error.code,
-    `${error.message}. ${out} has the credential of this try, and it is not known whether it will count: repeat the command with another --out, and vote with that file`,
+    `${error.message}. ${out} has the credential of this try, and it is not known whether it will count: ` +
+      'repeat the command with another --out, and vote with that file',
     error,
   )
 }

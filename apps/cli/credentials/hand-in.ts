@@ -39,10 +39,10 @@ export function sayEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: Context):
 }
 
 /** Returns the error for a voter who came back with a log-in for another credential. */
-export function otherLogIn(desk: string): OfficeError {
+export function otherLogIn(server: string): OfficeError {
   return new OfficeError(
     'token-invalid',
-    `the log-in through ${desk} was not made for your credential, so nothing was sent. ` +
+    `the log-in through ${server} was not made for your credential, so nothing was sent. ` +
       'Tell the registrars, and repeat the command with another desk first after --log-in',
   )
 }
@@ -50,14 +50,14 @@ export function otherLogIn(desk: string): OfficeError {
 /**
  * Marks the hand-in as failed before it begins, so that the credential is not sent again after a stopped run.
  */
-export async function markAsSent(out: string, file: EnrolmentFile, desk: string): Promise<void> {
+export async function markAsSent(out: string, file: EnrolmentFile, server: string): Promise<void> {
   const stored = await readEnrolmentFile(out)
   if (stored?.nonce !== file.nonce || stored.failedAt !== undefined || stored.receipts.length > 0)
     throw new OfficeError(
       'interrupted',
       `another run of this command has used ${out}, so this one sent nothing`,
     )
-  await writeEnrolmentFile(out, { ...file, failedAt: desk })
+  await writeEnrolmentFile(out, { ...file, failedAt: server })
 }
 
 /** Ends a run whose credential an earlier run has handed in. The file does not say in whose name. */
@@ -71,7 +71,7 @@ export function sayHandedIn(out: string, file: EnrolmentFile, context: Context):
       'another person may have your vote.',
     'To enrol again, repeat the command with another --out, and another desk first after --log-in.',
   )
-  const desks = receipts.map(({ desk }) => desk)
+  const servers = receipts.map(({ desk: server }) => server)
   context.end({
     ok: true,
     election,
@@ -79,7 +79,7 @@ export function sayHandedIn(out: string, file: EnrolmentFile, context: Context):
     receipts: enrolmentPath(out),
     hidesWhoVotes,
     closesAt,
-    desks,
+    desks: servers,
     refusals: [],
   })
 }
@@ -100,7 +100,7 @@ export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: 
 }
 
 /** Orders the enrolment servers so that the one after `last` comes first. */
-export function desksAfter(desks: readonly string[], last: string | undefined): readonly string[] {
-  const next = last === undefined ? 0 : desks.indexOf(last) + 1
-  return [...desks.slice(next), ...desks.slice(0, next)]
+export function serversAfter(servers: readonly string[], last: string | undefined): readonly string[] {
+  const next = last === undefined ? 0 : servers.indexOf(last) + 1
+  return [...servers.slice(next), ...servers.slice(0, next)]
 }

@@ -39,12 +39,12 @@ import {
   writeEnrolmentFile,
 } from './enrolment-file.ts'
 import {
-  desksAfter,
   IN_DOUBT,
   markAsSent,
   otherLogIn,
   sayEnrolledAs,
   sayHandedIn,
+  serversAfter,
   setAside,
   unconfirmed,
 } from './hand-in.ts'
@@ -67,7 +67,7 @@ export interface LogInOptions extends NetworkOptions {
 }
 
 /** An enrolment server that answers, and its address. */
-interface ChosenDesk {
+interface ChosenServer {
   readonly address: string
   readonly notice: DeskNotice
 }
@@ -78,7 +78,7 @@ interface ChosenDesk {
 const TOKEN_SECOND_MS = 1100
 
 /** Maximum addresses taken from a notice. Thousands would use up the connections, and overfill the file. */
-const NAMED_DESKS_MAX = 64
+const NAMED_SERVERS_MAX = 64
 
 export async function enrolWithLogIn(options: LogInOptions, context: Context): Promise<void> {
   const { election: uuid, out } = options
@@ -91,20 +91,20 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
     return sayHandedIn(out, before, context)
   await withNetwork(options, context, async (connection) => {
     const { client } = connection
-    const logIn = desksAfter(options.logIn, before?.failedAt ?? before?.begunAt)
-    const desk = await chooseDesk({ ...options, logIn }, toHex(connection.trust.networkId), context)
-    const kept = before?.failedAt === undefined && before?.begunAt === desk.address ? before : undefined
+    const logIn = serversAfter(options.logIn, before?.failedAt ?? before?.begunAt)
+    const server = await chooseServer({ ...options, logIn }, toHex(connection.trust.networkId), context)
+    const kept = before?.failedAt === undefined && before?.begunAt === server.address ? before : undefined
     if (before !== undefined && kept === undefined) await setAside(out, before, context)
-    const file = kept ?? (await prepare(client, options, desk, context))
+    const file = kept ?? (await prepare(client, options, server, context))
     if (kept !== undefined)
       context.progress(`${out} has your credential already, so this log-in goes on with it`)
     await tellCustody(client, uuid, context)
-    const handed = await logInAndHandIn(connection, file, desk, options, context)
+    const handed = await logInAndHandIn(connection, file, server, options, context)
     const { receipts, refusals, hasMajority } = handed
-    const isSure = hasMajority && doubtsIn(handed, desk.address, options.logIn).length === 0
-    const outcome = hasMajority ? !isSure && { isInDoubt: true } : { failedAt: desk.address }
+    const isSure = hasMajority && doubtsIn(handed, server.address, options.logIn).length === 0
+    const outcome = hasMajority ? !isSure && { isInDoubt: true } : { failedAt: server.address }
     await writeEnrolmentFile(out, { ...file, receipts, ...outcome })
-    if (!hasMajority) throw unconfirmed(handed, contactText(desk.notice))
+    if (!hasMajority) throw unconfirmed(handed, contactText(server.notice))
     const advice = isSure ? 'Most desks have, which is enough' : IN_DOUBT
     for (const { desk: address, message } of refusals)
       context.warn(`desk ${address} has not stored your entry: ${message}. ${advice}`)
@@ -125,11 +125,11 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
 }
 
 /** Finds the first enrolment server that answers and is open for this election. */
-async function chooseDesk(
+async function chooseServer(
   { logIn, election }: LogInOptions,
   network: string,
   { warn }: Context,
-): Promise<ChosenDesk> {
+): Promise<ChosenServer> {
   let failure: unknown
   for (const address of logIn) {
     try {
@@ -151,18 +151,20 @@ function requireOpen({ opensAt, closesAt, contact }: DeskNotice): void {
   const now = Date.now()
   if (now < opensAt)
     throw new OfficeError('not-enrolling', `enrolment begins on ${localTime(opensAt)}; come back then`)
-  if (now > closesAt)
+  if (now > closesAt) {
+    const help = contact === undefined ? '' : `: ${contact}`
     throw new OfficeError(
       'not-enrolling',
-      `enrolment ended on ${localTime(closesAt)}. Ask how else you can vote${contact === undefined ? '' : `: ${contact}`}`,
+      `enrolment ended on ${localTime(closesAt)}. Ask how else you can vote${help}`,
     )
+  }
 }
 
 /** Makes the credential and stores it. Then stores the entry to hand in. */
 async function prepare(
   client: Client,
   { election, out }: LogInOptions,
-  { address, notice: { registrar, contact, closesAt } }: ChosenDesk,
+  { address, notice: { registrar, contact, closesAt } }: ChosenServer,
   { progress }: Context,
 ): Promise<EnrolmentFile> {
   progress('reading the election, and making your credential on this machine')
@@ -188,40 +190,41 @@ async function prepare(
 async function logInAndHandIn(
   { client }: Connection,
   file: EnrolmentFile,
-  { address, notice }: ChosenDesk,
+  { address, notice }: ChosenServer,
   options: LogInOptions,
   context: Context,
 ): Promise<HandedIn> {
-  const wayBack = await openRedirectServer(file.nonce, options.port)
+  const redirects = await openRedirectServer(file.nonce, options.port)
   try {
-    const door = logInAddress(address, file.nonce, wayBack.address, { isByReference: true })
-    await showDoor(door, notice, options, context)
+    const logInUrl = logInAddress(address, file.nonce, redirects.address, { isByReference: true })
+    await showLogInUrl(logInUrl, notice, options, context)
     for (;;) {
-      const result = await withToken(await nextLogIn(wayBack, options, context), address)
+      const result = await withToken(await nextLogIn(redirects, options, context), address)
       if ('refused' in result) {
         if (result.refused === OTHER_NONCE) throw otherLogIn(address)
-        context.warn(`${reasonOfRefusal(result.refused)}. ${AGAIN}${options.logIn.length > 1 ? OR_NEXT : ''}`)
+        const otherServer = options.logIn.length > 1 ? OR_NEXT : ''
+        context.warn(`${reasonOfRefusal(result.refused)}. ${AGAIN}${otherServer}`)
         continue
       }
       context.progress(`logged in; handing your entry in at ${count(notice.desks.length, 'desk')}`)
-      const desks = [address, ...notice.desks.slice(0, NAMED_DESKS_MAX), ...options.logIn]
-      const entry = { entry: JSON.stringify(file.entry), token: result.token, desks }
+      const servers = [address, ...notice.desks.slice(0, NAMED_SERVERS_MAX), ...options.logIn]
+      const entry = { entry: JSON.stringify(file.entry), token: result.token, desks: servers }
       await wait(TOKEN_SECOND_MS)
       await markAsSent(options.out, file, address)
       return orFail(await client.handIn(entry))
     }
   } finally {
-    wayBack.close()
+    redirects.close()
   }
 }
 
 /** Gets the token for a reference. If the enrolment server no longer has it, the voter logs in again. */
 async function withToken(
   result: LogInResult,
-  desk: string,
+  server: string,
 ): Promise<Exclude<LogInResult, { reference: string }>> {
   if (!('reference' in result)) return result
-  return takeToken({ desk, ...result }).then(
+  return takeToken({ desk: server, ...result }).then(
     (token) => ({ token }),
     () => ({ refused: 'not-logged-in' }),
   )
@@ -229,19 +232,19 @@ async function withToken(
 
 const contactText = ({ contact }: DeskNotice): string => (contact === undefined ? '' : `. Help: ${contact}`)
 
-async function showDoor(
-  door: string,
+async function showLogInUrl(
+  logInUrl: string,
   { provider, closesAt }: DeskNotice,
   { open = false }: LogInOptions,
   { progress }: Context,
 ): Promise<void> {
-  const isShown = open && (await openBrowser(door))
+  const isShown = open && (await openBrowser(logInUrl))
   progress(
     isShown
       ? `Log in with ${provider}: your browser shows the page. This is its address:`
       : `Log in with ${provider}: open this address in a browser on this machine.`,
   )
-  progress(`\n  ${door}\n`)
+  progress(`\n  ${logInUrl}\n`)
   progress(`You can do that until ${localTime(closesAt)}. Ctrl-C stops; the same command goes on later.`)
 }
 
@@ -250,7 +253,7 @@ async function showDoor(
  * device and paste the address at which that browser ended.
  */
 async function nextLogIn(
-  wayBack: RedirectServer,
+  redirects: RedirectServer,
   { out }: LogInOptions,
   { signal, terminal }: Context,
 ): Promise<LogInResult> {
@@ -274,20 +277,22 @@ async function nextLogIn(
       ;
       text = 'That is not the address of a finished log-in. Paste the whole address: '
     ) {
-      const result = logInResultIn(await terminal!.ask(text, 'hidden', done.signal), wayBack.nonce)
+      const result = logInResultIn(await terminal!.ask(text, 'hidden', done.signal), redirects.nonce)
       if (result !== undefined) return result
     }
   }
   try {
-    const ways = terminal === undefined || hasBrowser ? [wayBack.next()] : [wayBack.next(), pasted()]
-    return await Promise.race([stopped, ...ways])
+    const results = terminal === undefined || hasBrowser ? [redirects.next()] : [redirects.next(), pasted()]
+    return await Promise.race([stopped, ...results])
   } finally {
     done.abort()
   }
 }
 
-const PASTE = `This machine shows no browser. Open the address on another device and log in there. Its browser ends at a page that it cannot show, because that page is
-on this machine: copy the page's whole address, which begins with http://127.0.0.1, and paste it here (it stays hidden): `
+const PASTE = `This machine shows no browser. Open the address on another device and log in there. Its \
+browser ends at a page that it cannot show, because that page is
+on this machine: copy the page's whole address, which begins with http://127.0.0.1, and paste it here (it \
+stays hidden): `
 
 async function sayWhatNow(
   client: Client,
@@ -297,23 +302,24 @@ async function sayWhatNow(
   context: Context,
 ): Promise<void> {
   const { draft } = orFail(await client.election(uuid)).record
-  const desks = registrarsIn(receipts)
-  if (2 * desks <= draft.registrars.length)
+  const servers = registrarsIn(receipts)
+  if (2 * servers <= draft.registrars.length)
     context.warn(
-      `the election has ${draft.registrars.length} registrars. ` +
-        'If more of them have published a desk, enrol again with another --out and all desks after --log-in: ' +
-        'one desk can conceal the others',
+      `the election has ${draft.registrars.length} registrars. If more of them have published a desk, ` +
+        'enrol again with another --out and all desks after --log-in: one desk can conceal the others',
     )
   const state = isSure ? 'You have enrolled' : 'A desk has refused your entry, so you may not be enrolled'
+  const serversHave = servers === 1 ? 'One desk has' : `${servers} desks have`
   context.say(
-    `${state} for ${oneLine(draft.name)}. ` +
-      `${desks === 1 ? 'One desk has' : `${desks} desks have`} stored your entry.`,
+    `${state} for ${oneLine(draft.name)}. ${serversHave} stored your entry.`,
     '',
-    `${out}  PRIVATE: your credential. You need it to vote. Keep it secret. It cannot be replaced after ${localTime(closesAt)}.`,
+    `${out}  PRIVATE: your credential. You need it to vote. ` +
+      `Keep it secret. It cannot be replaced after ${localTime(closesAt)}.`,
     `${enrolmentPath(out)}  the receipts, in case you are missing on the roll`,
     '',
     hidesWhoVotes
-      ? 'The registrars cannot see whether you vote, only that you have enrolled: the trustees shuffle all credentials before they are on the roll.'
+      ? 'The registrars cannot see whether you vote, only that you have enrolled: ' +
+          'the trustees shuffle all credentials before they are on the roll.'
       : 'The registrars can see whether you vote, but not what: they know which credential is yours.',
     '',
     `Until ${localTime(closesAt)} you can enrol again, for example if you lose the file. ` +

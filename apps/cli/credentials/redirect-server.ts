@@ -128,10 +128,12 @@ const pageText = (nonce: string): string => `<!doctype html>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
 <title>Your log-in</title>
-<style nonce="${nonce}">body { font: 1.125rem/1.5 system-ui, sans-serif; max-width: 32rem; margin: 4rem auto; padding: 0 1rem; color-scheme: light dark }</style>
+<style nonce="${nonce}">body { font: 1.125rem/1.5 system-ui, sans-serif; max-width: 32rem; margin: 4rem \
+auto; padding: 0 1rem; color-scheme: light dark }</style>
 <h1>Your log-in</h1>
 <p id="state" role="status">One moment…</p>
-<noscript><p>This page needs JavaScript. Or copy its whole address, and paste it where you started the command.</p></noscript>
+<noscript><p>This page needs JavaScript. Or copy its whole address, and paste it where you started the \
+command.</p></noscript>
 <script nonce="${nonce}">
   const state = document.getElementById('state')
   const { hash } = location

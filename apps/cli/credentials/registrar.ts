@@ -21,8 +21,9 @@ import type { Context } from '../context.ts'
 export async function runGenerate(options: CredentialsOptions, context: Context): Promise<void> {
   const { election, reserve } = options
   const { files, isWeighted, ...made } = await generateCredentials(options, context)
+  const weighted = isWeighted ? `, total weight ${made.totalWeight}` : ''
   context.say(
-    `${made.voters} credentials for election ${election}${isWeighted ? `, total weight ${made.totalWeight}` : ''}:`,
+    `${made.voters} credentials for election ${election}${weighted}:`,
     ...filesText(election, made.roll, files),
     ...(reserve === undefined
       ? []
@@ -45,8 +46,10 @@ export async function runTickets(file: string, options: TicketsOptions, context:
     `${voters} letters for the exchanges of election ${election}, in a directory for each exchange:`,
     table([['exchange', 'letters'], ...made.map((one) => [one.election, one.voters])]),
     '',
-    'Each directory is PRIVATE. Print its letters, and publish the roll before the exchange opens; if people also log in, make the roll with both (psephos enrolment roll --letters):',
-    `  psephos credentials letters ${join(out, 'EXCHANGE')} --draft ${join(out, 'EXCHANGE', 'exchange.json')} ...`,
+    'Each directory is PRIVATE. Print its letters, and publish the roll before the exchange opens; ' +
+      'if people also log in, make the roll with both (psephos enrolment roll --letters):',
+    `  psephos credentials letters ${join(out, 'EXCHANGE')} ` +
+      `--draft ${join(out, 'EXCHANGE', 'exchange.json')} ...`,
     `  psephos roll publish EXCHANGE ${join(out, 'EXCHANGE', 'roll.json')} --key REGISTRAR.key ...`,
   )
   context.end({ ok: true, election, voters, exchanges: made })
@@ -65,15 +68,17 @@ export async function runCollect(
     const faults = collected.faults.slice(0, ENROLMENT_FAULTS_MAX)
     context.say(...faults, ...(faults.length < count ? [`... and ${count - faults.length} more`] : []))
     context.end({ ok: false, faults, count })
+    const found = count === 1 ? 'one fault' : `${count} faults`
     throw new OfficeError(
       'enrolments-invalid',
-      `${count === 1 ? 'one fault' : `${count} faults`} in the entries, so no roll was written; correct them, then repeat the command`,
+      `${found} in the entries, so no roll was written; correct them, then repeat the command`,
     )
   }
   const { files, ...made } = collected
   const isShort = made.enrolled > 0 && made.enrolled <= MATCHES_SHOWN_MAX
   context.say(
-    `${made.voters} of ${made.voters + made.omitted} voters are on the roll of election ${election}: ${made.enrolled} enrolled, ${made.issued} with credentials made here.`,
+    `${made.voters} of ${made.voters + made.omitted} voters are on the roll of election ${election}: ` +
+      `${made.enrolled} enrolled, ${made.issued} with credentials made here.`,
     ...(isShort ? ['', table(matchRows(made.matches)), ''] : []),
     'An entry does not prove who made it, and a file can show another name than it enrols.',
     'Before you publish or sign the roll, check in the table that each file enrols only its sender.',
@@ -89,7 +94,8 @@ function filesText(election: string, roll: string, files?: IssuedFiles): readonl
     ...(credentials === undefined
       ? []
       : [
-          `  ${credentials}  PRIVATE: voter and credential; psephos credentials letters prints them, credentials forget removes them`,
+          `  ${credentials}  PRIVATE: voter and credential; ` +
+            'psephos credentials letters prints them, credentials forget removes them',
         ]),
     ...(letters === undefined ? [] : [`  ${letters}/  PRIVATE: the same, one file per voter`]),
     ...(register === undefined
@@ -122,14 +128,18 @@ export async function runLetters(
   warnOfUnchecked(options.draft, context)
   const { letters, files, uuid, language, opens, closes, pages } = written
   const isOne = files.length === 1
+  const paths = isOne ? out : `${files[0]} to ${files.at(-1)}`
+  const split = isOne ? '' : `, in ${files.length} files of up to ${LETTERS_IN_FILE_MAX}`
   context.say(
-    `${isOne ? out : `${files[0]} to ${files.at(-1)}`}: ${letters} letters for ${written.election}, one page each${isOne ? '' : `, in ${files.length} files of up to ${LETTERS_IN_FILE_MAX}`}.`,
+    `${paths}: ${letters} letters for ${written.election}, one page each${split}.`,
     `The voting begins: ${opens}`,
     `It ends: ${closes}`,
     ...codesText(written),
     isOne
-      ? 'PRIVATE: anybody who has this file can vote in place of all these voters. Open it in a browser that is offline, and print it. After you have posted the letters, delete it:'
-      : 'PRIVATE: anybody who has these files can vote in place of all these voters. Open them in a browser that is offline, and print them. After you have posted the letters, delete them:',
+      ? 'PRIVATE: anybody who has this file can vote in place of all these voters. ' +
+          'Open it in a browser that is offline, and print it. After you have posted the letters, delete it:'
+      : 'PRIVATE: anybody who has these files can vote in place of all these voters. Open them in ' +
+          'a browser that is offline, and print them. After you have posted the letters, delete them:',
     `  psephos credentials forget ${directory}`,
   )
   context.end({
@@ -150,7 +160,8 @@ function codesText({ template, pages }: LetterContent): readonly string[] {
   if (!hasField(template, 'code')) return []
   return [
     pages === undefined
-      ? "The QR codes open nothing, because they have only the credential. With --page ADDRESS, they open your voters' page."
+      ? 'The QR codes open nothing, because they have only the credential. ' +
+        "With --page ADDRESS, they open your voters' page."
       : `The QR codes open ${pages.link} with the voter's code. Look first whether the page is there.`,
   ]
 }

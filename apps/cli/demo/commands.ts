@@ -14,14 +14,15 @@ export function defineDemo(program: Command): void {
     .option('--open', 'then hold another election, in which you vote with your browser')
     .number('--minutes <n>', 'how long you can vote', { min: 1, max: DEMO_MINUTES_MAX, preset: 3 })
     .explain(`
-With --open, the command prints addresses: some to vote, each with its voting code, and one to watch the count. The
-network runs until you press Ctrl+C. Without --out, all its files are removed then. Pages and voting codes only work on
-this machine.
+With --open, the command prints addresses: some to vote, each with its voting code, and one to watch the
+count. The network runs until you press Ctrl+C. Without --out, all its files are removed then. Pages and
+voting codes only work on this machine.
 
 FILE is a list of questions in Belenios' form, or an object with name, description, questions and weights:
-  {"name":"Council","weights":true,"questions":[{"question":"Who?","answers":["Ada","Bo"],"blank":true,"min":1,"max":1}]}
-With "weights": true, the voters have the weights 1, 2, 3, 1, 2, 3, ...; a list gives the weight of each voter.
-Questions can also have lists, rankings or grades, as in a draft (psephos election draft --help).
+  {"name":"Council","weights":true,"questions":[{"question":"Who?",\
+"answers":["Ada","Bo"],"blank":true,"min":1,"max":1}]}
+With "weights": true, the voters have the weights 1, 2, 3, 1, 2, 3, ...; a list gives the weight of each
+voter. Questions can also have lists, rankings or grades, as in a draft (psephos election draft --help).
 
 Examples:
   $ psephos demo

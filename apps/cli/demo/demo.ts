@@ -31,7 +31,7 @@ import {
   type DemoElection,
   readDemoElection,
 } from './questions.ts'
-import { awaitNetwork, insist, type Stage } from './stage.ts'
+import { awaitNetwork, type Stage, withRetries } from './stage.ts'
 import { awaitResult, castBallots, decryptersOf } from './story.ts'
 import { countInTheClear, createVoters, isSameResult, resultJson } from './voters.ts'
 
@@ -123,7 +123,7 @@ async function runElection(stage: Stage): Promise<DemoOutcome> {
   await writeNewFile(join(directory, 'half-way.bel'), voting.halfWay, 0o644)
   const read = await awaitResult(stage, draft)
   const { record, height } = read
-  const { archive } = await insist(stage.context, async () =>
+  const { archive } = await withRetries(stage.context, async () =>
     orFail(await connection.client.export(draft.uuid)),
   )
   await writeNewFile(join(directory, ARCHIVE_NAME), archive, 0o644)
@@ -167,7 +167,8 @@ async function conclude(outcome: DemoOutcome, context: Context): Promise<object>
     `\n${election.name}\n\n${votesText(recordFigures(outcome.record))}`,
     `\nThe audit of the archive:\n\n${checksTable(audit.report.checks)}`,
     '',
-    `${voters.length} voters cast ${outcome.ballots} ballots; the last ballot of each counts. The count in the clear ${count}.`,
+    `${voters.length} voters cast ${outcome.ballots} ballots; ` +
+      `the last ballot of each counts. The count in the clear ${count}.`,
     `The key: ${outcome.trustees}.`,
     `The archive: ${here(archive)} (Belenios' format, ${audit.summary.ballotsPerSecond} ballots/s audited)`,
   )

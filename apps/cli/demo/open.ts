@@ -15,7 +15,7 @@ import { send } from '../../office/transact.ts'
 import type { IssuedCredential } from '../../office/voters/credentials.ts'
 import { openBrowser } from '../browser.ts'
 import { holdInTime, prepareElection } from './prepare.ts'
-import { awaitNetwork, insist, pause, STEP_TIMEOUT_S, type Stage } from './stage.ts'
+import { awaitNetwork, pause, STEP_TIMEOUT_S, type Stage, withRetries } from './stage.ts'
 import { awaitResult } from './story.ts'
 import { createVoters } from './voters.ts'
 
@@ -88,8 +88,10 @@ async function invite({ voting, results, closesAt, minutes }: Invitation, { cont
   const [own = '', ...others] = voting
   const time = new Date(closesAt).toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit' })
   const hasOpened = !context.isJson && (await openBrowser(own))
+  const instruction = hasOpened ? 'It opens this address' : 'Open this address'
   context.say(
-    `\nVote in your browser until ${time}, for ${count(minutes, 'minute')}. ${hasOpened ? 'It opens this address' : 'Open this address'}, which has your voting code:`,
+    `\nVote in your browser until ${time}, for ${count(minutes, 'minute')}. ` +
+      `${instruction}, which has your voting code:`,
     `\n  ${own}`,
     '\nWatch it being counted:',
     `\n  ${results}`,
@@ -114,8 +116,10 @@ async function neighboursVote(
     await pause(context, pauseMs)
     const secret = credentialSecret(uuid, issued[i]?.credential ?? '')
     const ballot = createAnyBallot(election, secret, choices[0], systemRandom)
-    await insist(context, () => send(connection, [{ kind: 'ballot', ballot }])).catch((error: unknown) => {
-      if (!context.signal().aborted) context.warn(`a neighbour could not vote: ${String(error)}`)
-    })
+    await withRetries(context, () => send(connection, [{ kind: 'ballot', ballot }])).catch(
+      (error: unknown) => {
+        if (!context.signal().aborted) context.warn(`a neighbour could not vote: ${String(error)}`)
+      },
+    )
   }
 }

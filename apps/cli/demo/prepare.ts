@@ -18,7 +18,7 @@ import { type IssuedCredential, issueCredentials } from '../../office/voters/cre
 import { readRoll } from '../../office/voters/roll.ts'
 import { publishRoll, signRoll } from '../../office/voters/roll-transactions.ts'
 import { measureBallot, planTimes } from './plan.ts'
-import { insist, isOver, isPassing, STEP_TIMEOUT_S, type Stage, seconds } from './stage.ts'
+import { isOver, isTransient, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from './stage.ts'
 
 /** Maximum factor by which a demo extends the times of an election before it gives up. */
 const PATIENCE_MAX = 64
@@ -51,8 +51,10 @@ export async function holdInTime<T>(
     try {
       return await hold(draft)
     } catch (error) {
-      const { record } = await insist(stage.context, async () => orFail(await client.election(draft.uuid)))
-      const wasLate = isOver(record.phase) || Date.now() >= draft.closesAt || isPassing(error)
+      const { record } = await withRetries(stage.context, async () =>
+        orFail(await client.election(draft.uuid)),
+      )
+      const wasLate = isOver(record.phase) || Date.now() >= draft.closesAt || isTransient(error)
       if (!wasLate || patience >= PATIENCE_MAX) throw error
       const what = record.phase === 'abandoned' ? 'its key and roll were ready' : 'all ballots were final'
       stage.context.warn(`the time ran out before ${what}; starting another election with twice the time`)
@@ -93,9 +95,12 @@ async function draftElection(stage: Stage, allowance: Allowance): Promise<Electi
   }
   const body = { kind: 'draft', draft, administrator: party.publicKey } as const
   const transaction = signTransaction(connection.trust.networkId, body, privateKey)
-  await insist(context, () => sendAndWait(connection, draft.uuid, [transaction], () => true, STEP_TIMEOUT_S))
+  await withRetries(context, () =>
+    sendAndWait(connection, draft.uuid, [transaction], () => true, STEP_TIMEOUT_S),
+  )
   context.progress(
-    `draft: election ${draft.uuid} opens in ${seconds(opensAt - Date.now())} s for ${seconds(openForMs)} s (a ballot takes ${cost.createMs.toFixed(0)} ms to make, ${cost.verifyMs.toFixed(0)} ms to verify)`,
+    `draft: election ${draft.uuid} opens in ${seconds(opensAt - Date.now())} s for ${seconds(openForMs)} ` +
+      `s (a ballot takes ${cost.createMs.toFixed(0)} ms to make, ${cost.verifyMs.toFixed(0)} ms to verify)`,
   )
   return draft
 }

@@ -63,7 +63,8 @@ export function readDemoElection(json: unknown): Result<DemoElection, Refusal<'e
   if (!parsed.success) {
     const issue = parsed.error.issues[0]
     const place = issue?.path.join('.') ?? ''
-    return refuse('election-invalid', `${place === '' ? '' : `"${place}": `}${issue?.message ?? 'malformed'}`)
+    const prefix = place === '' ? '' : `"${place}": `
+    return refuse('election-invalid', `${prefix}${issue?.message ?? 'malformed'}`)
   }
   const { name, description, weights } = parsed.data
   const questions = readQuestions(parsed.data.questions)

@@ -20,12 +20,12 @@ export interface Stage {
 
 /** How long a step may take. A step takes seconds on a quiet machine, and minutes on a busy one. */
 export const STEP_TIMEOUT_S = 600
-const AGAIN_MS = 500
+const RETRY_PAUSE_MS = 500
 /** Errors that a busy machine causes, because an answer comes late or not at all. */
-const PASSING: ReadonlySet<string> = new Set(['no-peer', 'untrusted-answer', 'not-final-in-time', 'busy'])
+const TRANSIENT: ReadonlySet<string> = new Set(['no-peer', 'untrusted-answer', 'not-final-in-time', 'busy'])
 
-export function isPassing(error: unknown): boolean {
-  return error instanceof OfficeError && PASSING.has(error.code)
+export function isTransient(error: unknown): boolean {
+  return error instanceof OfficeError && TRANSIENT.has(error.code)
 }
 
 export function isOver(phase: ElectionRecord['phase']): boolean {
@@ -33,15 +33,15 @@ export function isOver(phase: ElectionRecord['phase']): boolean {
 }
 
 /** Repeats an action until the peers answer in time, or until the time for a step is over. */
-export async function insist<T>(context: Context, act: () => Promise<T>): Promise<T> {
+export async function withRetries<T>(context: Context, act: () => Promise<T>): Promise<T> {
   const deadline = performance.now() + STEP_TIMEOUT_S * 1000
   for (;;) {
     try {
       return await act()
     } catch (error) {
-      if (!isPassing(error) || performance.now() > deadline) throw error
+      if (!isTransient(error) || performance.now() > deadline) throw error
     }
-    await pause(context, AGAIN_MS)
+    await pause(context, RETRY_PAUSE_MS)
   }
 }
 
@@ -78,9 +78,10 @@ export async function awaitNetwork(
   const expected = (reached - height) * testnet.genesis.parameters.heartbeatMs
   const slowness = Math.min(SLOWNESS_MAX, Math.max(1, (performance.now() - start) / expected))
   for (const node of others) await reachHeight(stage, node, 1)
-  context.progress(
-    `network: ${others.length === 0 ? '1 validator finalises' : `${testnet.nodes.length} validators finalise`} blocks${slowness < 1.5 ? '' : `, ${slowness.toFixed(1)} times slower than they should`}`,
-  )
+  const validatorsFinalise =
+    others.length === 0 ? '1 validator finalises' : `${testnet.nodes.length} validators finalise`
+  const slower = slowness < 1.5 ? '' : `, ${slowness.toFixed(1)} times slower than they should`
+  context.progress(`network: ${validatorsFinalise} blocks${slower}`)
   return slowness
 }
 

@@ -10,7 +10,7 @@ import { systemRandom } from '../../../node/random.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { send } from '../../office/transact.ts'
 import type { IssuedCredential } from '../../office/voters/credentials.ts'
-import { insist, isOver, pause, STEP_TIMEOUT_S, type Stage, seconds } from './stage.ts'
+import { isOver, pause, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from './stage.ts'
 
 export interface Voting {
   readonly cast: number
@@ -48,16 +48,16 @@ export async function castBallots(
   context.progress('open: ballots are accepted')
   await handIn(stage, draft, first, { before: 0, total })
   const choice = voters[last]?.choices[0] ?? []
-  const prepared = await insist(context, async () =>
+  const prepared = await withRetries(context, async () =>
     orFail(await client.prepare(uuid, issued[last]?.credential ?? '', choice)),
   )
-  const { receipt } = await insist(context, async () => {
+  const { receipt } = await withRetries(context, async () => {
     const leftMs = draft.closesAt - Date.now()
     if (leftMs <= 0) throw new OfficeError('not-open', 'the election closed before a ballot was final')
     return orFail(await prepared.cast(leftMs))
   })
   context.progress(`ballots: ${first.length + 1} of ${total} final; one voter has a receipt`)
-  const { archive } = await insist(context, async () => orFail(await client.export(uuid)))
+  const { archive } = await withRetries(context, async () => orFail(await client.export(uuid)))
   await handIn(stage, draft, again, { before: first.length + 1, total })
   return { cast: total, halfWay: archive, receipt }
 }
@@ -69,9 +69,8 @@ export async function awaitResult(stage: Stage, draft: ElectionDraft): Promise<C
   const isClosed = ({ phase }: ElectionRecord): boolean => phase === 'decrypting' || phase === 'tallied'
   const closed = orFail(await connection.client.waitFor(draft.uuid, isClosed, leftMs + STEP_TIMEOUT_S * 1000))
   const isMixed = closed.record.mixing !== undefined
-  context.progress(
-    `tally: closed with ${closed.record.ballots} ballots, the trustees ${isMixed ? 'shuffle and decrypt them' : 'decrypt the sum'}`,
-  )
+  const task = isMixed ? 'shuffle and decrypt them' : 'decrypt the sum'
+  context.progress(`tally: closed with ${closed.record.ballots} ballots, the trustees ${task}`)
   const isTallied = ({ phase }: ElectionRecord): boolean => phase === 'tallied'
   const tallied = orFail(await connection.client.waitFor(draft.uuid, isTallied, STEP_TIMEOUT_S * 1000))
   if (isMixed) context.progress(`tally: shuffled by ${shufflersOf(tallied).join(', ')}`)
@@ -117,7 +116,7 @@ async function handIn(
   const { client } = connection
   let told = before
   const look = async (): Promise<ElectionRecord> => {
-    const { record } = await insist(context, async () => orFail(await client.election(draft.uuid)))
+    const { record } = await withRetries(context, async () => orFail(await client.election(draft.uuid)))
     if (record.ballots > told) context.progress(`ballots: ${record.ballots} of ${total} final`)
     told = Math.max(told, record.ballots)
     return record
@@ -125,7 +124,7 @@ async function handIn(
   for (let from = 0; from < ballots.length; from += BALLOTS_AT_ONCE) {
     const batch = ballots.slice(from, from + BALLOTS_AT_ONCE)
     const transactions = batch.map((ballot) => ({ kind: 'ballot', ballot }) as const)
-    await insist(context, () => send(connection, transactions))
+    await withRetries(context, () => send(connection, transactions))
     await look()
   }
   for (;;) {

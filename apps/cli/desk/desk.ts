@@ -29,7 +29,7 @@ export async function runDesk(
   context: Context,
 ): Promise<void> {
   const signal = context.signal()
-  if (background) return tell(await openBehind(folder, port, context), { open, background }, context)
+  if (background) return tell(await openInBackground(folder, port, context), { open, background }, context)
   const desk = await startDesk({ folder, port })
   await tell(desk, { open, background }, context)
   if (!signal.aborted && !desk.isOther) await Promise.race([once(signal, 'abort'), desk.closed])
@@ -58,7 +58,7 @@ async function tell(
 }
 
 /** Opens the desk in a separate process, which outlives this one. */
-async function openBehind(
+async function openInBackground(
   folder: string | undefined,
   port: number | undefined,
   { self }: Context,

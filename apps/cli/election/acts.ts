@@ -82,13 +82,16 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
 function tableOf(exchanges: readonly ListedExchange[]): string {
   return table([
     ['exchange', 'weight', 'group', 'opens', 'closes'],
-    ...exchanges.map(({ uuid, weight, group, groups, isReserve, ...at }) => [
-      `${uuid}${isReserve ? ' (in reserve)' : ''}`,
-      weight,
-      `${group + 1} of ${groups}`,
-      clockTime(Date.parse(at.opensAt)),
-      clockTime(Date.parse(at.closesAt)),
-    ]),
+    ...exchanges.map(({ uuid, weight, group, groups, isReserve, ...at }) => {
+      const reserveMark = isReserve ? ' (in reserve)' : ''
+      return [
+        `${uuid}${reserveMark}`,
+        weight,
+        `${group + 1} of ${groups}`,
+        clockTime(Date.parse(at.opensAt)),
+        clockTime(Date.parse(at.closesAt)),
+      ]
+    }),
   ])
 }
 

@@ -54,36 +54,42 @@ export function defineElection(program: Command): void {
 }
 
 const PAPER_HELP = `
-"ballots" is the number of paper ballots in the box, invalid ones included. "result" has a list for each question, with
-the votes for each answer. If blank votes are allowed, their number comes first. \`election result --json\` prints
-results in the same form. For rankings and grades, the list is empty: count those ballots with \`psephos count FILE\`. People count the paper ballots. The network does not add them to the electronic result: it
-shows electronic votes, paper votes and the sum.
+"ballots" is the number of paper ballots in the box, invalid ones included. "result" has a list for each
+question, with the votes for each answer. If blank votes are allowed, their number comes first. \`election
+result --json\` prints results in the same form. For rankings and grades, the list is empty: count those
+ballots with \`psephos count FILE\`. People count the paper ballots. The network does not add them to the
+electronic result: it shows electronic votes, paper votes and the sum.
 
-As many registrars as must sign the roll give this command, each with the count that they have seen. The totals are
-valid once these registrars agree. They cannot exceed the roll. A registrar who made a mistake gives the command again.
-From protocol version 4 on, agreed totals stand until as many registrars state others after that agreement.
+As many registrars as must sign the roll give this command, each with the count that they have seen. The
+totals are valid once these registrars agree. They cannot exceed the roll. A registrar who made a mistake
+gives the command again. From protocol version 4 on, agreed totals stand until as many registrars state
+others after that agreement.
 
 Examples:
   $ psephos election paper UUID count.json --key ./town/registrar-1.key --home ./town/node-1`
 
 const LIFE_OF_AN_ELECTION = `
 The life of an election:
-  draft       questions, trustees, registrars and times are fixed; the trustees make the key, and registrars publish the roll
+  draft       questions, trustees, registrars and times are fixed; the trustees make the key, and registrars \
+publish the roll
   frozen      the key and the roll are ready; nothing can change any more
   open        voters can cast ballots: opensAt <= block time < closesAt
-  sorting     closed; the ballots of voters who voted on paper are taken off the board (only if there are many)
+  sorting     closed; the ballots of voters who voted on paper are taken off the board (only if there are \
+many)
   decrypting  the trustees decrypt the sum, or shuffled rankings and grades; \
 it takes the threshold and every mandatory trustee.
-              Rankings and grades have no sum: the trustees shuffle the ballots in turns, then decrypt each of them
+              Rankings and grades have no sum: the trustees shuffle the ballots in turns, then decrypt each \
+of them
   tallied     the result is ready
   abandoned   the election could not open; \`show\` says why
-Trustees act by themselves as long as their processes run. If an election waits for trustees, \`show\` and \`psephos
-status\` name them.
+Trustees act by themselves as long as their processes run. If an election waits for trustees, \`show\` and
+\`psephos status\` name them.
 
 Examples:
   $ psephos election draft election.json --key ./town/administrator.key --home ./town/node-1
   $ psephos election show UUID --home ./town/node-1
-  $ psephos election result UUID --genesis genesis.json --peer /dns4/vote.example.org/tcp/4001/p2p/12D3Koo...`
+  $ psephos election result UUID --genesis genesis.json --peer \
+/dns4/vote.example.org/tcp/4001/p2p/12D3Koo...`
 
 const DRAFT_HELP = `
 FILE is a JSON object with these fields; any other field is an error:
@@ -94,43 +100,55 @@ readers mark names that are not the certified ones
   translations             for other languages: {de: {"Yes": "Ja"}}, each text by its original (optional)
   registrars               names, as psephos governance show lists them (default: all)
   registrarThreshold       how many of them must sign the roll (default: more than half)
-  trustees                 who makes the key together: names, or cards of others (default: all trustees of the network)
-  trusteeThreshold         how many of them must decrypt together (default: a quorum, such as 3 of 4 or 5 of 7)
-  mandatoryTrustees        trustees who must always decrypt, each with a key of their own; do not list them again (default: none)
+  trustees                 who makes the key together: names, or cards of others (default: all trustees of \
+the network)
+  trusteeThreshold         how many of them must decrypt together (default: a quorum, such as 3 of 4 or 5 of \
+7)
+  mandatoryTrustees        trustees who must always decrypt, each with a key of their own; do not list them \
+again (default: none)
   uuid                     14 or more base58 characters (default: a new one)
-  electorates              names, for one poll over several rolls: each gets an election with its own roll, key and result, and there is a sum (optional; an electorate with its own registrars, trustees or thresholds is an object with "name" and these fields)
+  electorates              names, for one poll over several rolls: each gets an election with its own roll, \
+key and result, and there is a sum (optional; an electorate with its own registrars, trustees or thresholds \
+is an object with "name" and these fields)
   exchange                 true, so that not even registrars learn who votes (optional, see below)
 
-The trustees make the key in a ceremony of four steps before the opening. A step lasts a third of the time that is left,
-and at most a day; it is shorter after a trustee was left out. A trustee who misses a step is left out. The ceremony
-waits for mandatory trustees until the opening; from protocol version 2 on, it only waits as long as the remaining steps
-still fit. The election is abandoned if fewer trustees than the threshold remain, or if a mandatory trustee is still
-missing then. From version 4 on, a step of an exchange ends sooner once enough trustees have answered.
-A card is what \`psephos trustee init\` prints.
+The trustees make the key in a ceremony of four steps before the opening. A step lasts a third of the time
+that is left, and at most a day; it is shorter after a trustee was left out. A trustee who misses a step is
+left out. The ceremony waits for mandatory trustees until the opening; from protocol version 2 on, it only
+waits as long as the remaining steps still fit. The election is abandoned if fewer trustees than the
+threshold remain, or if a mandatory trustee is still missing then. From version 4 on, a step of an exchange
+ends sooner once enough trustees have answered. A card is what \`psephos trustee init\` prints.
 
 A question is one of these, or has Belenios' own form:
   {question, answers, min, max, blank}                 voters choose some of the answers
-  {question, answers, method: "instant-runoff"}        voters rank them. Also "schulze", "borda", and with seats: 3 "stv" and "scottish-stv"
-  {question, answers, method: "majority-judgment", grades: ["Good", "Fair", "Poor"]}   voters grade them; also "score" with points: 10, and "approval"
-  {question, lists: [{name: "Engineers", candidates: ["Ada", "Bo"]}, ...]}             voters choose a list, and candidates of it
-\`psephos count --help\` explains the methods. Rankings and grades become public one by one, without names, for at most 16,384 voters of
-equal weight. All but the first kind need protocol version 2 (\`psephos governance show\`). Ties go to the first answer, or by
-tieOrder: [all answers in the order in which they win], or first by ties: "earlier-rounds".
+  {question, answers, method: "instant-runoff"}        voters rank them. Also "schulze", "borda", and with \
+seats: 3 "stv" and "scottish-stv"
+  {question, answers, method: "majority-judgment", grades: ["Good", "Fair", "Poor"]}   voters grade them; \
+also "score" with points: 10, and "approval"
+  {question, lists: [{name: "Engineers", candidates: ["Ada", "Bo"]}, ...]}             voters choose a list, \
+and candidates of it
+\`psephos count --help\` explains the methods. Rankings and grades become public one by one, without names,
+for at most 16,384 voters of equal weight. All but the first kind need protocol version 2 (\`psephos
+governance show\`). Ties go to the first answer, or by tieOrder: [all answers in the order in which they
+win], or first by ties: "earlier-rounds".
 
-With an exchange, voters log in before the election, and hand in a credential that only they know, encrypted. The trustees
-shuffle and decrypt all credentials, and these are the roll (\`psephos roll exchange\`). The command drafts the election
-and its exchanges together: one for each weight of the voters, or several for more than 10,000, and the same in reserve,
-in case that one is abandoned. It shows first what happens when. They need protocol version 2. Instead of true:
+With an exchange, voters log in before the election, and hand in a credential that only they know, encrypted.
+The trustees shuffle and decrypt all credentials, and these are the roll (\`psephos roll exchange\`). The
+command drafts the election and its exchanges together: one for each weight of the voters, or several for
+more than 10,000, and the same in reserve, in case that one is abandoned. It shows first what happens when.
+They need protocol version 2. Instead of true:
   {opensAt, closesAt, voters: 240, weights: {1: 200, 5: 40}, reserve: {opensAt, closesAt}}     all optional
-weights says how many voters have which weight, and voters is for equal ones; --voters LIST has both. The first exchange
-opens three days before the election, or less if that is soon. reserve: false drafts none. With electorates, each has
-exchanges of its own at the same times, and can say its size: {name: "Athens", exchange: {voters: 240}}.
-If the command is interrupted, repeat it: it drafts what is missing, as long as the file has no times like +10m.
+weights says how many voters have which weight, and voters is for equal ones; --voters LIST has both. The
+first exchange opens three days before the election, or less if that is soon. reserve: false drafts none.
+With electorates, each has exchanges of its own at the same times, and can say its size: {name: "Athens",
+exchange: {voters: 240}}. If the command is interrupted, repeat it: it drafts what is missing, as long as the
+file has no times like +10m.
 
 Example:
   {
     "name": "Council of the town",
-    "questions": [{"question": "Who shall sit on it?", "answers": ["Ada", "Bo", "Cy"], "blank": true, "min": 1, "max": 2}],
+    "questions": [{"question": "Who shall sit on it?", "answers": ["Ada", "Bo", "Cy"], "blank": true, "min": \
+1, "max": 2}],
     "trustees": ["node-1", "node-2", {"name": "Notary", "publicKey": "5f1c..."}],
     "trusteeThreshold": 2,
     "opensAt": "+10m",

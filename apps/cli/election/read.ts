@@ -118,10 +118,12 @@ export async function runResult(id: string, options: ResultOptions, context: Con
     const paper = agreedTotals(record)
     const beside = paperText(record)
     const figures = recordFigures(record)
+    const paperNote = beside === undefined ? '' : `${beside} `
     context.say(
       `${oneLine(record.draft.name)}\n`,
       votesText(figures),
-      `\n${turnout(record)} ${beside === undefined ? '' : `${beside} `}Certified at height ${height}. ${proofsText(record)} To recount the ballots: psephos export, then psephos audit.`,
+      `\n${turnout(record)} ${paperNote}Certified at height ${height}. ` +
+        `${proofsText(record)} To recount the ballots: psephos export, then psephos audit.`,
       ...saved,
     )
     context.end({
@@ -144,8 +146,10 @@ function proofsText({ draft, mixing }: ElectionRecord): string {
 }
 
 const EXCHANGED =
-  'The validators verified every shuffle and decryption. `psephos roll exchange` verifies them again, and writes the roll of the election.'
+  'The validators verified every shuffle and decryption. ' +
+  '`psephos roll exchange` verifies them again, and writes the roll of the election.'
 const VERIFIED = 'This command verified the decryptions and computed the result from them.'
 /** The command cannot verify a mixnet, because its proofs are too large for the election's record. */
 const MIXED =
-  'The validators verified every shuffle and decryption; this command only verified their signatures, and counted the rankings and grades.'
+  'The validators verified every shuffle and decryption; ' +
+  'this command only verified their signatures, and counted the rankings and grades.'

@@ -25,11 +25,12 @@ function defineKey(enrolment: Command): void {
     .requiredOption('--out <file>', 'the new key of the desk')
     .option('--until <time>', 'until when the desk may sign receipts; by default until the election opens')
     .explain(`
-Do this on the registrar's own machine, and copy only the new file to the server. With it, the desk signs receipts for
-voters. Nobody can sign a roll with it.`)
+Do this on the registrar's own machine, and copy only the new file to the server. With it, the desk signs
+receipts for voters. Nobody can sign a roll with it.`)
     .examples(
       'psephos enrolment key UUID --key registrar-1.key --out desk.key --genesis genesis.json',
-      'psephos enrolment key UUID --key registrar-1.key --out desk.key --home ./town --until "2027-05-01 18:00 +02:00"',
+      'psephos enrolment key UUID --key registrar-1.key ' +
+        '--out desk.key --home ./town --until "2027-05-01 18:00 +02:00"',
     )
     .runs(async () => (await import('./prepare.ts')).runKey)
 }
@@ -38,8 +39,8 @@ function defineCheck(enrolment: Command): void {
   configured(enrolment.command('check'))
     .description('try the settings of a desk before voters come')
     .explain(`
-Reads every file, asks the network, the identity provider, the mail server and the other desks, and names people whom no
-log-in finds. It changes nothing, and sends no e-mail. Exit code 1 if there is a problem.`)
+Reads every file, asks the network, the identity provider, the mail server and the other desks, and names
+people whom no log-in finds. It changes nothing, and sends no e-mail. Exit code 1 if there is a problem.`)
     .examples('psephos enrolment check --config enrolment.yaml')
     .runs(async () => (await import('./prepare.ts')).runCheck)
 }
@@ -49,12 +50,14 @@ function defineRun(enrolment: Command): void {
     .description('run the desk until SIGINT or SIGTERM')
     .choice('--log-level <level>', 'how much to log', ['silent', 'error', 'warn', 'info', 'debug'])
     .explain(`
-When the desk is open, it prints one line. Logs go to stderr: starts, stops, troubles, and once a day how many entries
-and refusals there were. They never name anybody. If you put a proxy before the desk, switch off its logs.
+When the desk is open, it prints one line. Logs go to stderr: starts, stops, troubles, and once a day how
+many entries and refusals there were. They never name anybody. If you put a proxy before the desk, switch off
+its logs.
 
-You can stop and start the desk at any time. Devices try again, and the other desks have the entries meanwhile.`)
+You can stop and start the desk at any time. Devices try again, and the other desks have the entries \
+meanwhile.`)
     .examples('psephos enrolment run --config enrolment.yaml')
-    .runs(async () => (await import('./run.ts')).runDesk)
+    .runs(async () => (await import('./run.ts')).runEnrolmentServer)
 }
 
 function defineStatus(enrolment: Command): void {
@@ -66,8 +69,8 @@ function defineStatus(enrolment: Command): void {
     )
     .option('--letters <file>', 'write who has enrolled, for letters that confirm it')
     .explain(`
-It works while the desk runs. Another desk can have entries that this one has not: psephos enrolment roll merges them.
-The lists are confidential.`)
+It works while the desk runs. Another desk can have entries that this one has not: psephos enrolment roll
+merges them. The lists are confidential.`)
     .examples('psephos enrolment status --config enrolment.yaml --missing remind.xlsx')
     .runs(async () => (await import('./run.ts')).runStatus)
 }
@@ -77,9 +80,9 @@ function defineExport(enrolment: Command): void {
     .description("write the desk's evidence for the other registrars")
     .requiredOption('--out <file>', 'the new file')
     .explain(`
-The file has every entry with its log-in, as the identity provider has signed it. So each registrar can check all of
-them. It is as confidential as the list of voters. Export more than 15 minutes after the end of enrolment, when no
-late entries can come. It works while the desk runs.`)
+The file has every entry with its log-in, as the identity provider has signed it. So each registrar can check
+all of them. It is as confidential as the list of voters. Export more than 15 minutes after the end of
+enrolment, when no late entries can come. It works while the desk runs.`)
     .examples('psephos enrolment export --config enrolment.yaml --out athens.evidence')
     .runs(async () => (await import('./roll.ts')).runExport)
 }
@@ -98,16 +101,18 @@ function defineRoll(enrolment: Command): void {
     )
     .choice('--format <format>', 'the format of the lists with names', ['csv', 'xlsx'])
     .explain(`
-Every registrar does this with the same files and the same list, and gets the same roll. An entry counts if it has a
-valid log-in, whichever desk has it. So a desk that was away or leaves voters out changes nothing while another one has
-the entry, and no desk can add a voter. What differs between the desks is reported with names.
+Every registrar does this with the same files and the same list, and gets the same roll. An entry counts if
+it has a valid log-in, whichever desk has it. So a desk that was away or leaves voters out changes nothing
+while another one has the entry, and no desk can add a voter. What differs between the desks is reported with
+names.
 
-Voters who did not log in are in missing.csv. Make letters for them with \`psephos credentials generate --voters missing.csv\`,
-then make the roll again, with --letters DIR. The other registrars need only register.csv and roll.json of that directory.
+Voters who did not log in are in missing.csv. Make letters for them with \`psephos credentials generate
+--voters missing.csv\`, then make the roll again, with --letters DIR. The other registrars need only
+register.csv and roll.json of that directory.
 
-If the election has exchanges, there is a roll for each of them. \`credentials tickets\` makes letters for all of
-them. For letters of a single exchange, write --letters EXCHANGE=DIR. One registrar publishes each roll, and the others
-sign it: psephos roll publish --help.`)
+If the election has exchanges, there is a roll for each of them. \`credentials tickets\` makes letters for
+all of them. For letters of a single exchange, write --letters EXCHANGE=DIR. One registrar publishes each
+roll, and the others sign it: psephos roll publish --help.`)
     .examples('psephos enrolment roll athens.evidence sparta.evidence --voters voters.csv --out ./roll')
     .runs(async () => (await import('./roll.ts')).runRoll)
 }
@@ -117,8 +122,8 @@ function defineForget(enrolment: Command): void {
     .description('delete the entries of a stopped desk, after the deadline for complaints')
     .option('--yes', 'do it without asking')
     .explain(`
-Delete the exported evidence and the registers, too: they say who has enrolled, and without an exchange also who has
-voted.`)
+Delete the exported evidence and the registers, too: they say who has enrolled, and without an exchange also
+who has voted.`)
     .examples('psephos enrolment forget --config enrolment.yaml')
     .runs(async () => (await import('./roll.ts')).runForget)
 }
@@ -128,6 +133,6 @@ function configured(command: Command): Command {
 }
 
 const HELP = `
-Each registrar runs a desk on a server. Voters log in there with an account that they have, such as that of their
-university or town. Their device makes the credential, and hands its public part in at all desks. docs/log-in.md has the
-settings and the whole way.`
+Each registrar runs a desk on a server. Voters log in there with an account that they have, such as that of
+their university or town. Their device makes the credential, and hands its public part in at all desks.
+docs/log-in.md has the settings and the whole way.`

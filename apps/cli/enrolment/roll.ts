@@ -12,7 +12,8 @@ export async function runExport(
 ): Promise<void> {
   const entries = await exportEvidence(await readSettings(config), out)
   context.say(
-    `${out} has ${entries} entries. CONFIDENTIAL: it says who has enrolled. Send it to the other registrars, encrypted.`,
+    `${out} has ${entries} entries. CONFIDENTIAL: it says who has enrolled. ` +
+      'Send it to the other registrars, encrypted.',
   )
   context.end({ ok: true, entries, out })
 }
@@ -23,9 +24,9 @@ export async function runRoll(
   context: Context,
 ): Promise<void> {
   const made = await makeRolls(files, options, context)
-  const { enrolled, eligible, desks, electionName, faults, missing, byLetter } = made
+  const { enrolled, eligible, desks: registrars, electionName, faults, missing, byLetter } = made
   context.say(
-    `${enrolled} of ${eligible} voters have enrolled for "${electionName}". Desks: ${listText(desks)}.`,
+    `${enrolled} of ${eligible} voters have enrolled for "${electionName}". Desks: ${listText(registrars)}.`,
     ...(byLetter === 0 ? [] : [`${byLetter} others have a letter.`]),
     ...faults.map((fault) => `! ${faultText(fault)}`),
     ...rollsText(made),
@@ -39,24 +40,29 @@ function missingText(missing: string, { election, isExchange }: MadeRolls): read
     ? `psephos credentials tickets show.json --voters ${missing} --out LETTERS`
     : `psephos credentials generate --voters ${missing} --election ${election} --out LETTERS`
   return [
-    `  ${missing}  CONFIDENTIAL: who is on no roll. To send them letters, do this before you publish, and repeat the command with --letters LETTERS:`,
+    `  ${missing}  CONFIDENTIAL: who is on no roll. ` +
+      'To send them letters, do this before you publish, and repeat the command with --letters LETTERS:',
     `    ${letters}`,
   ]
 }
 
-function faultText({ desk, detail, people }: MergeFault): string {
+function faultText({ desk: registrar, detail, people }: MergeFault): string {
   const who = people.length === 0 ? '' : `: ${people.join(', ')}`
-  return `${desk === undefined ? '' : `${desk}'s desk: `}${detail}${who}`
+  const prefix = registrar === undefined ? '' : `${registrar}'s desk: `
+  return `${prefix}${detail}${who}`
 }
 
 function rollsText({ rolls, empty, isExchange }: MadeRolls): readonly string[] {
   return [
     ...(isExchange ? [] : ['There is no exchange, so whoever has the register can see who voted.']),
-    ...rolls.flatMap(({ election, voters, roll, register, isReserve }) => [
-      `  ${roll}  public: ${voters} voters; publish it ${isReserve ? 'only if the first exchange is abandoned, ' : ''}with`,
-      `    psephos roll publish ${election} ${roll} --key REGISTRAR.key ...`,
-      `  ${register}  CONFIDENTIAL: who has which entry of the roll; psephos roll strike needs it`,
-    ]),
+    ...rolls.flatMap(({ election, voters, roll, register, isReserve }) => {
+      const condition = isReserve ? 'only if the first exchange is abandoned, ' : ''
+      return [
+        `  ${roll}  public: ${voters} voters; publish it ${condition}with`,
+        `    psephos roll publish ${election} ${roll} --key REGISTRAR.key ...`,
+        `  ${register}  CONFIDENTIAL: who has which entry of the roll; psephos roll strike needs it`,
+      ]
+    }),
     ...empty.map((uuid) => `  Nobody has a ticket for exchange ${uuid}, so it is not held.`),
   ]
 }

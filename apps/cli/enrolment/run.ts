@@ -13,20 +13,20 @@ interface Configured {
 /**
  * Runs the enrolment server, prints one line when it is open, and resolves when it has stopped gracefully.
  */
-export async function runDesk(
+export async function runEnrolmentServer(
   { config, logLevel = 'info' }: Configured & { readonly logLevel?: LogLevel },
   context: Context,
 ): Promise<void> {
   const settings = await readSettings(config)
   const logger = createLogger(logLevel, await logStream(settings.logFormat))
   const signal = context.signal()
-  const desk = await openDesk(settings, context, logger)
-  const { address, eligible, book } = desk
+  const server = await openDesk(settings, context, logger)
+  const { address, eligible, book } = server
   const { enrolled } = book
   context.say(`The enrolment desk is open at ${address}: ${enrolled} of ${eligible} voters have enrolled.`)
   context.end({ ok: true, ready: true, address, eligible, enrolled, pid: process.pid })
   if (!signal.aborted) await once(signal, 'abort')
-  await desk.stop()
+  await server.stop()
 }
 
 export async function runStatus(
@@ -42,10 +42,10 @@ export async function runStatus(
       ? []
       : [`${cancelled} have two entries from one log-in, so neither counts. They must log in again.`]),
     ...(untold === 0 ? [] : [`${untold} could not be told by e-mail. Write them a letter.`]),
-    ...Object.entries(exchanges).map(
-      ([uuid, { ballots, onBoard, notOnRoll }]) =>
-        `Exchange ${uuid}: ${onBoard} of ${ballots} ballots are on the board${notOnRoll === 0 ? '' : `; ${notOnRoll} are of people who are not on its roll`}.`,
-    ),
+    ...Object.entries(exchanges).map(([uuid, { ballots, onBoard, notOnRoll }]) => {
+      const strangers = notOnRoll === 0 ? '' : `; ${notOnRoll} are of people who are not on its roll`
+      return `Exchange ${uuid}: ${onBoard} of ${ballots} ballots are on the board${strangers}.`
+    }),
     ...(missing === undefined ? [] : [`  ${missing}  CONFIDENTIAL: who has not enrolled`]),
     ...(letters === undefined ? [] : [`  ${letters}  CONFIDENTIAL: who has enrolled`]),
   )

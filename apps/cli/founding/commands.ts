@@ -72,12 +72,13 @@ function defineInit(program: Command): void {
     .option('--http-listen <host:port>', 'the address for health, status and metrics (default: none)')
     .protection()
     .explain(`
-The card (DIR/card.json) has the public keys of the validator and the trustee, and the node's addresses. Both keys sign
-it. The card is public: send it to the other founders. Within 90 days it can found a network, or join a running one
-(psephos governance --help). You can change in DIR/node.yaml where the node listens; the addresses on the card stay the
-same.`)
+The card (DIR/card.json) has the public keys of the validator and the trustee, and the node's addresses. Both
+keys sign it. The card is public: send it to the other founders. Within 90 days it can found a network, or
+join a running one (psephos governance --help). You can change in DIR/node.yaml where the node listens; the
+addresses on the card stay the same.`)
     .examples(
-      'psephos init --home ./city --name "City of Athens" --listen /ip4/0.0.0.0/tcp/7000 --address /dns4/vote.athens.example/tcp/7000 --passphrase-file FILE',
+      'psephos init --home ./city --name "City of Athens" --listen /ip4/0.0.0.0/tcp/7000 ' +
+        '--address /dns4/vote.athens.example/tcp/7000 --passphrase-file FILE',
     )
     .runs(async () => (await import('./genesis.ts')).runInit)
 }
@@ -97,23 +98,23 @@ function defineCreate(genesis: Command): void {
     })
     .option('--out <file>', 'the file to write', 'genesis.json')
     .explain(`
-The same name, protocol version and cards, in any order, give the same bytes on every machine. So anybody can check the
-file: \`psephos genesis show\` names its version. \
-Releases up to 0.5 made version 1 by default, so check their files with
---protocol 1.
+The same name, protocol version and cards, in any order, give the same bytes on every machine. So anybody can
+check the file: \`psephos genesis show\` names its version. Releases up to 0.5 made version 1 by default, so
+check their files with --protocol 1.
 
-Choose an older version only if a founder cannot install this release: in versions 1 to 3, one trustee can falsify a
-decryption. A running network can upgrade later (psephos governance propose upgrade).`)
+Choose an older version only if a founder cannot install this release: in versions 1 to 3, one trustee can
+falsify a decryption. A running network can upgrade later (psephos governance propose upgrade).`)
     .examples(
-      'psephos genesis create --name "Votes of Athens" --card city.json university.json bar.json paper.json --administrator clerk.card.json --registrar registrar.card.json',
+      'psephos genesis create --name "Votes of Athens" --card city.json university.json ' +
+        'bar.json paper.json --administrator clerk.card.json --registrar registrar.card.json',
     )
     .runs(async () => (await import('./genesis.ts')).runGenesisCreate)
 }
 
 const GENESIS_HELP = `
-Each institution makes a home and a card (psephos init), and sends the card to the others. One of them makes the genesis
-file from all cards. Each institution looks at the file, compares the network id with the others by telephone, and
-joins. docs/operating.md describes all steps.`
+Each institution makes a home and a card (psephos init), and sends the card to the others. One of them makes
+the genesis file from all cards. Each institution looks at the file, compares the network id with the others
+by telephone, and joins. docs/operating.md describes all steps.`
 
 export function defineKeys(program: Command): void {
   const keys = program
@@ -128,12 +129,12 @@ export function defineKeys(program: Command): void {
     .passphrase('that the keys have now, if they are encrypted')
     .option('--new-passphrase-file <file>', 'a file with the new passphrase, or - for standard input')
     .explain(`
-Without these options, the command asks for the passphrases at the terminal. It replaces each file as a whole, and skips
-keys that already have the new passphrase. So after a power cut, give the same command again. A running node has already
-read its keys and is not affected.
+Without these options, the command asks for the passphrases at the terminal. It replaces each file as a
+whole, and skips keys that already have the new passphrase. So after a power cut, give the same command
+again. A running node has already read its keys and is not affected.
 
-The command cannot reach earlier copies: backups of the directory, and data that the disk has not overwritten yet. If
-others may have seen a key, a passphrase does not make it safe again.`)
+The command cannot reach earlier copies: backups of the directory, and data that the disk has not overwritten
+yet. If others may have seen a key, a passphrase does not make it safe again.`)
     .examples(
       'psephos keys protect --home ./home --new-passphrase-file /run/secrets/psephos',
       'psephos keys protect --home ./home --passphrase-file OLD --new-passphrase-file NEW',
@@ -157,10 +158,12 @@ function defineKeysCreate(keys: Command): void {
     .requiredOption('--out <file>', 'the file for the key; its card goes beside it')
     .protection()
     .explain(`
-The owner keeps the key. The card (clerk.card.json beside clerk.key) is public. Send it to the founder who makes the
-genesis file. If the network is already running, send it to one of its validators (psephos governance propose join).`)
+The owner keeps the key. The card (clerk.card.json beside clerk.key) is public. Send it to the founder who
+makes the genesis file. If the network is already running, send it to one of its validators (psephos
+governance propose join).`)
     .examples(
-      'psephos keys create --office administrator --name "Clerk of Athens" --out clerk.key --passphrase-file FILE',
+      'psephos keys create --office administrator ' +
+        '--name "Clerk of Athens" --out clerk.key --passphrase-file FILE',
     )
     .runs(async () => (await import('./keys.ts')).runKeysCreate)
 }
@@ -177,6 +180,6 @@ function places(command: Command): Command {
 }
 
 const KEYS_HELP = `
-A key file is either plain (64 hexadecimal digits) or an encrypted keystore. A keystore uses AES-256-GCM with a key that
-scrypt derives from a passphrase. Every command that opens keys takes --passphrase-file, or asks at the terminal.
-Commands refuse a key file if its group or other users have access to it.`
+A key file is either plain (64 hexadecimal digits) or an encrypted keystore. A keystore uses AES-256-GCM with
+a key that scrypt derives from a passphrase. Every command that opens keys takes --passphrase-file, or asks
+at the terminal. Commands refuse a key file if its group or other users have access to it.`

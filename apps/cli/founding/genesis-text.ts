@@ -19,11 +19,12 @@ export function membersText(genesis: Genesis): string {
   const { validators, administrators, registrars, trustees } = genesis
   const n = validators.length
   const f = maxFaulty(n)
+  const tolerated = f === 0 ? 'none' : f
   return [
     pairs([
       ['network', genesis.network],
       ['begins', `${isoTime(genesis.time)}, with protocol version ${genesis.protocolVersion ?? 1}`],
-      ['validators', `${n}, of which ${quorum(n)} decide; ${f === 0 ? 'none' : f} may be down or dishonest`],
+      ['validators', `${n}, of which ${quorum(n)} decide; ${tolerated} may be down or dishonest`],
       ['trustees', `${thresholdText(trustees, quorum)} decrypt, unless a draft says otherwise`],
       ['administrators', namesOf(administrators)],
       ['registrars', `${thresholdText(registrars, majority)} sign a roll, unless a draft says otherwise`],

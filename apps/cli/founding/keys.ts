@@ -27,7 +27,8 @@ export async function runKeysCreate(options: KeysCreateOptions, context: Context
   const protection = await chosenProtection(options, context, out)
   const card = await createOfficeKey(out, { office, name }, protection)
   context.say(
-    `The key of the ${office} ${name} is in ${out}. Send their card, ${cardFile}, to the founder who makes the genesis file:`,
+    `The key of the ${office} ${name} is in ${out}. ` +
+      `Send their card, ${cardFile}, to the founder who makes the genesis file:`,
     '',
     JSON.stringify(card, null, 2),
   )
@@ -55,7 +56,8 @@ export async function runKeysProtect(
   context.say(
     changed.length === 0
       ? 'Nothing to do: all keys already have this passphrase.'
-      : `Encrypted with the new passphrase:\n${indent(changed.join('\n'))}\nEarlier copies of these keys, for example in backups, did not change.`,
+      : `Encrypted with the new passphrase:\n${indent(changed.join('\n'))}\n` +
+          'Earlier copies of these keys, for example in backups, did not change.',
   )
   context.end({ ok: true, encrypted: true, changed, unchanged })
 }

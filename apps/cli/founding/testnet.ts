@@ -73,10 +73,11 @@ export async function runTestnet(
     passphraseFile === undefined ? undefined : await newPassphrase(passphraseFile, 'the keys', context)
   const testnet = await createTestnet(directory, options, 'info', protection)
   const { nodes, genesisPath, administratorKey, registrarKeys } = testnet
-  const passphrase =
-    protection === undefined ? '' : ` --passphrase-file ${passphraseFile === '-' ? 'FILE' : passphraseFile}`
+  const shownFile = passphraseFile === '-' ? 'FILE' : passphraseFile
+  const passphrase = protection === undefined ? '' : ` --passphrase-file ${shownFile}`
   context.say(
-    `A network of ${nodes.length} validators is in ${testnet.directory} (network id ${toHex(testnet.networkId)}).`,
+    `A network of ${nodes.length} validators is in ` +
+      `${testnet.directory} (network id ${toHex(testnet.networkId)}).`,
     '',
     table([
       ['node', 'address'],
@@ -90,10 +91,12 @@ export async function runTestnet(
     'Start each node in a terminal (or service) of its own:',
     ...nodes.map(({ home }) => `  psephos start --home ${home}${passphrase}`),
     'Then draft an election:',
-    `  psephos election draft election.json --key ${administratorKey} --home ${nodes[0]?.home ?? ''}${passphrase}`,
+    `  psephos election draft election.json --key ${administratorKey} ` +
+      `--home ${nodes[0]?.home ?? ''}${passphrase}`,
     '',
     protection === undefined
-      ? 'All its keys are unencrypted: use it only for tests on this machine (--passphrase-file FILE encrypts them).'
+      ? 'All its keys are unencrypted: ' +
+          'use it only for tests on this machine (--passphrase-file FILE encrypts them).'
       : 'All its keys are encrypted with the passphrase.',
   )
   context.end({

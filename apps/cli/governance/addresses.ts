@@ -27,8 +27,8 @@ export function requireUsableAddresses(measure: Measure, { validators }: Pick<Ge
     if (unusable !== undefined)
       throw new OfficeError(
         'measure-invalid',
-        `nodes cannot use the address ${unusable} of "${joining.name}": each address needs a host, a TCP port ` +
-          'and the same valid peer id; ask for a new card',
+        `nodes cannot use the address ${unusable} of "${joining.name}": ` +
+          'each address needs a host, a TCP port and the same valid peer id; ask for a new card',
       )
     const peers = usable.map(peerAt)
     const owner = validators
@@ -37,7 +37,8 @@ export function requireUsableAddresses(measure: Measure, { validators }: Pick<Ge
     if (owner !== undefined)
       throw new OfficeError(
         'measure-invalid',
-        `the addresses of "${joining.name}" have the peer id of the validator "${owner.name}"; ask for a new card`,
+        `the addresses of "${joining.name}" have the peer id of the validator "${owner.name}"; ` +
+          'ask for a new card',
       )
   }
 }

@@ -114,7 +114,8 @@ How an institution joins a running network (docs/operating.md has the details):
 
   1. It makes its home and its card, and gets the genesis file from an
      institution that it trusts. Then it starts its node, which has no vote yet.
-       $ psephos init --home ./theatre --name "The theatre" --listen /ip4/0.0.0.0/tcp/7000 --address /dns4/vote.theatre.example/tcp/7000
+       $ psephos init --home ./theatre --name "The theatre" --listen /ip4/0.0.0.0/tcp/7000 --address \
+/dns4/vote.theatre.example/tcp/7000
        $ psephos genesis join --newcomer --home ./theatre genesis.json
        $ psephos start --home ./theatre
   2. It sends ./theatre/card.json to a validator, which proposes it. The others
@@ -125,25 +126,25 @@ How an institution joins a running network (docs/operating.md has the details):
   3. Its node accepts by itself once it has caught up. It is a validator from
      the decided height on.
 
-How an institution leaves: a validator proposes it, possibly the institution itself, and the others approve. From the
-decided height on, its node has no vote. The node is still a trustee of the elections that were drafted before, so stop
-it only when they are over.
+How an institution leaves: a validator proposes it, possibly the institution itself, and the others approve.
+From the decided height on, its node has no vote. The node is still a trustee of the elections that were
+drafted before, so stop it only when they are over.
        $ psephos governance propose leave "The theatre" --home ./city
 
-How an institution gets new keys: it makes a new home beside the old one, as in step 1, with the same name and another
-port. Both nodes run. The new one takes over at the decided height. Then treat the old one like the node of an
-institution that has left. Never copy a key to another home.
+How an institution gets new keys: it makes a new home beside the old one, as in step 1, with the same name
+and another port. Both nodes run. The new one takes over at the decided height. Then treat the old one like
+the node of an institution that has left. Never copy a key to another home.
        $ psephos governance propose join ./new-theatre/card.json --in-place-of "The theatre" --home ./theatre
 
-Administrators and registrars join, leave and get new keys in the same way, with their cards (psephos keys create) and
-without a node.
+Administrators and registrars join, leave and get new keys in the same way, with their cards (psephos keys
+create) and without a node.
 
 How to upgrade the protocol: psephos governance propose upgrade --help`
 
 const PROPOSE_HELP = `
-Without --at, the others have 24 times the network's notice to approve: a day if the notice is an hour. The answer says
-from which height on the change would hold, and up to which height it can be approved. Only one validator's seat can
-change at a time.`
+Without --at, the others have 24 times the network's notice to approve: a day if the notice is an hour. The
+answer says from which height on the change would hold, and up to which height it can be approved. Only one
+validator's seat can change at a time.`
 
 const UPGRADE_HELP = `
 How four institutions upgrade the protocol of their network without stopping it:
@@ -163,7 +164,7 @@ How four institutions upgrade the protocol of their network without stopping it:
   4. From that height on, all nodes use the new version, beginning with the same
      block.
 
-A node without the new release warns in its log and in psephos status. It stops before that height with the error
-upgrade-needed. Install the release and start the node again; its home needs no change. The network goes on as long as
-three of the four nodes do. With fewer, it waits for the third; it never splits. To move the height, propose the same
-version with another height, and have it approved.`
+A node without the new release warns in its log and in psephos status. It stops before that height with the
+error upgrade-needed. Install the release and start the node again; its home needs no change. The network
+goes on as long as three of the four nodes do. With fewer, it waits for the third; it never splits. To move
+the height, propose the same version with another height, and have it approved.`

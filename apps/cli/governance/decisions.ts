@@ -28,20 +28,20 @@ import { indent } from '../../office/text.ts'
 import { addressLines } from './addresses.ts'
 import { shellWord } from './intent.ts'
 
-export interface Council {
+export interface GovernanceState {
   readonly read: CertifiedGovernance
   readonly genesis: CertifiedGenesis
   readonly convictions: readonly Conviction[]
 }
 
-export async function readCouncil({ client, trust }: Connection): Promise<Council> {
+export async function readCouncil({ client, trust }: Connection): Promise<GovernanceState> {
   const { convictions } = orFail(await client.validators())
   const read = orFail(await client.governance())
   return { read, genesis: certifiedGenesis(trust.genesis, read), convictions }
 }
 
-export function councilJson(council: Council): object {
-  const { height, keys, governance } = council.read
+export function governanceJson(state: GovernanceState): object {
+  const { height, keys, governance } = state.read
   const { version, upgrade, motions } = governance
   return {
     height,
@@ -50,39 +50,39 @@ export function councilJson(council: Council): object {
     ...(upgrade && {
       upgrade: { protocol: upgrade.version, from: upgrade.from, decidedAt: upgrade.decided },
     }),
-    coming: comingOf(council),
-    convicted: convictedOf(council),
+    coming: comingOf(state),
+    convicted: convictedOf(state),
     needed: quorum(keys.length),
-    motions: motions.map((motion) => motionView(motion, council)),
+    motions: motions.map((motion) => motionView(motion, state)),
   }
 }
 
 /** Returns the decided measures that are not in force yet, except an upgrade. */
-function comingOf(council: Council): readonly Decided[] {
-  const { amendments, height } = council.read
-  return amendments.filter(({ measure }) => measure.from > height).map((one) => decidedView(one, council))
+function comingOf(state: GovernanceState): readonly Decided[] {
+  const { amendments, height } = state.read
+  return amendments.filter(({ measure }) => measure.from > height).map((one) => decidedView(one, state))
 }
 
 /** Returns the validators that contradicted themselves, and so can no longer take part in decisions. */
-function convictedOf(council: Council): readonly ReturnType<typeof convictedView>[] {
+function convictedOf(state: GovernanceState): readonly ReturnType<typeof convictedView>[] {
   const isSeated = ({ validator }: Conviction): boolean =>
-    council.read.keys.some((key) => equalBytes(key, validator))
-  return council.convictions.filter(isSeated).map((one) => convictedView(one, council))
+    state.read.keys.some((key) => equalBytes(key, validator))
+  return state.convictions.filter(isSeated).map((one) => convictedView(one, state))
 }
 
 type Decided = ReturnType<typeof decidedView>
 type Motion = ReturnType<typeof motionView>
 
-function decidedView({ measure, decided, isAccepted }: Amendment, council: Council) {
+function decidedView({ measure, decided, isAccepted }: Amendment, state: GovernanceState) {
   const changes = isAccepted || measure.kind !== 'offices' ? [] : measure.changes
   // A new validator must accept its seat; otherwise the measure lapses.
   const joining = changes.find(({ office }) => office === 'validator')?.joining
   const awaits = joining && { name: joining.name, until: measure.from - SETTLED_AHEAD }
-  return { ...measureView(measure, council), decidedAt: decided, ...(awaits && { awaits }) }
+  return { ...measureView(measure, state), decidedAt: decided, ...(awaits && { awaits }) }
 }
 
-function motionView({ id, measure, approvals }: OpenMotion, council: Council) {
-  const { read, genesis, convictions } = council
+function motionView({ id, measure, approvals }: OpenMotion, state: GovernanceState) {
+  const { read, genesis, convictions } = state
   const { keys, amendments, height } = read
   const isConvicted = (key: Uint8Array): boolean =>
     convictions.some(({ validator }) => equalBytes(validator, key))
@@ -93,14 +93,14 @@ function motionView({ id, measure, approvals }: OpenMotion, council: Council) {
   const endOfSet = next === undefined ? Number.POSITIVE_INFINITY : next.measure.from - 1
   return {
     id: toHex(id),
-    ...measureView(measure, council),
+    ...measureView(measure, state),
     until: Math.min(lastChance(genesis.next, measure), endOfSet),
     approved: named((place) => approvals.includes(place)),
     missing: named((place) => !approvals.includes(place)),
   }
 }
 
-function convictedView({ validator, slot, evidence, height }: Conviction, { genesis }: Council) {
+function convictedView({ validator, slot, evidence, height }: Conviction, { genesis }: GovernanceState) {
   return {
     name: nameOf(genesis, 'validator', validator),
     publicKey: toHex(validator),
@@ -110,14 +110,14 @@ function convictedView({ validator, slot, evidence, height }: Conviction, { gene
   }
 }
 
-function measureView(measure: Measure, council: Council) {
+function measureView(measure: Measure, state: GovernanceState) {
   const { kind: what, from } = measure
-  const view = { what, measure: measureText(measure, council), from }
+  const view = { what, measure: measureText(measure, state), from }
   if (measure.kind !== 'offices') return view
-  return { ...view, changes: measure.changes.map((change) => changeView(change, council)) }
+  return { ...view, changes: measure.changes.map((change) => changeView(change, state)) }
 }
 
-function changeView({ office, leaving, joining }: OfficeChange, { genesis }: Council): object {
+function changeView({ office, leaving, joining }: OfficeChange, { genesis }: GovernanceState): object {
   const party = ({ name, publicKey }: Party): object => ({ name, publicKey: toHex(publicKey) })
   const addresses = joining?.addresses ?? []
   return {
@@ -128,12 +128,12 @@ function changeView({ office, leaving, joining }: OfficeChange, { genesis }: Cou
 }
 
 /** Describes a measure without its height, for example `City of Athens joins as validator and trustee`. */
-function measureText(measure: Measure, council: Council): string {
+function measureText(measure: Measure, state: GovernanceState): string {
   switch (measure.kind) {
     case 'upgrade':
       return `protocol version ${measure.version}`
     case 'offices':
-      return officesText(measure.changes, council)
+      return officesText(measure.changes, state)
     case 'parameters':
       return Object.entries(measure.values)
         .map(([name, value]) => `${name} ${value}`)
@@ -144,18 +144,18 @@ function measureText(measure: Measure, council: Council): string {
 }
 
 /** Describes changes of offices. Names a party only once, even if it joins or leaves several offices. */
-function officesText(changes: readonly OfficeChange[], council: Council): string {
+function officesText(changes: readonly OfficeChange[], state: GovernanceState): string {
   const groups = new Map<string, OfficeChange[]>()
   for (const change of changes) {
-    const who = whoText(change, council)
+    const who = whoText(change, state)
     groups.set(who, [...(groups.get(who) ?? []), change])
   }
   return [...groups]
-    .map(([who, own]) => `${who} as ${listText(own.map(({ office }) => office))}${reasonText(own, council)}`)
+    .map(([who, own]) => `${who} as ${listText(own.map(({ office }) => office))}${reasonText(own, state)}`)
     .join('; ')
 }
 
-function whoText({ office, leaving, joining }: OfficeChange, { genesis }: Council): string {
+function whoText({ office, leaving, joining }: OfficeChange, { genesis }: GovernanceState): string {
   if (leaving === undefined) return `${joining?.name} joins`
   const before = nameOf(genesis, office, leaving)
   if (joining === undefined) return `${before} leaves`
@@ -163,7 +163,7 @@ function whoText({ office, leaving, joining }: OfficeChange, { genesis }: Counci
 }
 
 /** Adds the reason if a leaving validator was convicted. Anybody can check a conviction by its evidence. */
-function reasonText(changes: readonly OfficeChange[], { convictions }: Council): string {
+function reasonText(changes: readonly OfficeChange[], { convictions }: GovernanceState): string {
   const conviction = convictions.find(({ validator }) =>
     changes.some(({ leaving }) => leaving !== undefined && equalBytes(leaving, validator)),
   )
@@ -173,99 +173,110 @@ function reasonText(changes: readonly OfficeChange[], { convictions }: Council):
 }
 
 /** Says how long at most the network needs to reach a height, unless it stops making blocks for a while. */
-function inTime(at: number, { genesis }: Council): string {
+function inTime(at: number, { genesis }: GovernanceState): string {
   const blocks = at - genesis.height
   return `in ${blocks} blocks, ${durationText(blocks * genesis.next.parameters.heartbeatMs)} at most`
 }
 
-export function outcomeText(measure: Measure, id: Uint8Array, council: Council): string {
-  const { governance, amendments, keys } = council.read
+export function outcomeText(measure: Measure, id: Uint8Array, state: GovernanceState): string {
+  const { governance, amendments, keys } = state.read
   const motion = governance.motions.find((one) => equalBytes(one.id, id))
-  if (motion !== undefined) return waitingText(motionView(motion, council), quorum(keys.length), council)
+  if (motion !== undefined) return waitingText(motionView(motion, state), quorum(keys.length), state)
   const amendment = amendments.find((one) => isSame(one.measure, measure))
   if (amendment !== undefined) {
-    const { measure: what, from, awaits } = decidedView(amendment, council)
-    return `Decided: ${what}, from height ${from} on.${awaits ? `\n${awaitsText(awaits, council)}` : ''}`
+    const { measure: what, from, awaits } = decidedView(amendment, state)
+    const acceptance = awaits ? `\n${awaitsText(awaits, state)}` : ''
+    return `Decided: ${what}, from height ${from} on.${acceptance}`
   }
   const { upgrade } = governance
-  if (upgrade === undefined) return councilText(council)
-  return `Decided: protocol version ${upgrade.version}, from height ${upgrade.from} on. Every node needs a release that knows it by then.`
+  if (upgrade === undefined) return governanceText(state)
+  return (
+    `Decided: protocol version ${upgrade.version}, from height ${upgrade.from} on. ` +
+    'Every node needs a release that knows it by then.'
+  )
 }
 
 function waitingText(
   { id, measure, from, until, approved }: Motion,
   needed: number,
-  council: Council,
+  state: GovernanceState,
 ): string {
   const missing = needed - approved.length
+  const validatorsHave = missing === 1 ? 'One more validator has' : `${missing} more validators have`
   return [
-    `Proposed: ${measure}, from height ${from} on, ${inTime(from, council)}.`,
-    `${missing === 1 ? 'One more validator has' : `${missing} more validators have`} to approve it, up to height ${until}, ${inTime(until, council)}:`,
+    `Proposed: ${measure}, from height ${from} on, ${inTime(from, state)}.`,
+    `${validatorsHave} to approve it, up to height ${until}, ${inTime(until, state)}:`,
     `  psephos governance approve ${id} --home DIR`,
   ].join('\n')
 }
 
-function awaitsText({ name, until }: NonNullable<Decided['awaits']>, council: Council): string {
-  return `${name} must accept up to height ${until}, ${inTime(until, council)}. Its node does so by itself when it runs and has caught up. Otherwise the whole decision lapses.`
+function awaitsText({ name, until }: NonNullable<Decided['awaits']>, state: GovernanceState): string {
+  return (
+    `${name} must accept up to height ${until}, ${inTime(until, state)}. ` +
+    'Its node does so by itself when it runs and has caught up. Otherwise the whole decision lapses.'
+  )
 }
 
-export function councilText(council: Council): string {
-  const { height, governance } = council.read
+export function governanceText(state: GovernanceState): string {
+  const { height, governance } = state.read
   const { version, upgrade, motions } = governance
   const knownTo = newestOf(RELEASE)
   const lines = [`Protocol version ${version} holds at height ${height}.`]
   if (upgrade !== undefined)
     lines.push(
-      `Version ${upgrade.version} holds from height ${upgrade.from} on, ${inTime(upgrade.from, council)}; decided at height ${upgrade.decided}.`,
+      `Version ${upgrade.version} holds from height ${upgrade.from} on, ${inTime(upgrade.from, state)}; ` +
+        `decided at height ${upgrade.decided}.`,
     )
   if (upgrade !== undefined && upgrade.version > knownTo)
     lines.push(`This release only knows versions up to ${knownTo}: install a newer one before that height.`)
-  const coming = comingOf(council)
+  const coming = comingOf(state)
   return [
     lines.join('\n'),
     ...(coming.length === 0 ? [] : ['Decided, and not in force yet:']),
-    ...coming.map((one) => indent(comingText(one, council))),
-    ...convictedOf(council).map(convictedText),
+    ...coming.map((one) => indent(comingText(one, state))),
+    ...convictedOf(state).map(convictedText),
     ...(motions.length === 0 ? ['Nothing waits for approvals.'] : ['Proposed, and waiting for approvals:']),
-    ...motions.map((one) => indent(motionText(one, council))),
+    ...motions.map((one) => indent(motionText(one, state))),
   ].join('\n\n')
 }
 
-function comingText({ measure, from, decidedAt, awaits }: Decided, council: Council): string {
-  const what = `${measure}, from height ${from} on, ${inTime(from, council)}; decided at height ${decidedAt}`
-  return awaits === undefined ? what : `${what}\n${indent(awaitsText(awaits, council))}`
+function comingText({ measure, from, decidedAt, awaits }: Decided, state: GovernanceState): string {
+  const what = `${measure}, from height ${from} on, ${inTime(from, state)}; decided at height ${decidedAt}`
+  return awaits === undefined ? what : `${what}\n${indent(awaitsText(awaits, state))}`
 }
 
 function convictedText(convicted: ReturnType<typeof convictedView>): string {
   const { name, contradictedAt, evidence, convictedAt } = convicted
   return [
-    `${name} contradicted itself at height ${contradictedAt}: it signed two conflicting statements, which an honest validator never does. The evidence is`,
+    `${name} contradicted itself at height ${contradictedAt}: ` +
+      'it signed two conflicting statements, which an honest validator never does. The evidence is',
     `transaction ${evidence} in block ${convictedAt}.`,
-    'Somebody else may have its key. It can no longer propose or approve decisions, but it still votes on blocks until the others decide that it leaves:',
+    'Somebody else may have its key. It can no longer propose or approve decisions, ' +
+      'but it still votes on blocks until the others decide that it leaves:',
     `  psephos governance propose leave ${shellWord(name)} --home DIR`,
   ].join('\n')
 }
 
 /** Describes everything to which a validator agrees by approving the motion. */
-export function proposalLines({ measure }: OpenMotion, council: Council): readonly string[] {
+export function proposalLines({ measure }: OpenMotion, state: GovernanceState): readonly string[] {
   const changes = measure.kind === 'offices' ? measure.changes : []
   const keys = changes.flatMap(({ office, joining }) =>
     joining === undefined ? [] : [`  key of ${joining.name} as ${office}: ${toHex(joining.publicKey)}`],
   )
   return [
-    `${measureText(measure, council)}, from height ${measure.from} on`,
+    `${measureText(measure, state)}, from height ${measure.from} on`,
     ...keys,
     ...addressLines(measure).map((line) => `  ${line}`),
   ]
 }
 
-function motionText(motion: OpenMotion, council: Council): string {
-  const { id, until, approved, missing } = motionView(motion, council)
-  const needed = quorum(council.read.keys.length) - approved.length
+function motionText(motion: OpenMotion, state: GovernanceState): string {
+  const { id, until, approved, missing } = motionView(motion, state)
+  const needed = quorum(state.read.keys.length) - approved.length
   return [
-    ...proposalLines(motion, council),
+    ...proposalLines(motion, state),
     `  approved by ${listText(approved)}; ${needed} more needed of ${listText(missing)}`,
-    `  up to height ${until}, ${inTime(until, council)}:`,
+    `  up to height ${until}, ${inTime(until, state)}:`,
     `  psephos governance approve ${id} --home DIR`,
   ].join('\n')
 }

@@ -18,7 +18,13 @@ import type { Context } from '../context.ts'
 import { genesisJson, membersText } from '../founding/genesis-text.ts'
 import { MOTION_DIGITS_MIN, SAFE_ID_DIGITS } from '../limits.ts'
 import { addressLines, requireUsableAddresses } from './addresses.ts'
-import { type Council, councilJson, councilText, outcomeText, readCouncil } from './decisions.ts'
+import {
+  type GovernanceState,
+  governanceJson,
+  governanceText,
+  outcomeText,
+  readCouncil,
+} from './decisions.ts'
 import { defaultHeight } from './intent.ts'
 import { requireMeant } from './short-id.ts'
 
@@ -28,9 +34,9 @@ export interface DecideOptions extends NetworkOptions {
 
 export async function runGovernanceList(options: NetworkOptions, context: Context): Promise<void> {
   await withNetwork(options, context, async (connection) => {
-    const council = await readCouncil(connection)
-    context.say(councilText(council))
-    context.end({ ok: true, ...councilJson(council) })
+    const state = await readCouncil(connection)
+    context.say(governanceText(state))
+    context.end({ ok: true, ...governanceJson(state) })
   })
 }
 
@@ -49,9 +55,10 @@ export async function runGovernanceApprove(
 ): Promise<void> {
   if (!/^[0-9a-f]+$/.test(id) || id.length < MOTION_DIGITS_MIN || id.length > 64)
     throw usageError(
-      `give the id of a motion, or its first digits: ${MOTION_DIGITS_MIN} to 64 lower-case hexadecimal digits, as in psephos governance list`,
+      'give the id of a motion, or its first digits: ' +
+        `${MOTION_DIGITS_MIN} to 64 lower-case hexadecimal digits, as in psephos governance list`,
     )
-  await withValidator(options, context, async (connection, validator, council) => {
+  await withValidator(options, context, async (connection, validator, state) => {
     const isNamed = (motion: OpenMotion): boolean => toHex(motion.id).startsWith(id)
     const { decisions, motions } = await lookUntil(
       async () => orFail(await connection.client.governance()).governance,
@@ -61,14 +68,15 @@ export async function runGovernanceApprove(
     if (found === undefined)
       throw new OfficeError(
         'unknown-motion',
-        `there is no open motion whose id begins with ${id}: it was decided, it expired, or it never existed; see psephos governance list`,
+        `there is no open motion whose id begins with ${id}: ` +
+          'it was decided, it expired, or it never existed; see psephos governance list',
       )
     if (others.length > 0)
       throw new OfficeError('unknown-motion', `the ids of several motions begin with ${id}; give more digits`)
-    requireUsableAddresses(found.measure, council.genesis.at(Number.POSITIVE_INFINITY))
-    if (id.length < SAFE_ID_DIGITS) await requireMeant(id, found, connection.client, council, context)
+    requireUsableAddresses(found.measure, state.genesis.at(Number.POSITIVE_INFINITY))
+    if (id.length < SAFE_ID_DIGITS) await requireMeant(id, found, connection.client, state, context)
     else for (const line of addressLines(found.measure)) context.progress(line)
-    await confirmDelay(found.measure, council, context)
+    await confirmDelay(found.measure, state, context)
     const unsigned = { kind: 'approval', validator: validator.publicKey, motion: found.id } as const
     const approval = signTransaction(connection.trust.networkId, unsigned, validator.privateKey)
     await decide(connection, approval, { ...found, decisions }, options, context)
@@ -79,7 +87,7 @@ export async function runGovernanceApprove(
  * Warns if a measure applies later than by default, and asks at a terminal. Except for an upgrade, the height
  * cannot be changed afterwards.
  */
-async function confirmDelay(measure: Measure, { genesis }: Council, context: Context): Promise<void> {
+async function confirmDelay(measure: Measure, { genesis }: GovernanceState, context: Context): Promise<void> {
   const { from } = measure
   if (measure.kind === 'upgrade' || from <= defaultHeight(genesis.height, genesis.next)) return
   const delay = durationText((from - genesis.height) * genesis.next.parameters.heartbeatMs)
@@ -98,7 +106,7 @@ async function confirmDelay(measure: Measure, { genesis }: Council, context: Con
 export async function withValidator(
   options: NetworkOptions,
   context: Context,
-  use: (connection: Connection, validator: Pen, council: Council) => Promise<void>,
+  use: (connection: Connection, validator: Pen, state: GovernanceState) => Promise<void>,
 ): Promise<void> {
   const { home } = options
   if (home === undefined) throw usageError('validators decide with the key in their home: give --home DIR')
@@ -110,20 +118,20 @@ export async function withValidator(
   if (privateKey === undefined) throw stranger
   const publicKey = publicKeyOf(privateKey)
   await withNetwork(options, context, async (connection) => {
-    const council = await readCouncil(connection)
-    if (!council.read.keys.some((key) => equalBytes(key, publicKey))) throw stranger
-    await use(connection, { publicKey, privateKey }, council)
+    const state = await readCouncil(connection)
+    if (!state.read.keys.some((key) => equalBytes(key, publicKey))) throw stranger
+    await use(connection, { publicKey, privateKey }, state)
   })
 }
 
 /** The measure of a motion or an approval, and the number of decisions before it. */
-type Matter = Pick<OpenMotion, 'id' | 'measure'> & { readonly decisions: number }
+type MotionAtStake = Pick<OpenMotion, 'id' | 'measure'> & { readonly decisions: number }
 
 /** Sends a motion or an approval, waits until it is final, and reports the state of the motion. */
 export async function decide(
   connection: Connection,
   transaction: ReturnType<typeof signTransaction>,
-  { id, measure, decisions: before }: Matter,
+  { id, measure, decisions: before }: MotionAtStake,
   { timeout }: DecideOptions,
   context: Context,
 ): Promise<void> {
@@ -139,12 +147,13 @@ export async function decide(
     if (decisions > before && !isDecided)
       throw new OfficeError(
         'stale-motion',
-        'the validators decided another motion first, which ended this one; see psephos governance list, and propose it again if it is still needed',
+        'the validators decided another motion first, which ended this one; ' +
+          'see psephos governance list, and propose it again if it is still needed',
       )
     if (isDecided || (motion !== undefined && hasApproved(read, motion, validator))) {
-      const council = await readCouncil(connection)
-      context.say(outcomeText(measure, id, council))
-      context.end({ ok: true, motion: toHex(id), decided: isDecided, ...councilJson(council) })
+      const state = await readCouncil(connection)
+      context.say(outcomeText(measure, id, state))
+      context.end({ ok: true, motion: toHex(id), decided: isDecided, ...governanceJson(state) })
       return
     }
     if (performance.now() >= until)

@@ -93,7 +93,10 @@ function seatFault(
   const holders = holdersOf(decided, office)
   const same = holders.find((holder) => toHex(holder.publicKey) === toHex(publicKey))
   if (same !== undefined)
-    return `"${same.name}" is already ${office} with the key of this card; for a new key, "${name}" must make a new card`
+    return (
+      `"${same.name}" is already ${office} with the key of this card; ` +
+      `for a new key, "${name}" must make a new card`
+    )
   const namesake = holders.find((holder) => holder.name === name)
   if (namesake === undefined || namesake === before) return undefined
   return (
@@ -134,7 +137,8 @@ function unknown(
     .filter((office) => !(office === 'trustee' && offices.includes('validator')))
     .map((office) => {
       const names = holdersOf(decided, office).map((holder) => holder.name)
-      return `${office}s are ${names.length === 0 ? 'none' : names.join(', ')}`
+      const holders = names.length === 0 ? 'none' : names.join(', ')
+      return `${office}s are ${holders}`
     })
   return refuse('unknown-party', `nobody with the name "${name}" holds such an office; ${those.join('; ')}`)
 }
@@ -162,11 +166,14 @@ export function scheduled(
   const notice = noticeBlocks(next)
   const first = height + 1 + notice
   const from = at ?? defaultHeight(height, next)
-  if (from < first)
+  if (from < first) {
+    const advice = intent.kind === 'upgrade' ? '' : '; leave out --at to give them time'
     return refuse(
       'measure-invalid',
-      `height ${from} is too early; the first possible is ${first}, and only if all others approve at once${intent.kind === 'upgrade' ? '' : '; leave out --at to give them time'}`,
+      `height ${from} is too early; ` +
+        `the first possible is ${first}, and only if all others approve at once${advice}`,
     )
+  }
   const measure = { ...intent, from }
   if (encodeMeasure(measure).length > MAX_MEASURE_BYTES)
     return refuse('measure-invalid', 'the card has too many addresses; make one with one or two addresses')
@@ -174,7 +181,8 @@ export function scheduled(
   if (other !== undefined && measure.kind !== 'upgrade' && changesValidators(measure))
     return refuse(
       'measure-invalid',
-      `only one validator can change at a time, and another change is already decided for height ${other.measure.from}; propose this again from that height on`,
+      'only one validator can change at a time, and another change is already decided ' +
+        `for height ${other.measure.from}; propose this again from that height on`,
     )
   return ok(measure)
 }

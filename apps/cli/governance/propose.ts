@@ -32,7 +32,8 @@ export async function runProposeUpgrade(
   const intentOf = (): Result<Intent, IntentRefusal> => {
     if (version > known)
       context.warn(
-        `this release knows the protocol up to version ${known}: install one that knows version ${version} before height ${options.at}`,
+        `this release knows the protocol up to version ${known}: ` +
+          `install one that knows version ${version} before height ${options.at}`,
       )
     return ok({ kind: 'upgrade', version })
   }
@@ -101,6 +102,7 @@ function requireNew(measure: Measure, motions: readonly OpenMotion[]): void {
   const id = toHex(same.id)
   throw new OfficeError(
     'motion-exists',
-    `this is already proposed, from height ${same.measure.from} on; approve it with psephos governance approve ${id}, or propose another height with --at`,
+    `this is already proposed, from height ${same.measure.from} on; ` +
+      `approve it with psephos governance approve ${id}, or propose another height with --at`,
   )
 }

@@ -9,18 +9,18 @@ import { toHex } from '../../../core/base/index.ts'
 import type { OpenMotion } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import type { Context } from '../context.ts'
-import { type Council, proposalLines } from './decisions.ts'
+import { type GovernanceState, proposalLines } from './decisions.ts'
 
 /** Fails if a short id may mean another motion than this one. */
 export async function requireMeant(
   digits: string,
   motion: OpenMotion,
   client: Client,
-  council: Council,
+  state: GovernanceState,
   context: Context,
 ): Promise<void> {
   const id = toHex(motion.id)
-  const upTo = Math.max(council.read.height, motion.height)
+  const upTo = Math.max(state.read.height, motion.height)
   const alike = orFail(await client.motionsLike(motion.id, upTo)).map(toHex)
   if (alike.some((other) => other !== id && other.startsWith(digits)))
     throw new OfficeError(
@@ -28,7 +28,7 @@ export async function requireMeant(
       `the chain has had another motion whose id begins with ${digits}, so a validator ` +
         `may be cheating; read psephos governance list again, and give the whole id`,
     )
-  const text = [`Motion ${id}:`, ...proposalLines(motion, council)].join('\n')
+  const text = [`Motion ${id}:`, ...proposalLines(motion, state)].join('\n')
   if (context.terminal === undefined || context.isJson) {
     context.progress(text)
     context.warn('a validator can make two motions whose ids begin alike; next time, give the whole id')

@@ -13,18 +13,19 @@ export function defineLight(program: Command): void {
   following(light.command('sync'))
     .description('fetch the newest head of two peers, and verify it from the genesis file or the store')
     .explain(`
-From a trusted header, the client can jump to one far ahead if more than a third of the validators that it knows also
-signed that one. Otherwise it fetches headers in between. So their number depends on how often the validators changed,
-and not on the length of the chain.
+From a trusted header, the client can jump to one far ahead if more than a third of the validators that it
+knows also signed that one. Otherwise it fetches headers in between. So their number depends on how often the
+validators changed, and not on the length of the chain.
 
-The client compares two peers. If they have different certified blocks at one height, more than a third of the
-validators are faulty. Then the client writes the proof into the store and into a file beside it, which anybody can
-check (psephos light check), and gives no more answers.
+The client compares two peers. If they have different certified blocks at one height, more than a third of
+the validators are faulty. Then the client writes the proof into the store and into a file beside it, which
+anybody can check (psephos light check), and gives no more answers.
 
-With --trusting-period DAYS, the client refuses to go on from an older head, because former validators may have lost
-their keys since. Without it, trust begins with the genesis file and does not end.`)
+With --trusting-period DAYS, the client refuses to go on from an older head, because former validators may
+have lost their keys since. Without it, trust begins with the genesis file and does not end.`)
     .examples(
-      'psephos light sync --genesis genesis.json --peer /ip4/192.0.2.1/tcp/7000/p2p/12D3KooW... --store ./light',
+      'psephos light sync --genesis genesis.json --peer /ip4/192.0.2.1/tcp/7000/p2p/12D3KooW... ' +
+        '--store ./light',
       'psephos light sync --home ./town/node-1 --json',
     )
     .runs(async () => (await import('./light.ts')).runLightSync)

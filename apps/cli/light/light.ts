@@ -108,7 +108,8 @@ export async function runLightShow(
     const fork = store.fork()
     const heights = store.blocks().map(({ header }) => header.height)
     context.say(headText(head, foundersOf(trust), Date.now()))
-    context.say(`\nKept headers: ${heights.length === 0 ? 'none, only the genesis' : heights.join(', ')}`)
+    const kept = heights.length === 0 ? 'none, only the genesis' : heights.join(', ')
+    context.say(`\nKept headers: ${kept}`)
     context.say(fork === undefined ? 'No fork was found.' : forkText(fork))
     context.end({
       ok: fork === undefined,

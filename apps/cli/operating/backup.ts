@@ -52,12 +52,16 @@ function bytesTo(context: Context, what: string): (done: number, total: number) 
 }
 
 const NEXT = {
-  waits: `Make sure that the old machine never runs again with these keys. Then start this one: it fetches the missing blocks, asks the other
+  waits: `Make sure that the old machine never runs again with these keys. Then start this one: it fetches \
+the missing blocks, asks the other
 validators how far it may have signed, and votes again a few blocks later.`,
-  alone: `Make sure that the old machine never runs again with these keys. There are too few other validators to ask what it signed last, so this
-one does not vote. Start it, so that it fetches the blocks that other nodes have. When no node has a later block than it, stop it and run
+  alone: `Make sure that the old machine never runs again with these keys. There are too few other \
+validators to ask what it signed last, so this
+one does not vote. Start it, so that it fetches the blocks that other nodes have. When no node has a later \
+block than it, stop it and run
 psephos repair --alone.`,
-  joins: `It belongs to no network yet: psephos genesis join gives it the genesis file. If the old machine has joined one since, make sure that it never
+  joins: `It belongs to no network yet: psephos genesis join gives it the genesis file. If the old machine \
+has joined one since, make sure that it never
 runs again with these keys.`,
   observes: 'It is ready to start.',
 } as const

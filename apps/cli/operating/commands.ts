@@ -17,20 +17,21 @@ export function defineNode(program: Command): void {
     .option('--name <name>', 'with --observe, for the first start: the name that status shows')
     .daemon()
     .explain(`
-When the daemon is ready, it prints one line (with --json an object with its addresses). Logs go to stderr, one JSON
-line per entry. If the keys are encrypted, the command asks for the passphrase at the terminal; a service gives
---passphrase-file. If the daemon stops by itself with exit code 75, starting it again may help (ops/systemd does so).
-After exit code 1 it would fail in the same way until somebody has acted.
+When the daemon is ready, it prints one line (with --json an object with its addresses). Logs go to stderr,
+one JSON line per entry. If the keys are encrypted, the command asks for the passphrase at the terminal; a
+service gives --passphrase-file. If the daemon stops by itself with exit code 75, starting it again may help
+(ops/systemd does so). After exit code 1 it would fail in the same way until somebody has acted.
 
-Anybody may run a node: with --observe it follows the chain, verifies all of it, and serves it to voters and auditors.
-The first start makes the home DIR from the genesis file, with its own network key, settings, and a free port on all
-interfaces, unless --listen says otherwise. Later starts only need --home, and --peer adds peers for that run. In a
-validator's home, --observe reads neither the validator's key nor the trustee's, and signs nothing; stop the validator
-first.`)
+Anybody may run a node: with --observe it follows the chain, verifies all of it, and serves it to voters and
+auditors. The first start makes the home DIR from the genesis file, with its own network key, settings, and a
+free port on all interfaces, unless --listen says otherwise. Later starts only need --home, and --peer adds
+peers for that run. In a validator's home, --observe reads neither the validator's key nor the trustee's, and
+signs nothing; stop the validator first.`)
     .examples(
       'psephos start --home ./town/node-1',
       'psephos start --home ./town/node-1 --log-level debug 2> node-1.log',
-      'psephos start --observe --home ./observer --genesis genesis.json --peer /ip4/192.0.2.1/tcp/7000/p2p/12D3KooW...',
+      'psephos start --observe --home ./observer --genesis genesis.json ' +
+        '--peer /ip4/192.0.2.1/tcp/7000/p2p/12D3KooW...',
       'psephos start --observe --home ./observer',
     )
     .runs(async () => (await import('./start.ts')).runStart)
@@ -76,16 +77,16 @@ export function defineRepair(program: Command): void {
     .option('--alone', 'the others wait for this validator, and none has a block above its database')
     .passphrase('of its keys, if they are encrypted')
     .explain(`
-Without --yes, the command asks at the terminal; if there is none, it only reports. It deletes nothing: replaced data
-stays in DIR/data under a name with the date. If a validator has lost what it knew about a height, it never votes there
-again, and the others finalise it.
+Without --yes, the command asks at the terminal; if there is none, it only reports. It deletes nothing:
+replaced data stays in DIR/data under a name with the date. If a validator has lost what it knew about a
+height, it never votes there again, and the others finalise it.
 
-A home from psephos restore does not need this command, with one exception: so many validators were restored that they
-wait for each other. psephos status says so. Then use --first for one of them, and only one, while every validator that
-was not restored runs. The others follow by themselves.
+A home from psephos restore does not need this command, with one exception: so many validators were restored
+that they wait for each other. psephos status says so. Then use --first for one of them, and only one, while
+every validator that was not restored runs. The others follow by themselves.
 
-If a home was copied by other means, or has lost everything, use --signed-up-to. Its value is the highest height that
-psephos status shows at a quorum of the other validators, plus two.`)
+If a home was copied by other means, or has lost everything, use --signed-up-to. Its value is the highest
+height that psephos status shows at a quorum of the other validators, plus two.`)
     .examples(
       'psephos repair --home ./town/node-1',
       'psephos repair --home ./town/node-1 --yes',
@@ -111,8 +112,8 @@ Then restart the node. If only the log level or the peers changed, this is enoug
     .argument('[file]', 'a file of settings outside a home')
     .option('--home <dir>', "a node's home; also checks the files that its settings name")
     .explain(`
-The command finds unknown settings, wrong types, invalid addresses, ports that are used twice, and a token that is
-missing or that others may read. It changes nothing. The exit code is 1 if there is an error.`)
+The command finds unknown settings, wrong types, invalid addresses, ports that are used twice, and a token
+that is missing or that others may read. It changes nothing. The exit code is 1 if there is an error.`)
     .examples('psephos config check --home ./town/node-1', 'psephos config check node.yaml.new --json')
     .runs(async () => (await import('./config.ts')).runConfigCheck)
 
@@ -140,13 +141,13 @@ function defineCopies(program: Command): void {
     .requiredOption('--home <dir>', "the node's home directory")
     .requiredOption('--out <dir>', 'a directory that does not exist yet; gets the copy, whole or not at all')
     .explain(`
-The copy contains the settings, the genesis file, the card, the peer id, the keys, the database, and backup.json with
-the hash of each file. Keys are copied as they are, so the copy is as secret as the home and opens with the same
-passphrase. It does not contain what the validator signed last, because that would be out of date. Only psephos restore
-turns a copy into a home that is safe to start.
+The copy contains the settings, the genesis file, the card, the peer id, the keys, the database, and
+backup.json with the hash of each file. Keys are copied as they are, so the copy is as secret as the home and
+opens with the same passphrase. It does not contain what the validator signed last, because that would be out
+of date. Only psephos restore turns a copy into a home that is safe to start.
 
-Run the command as the user that runs the daemon, for example from cron. Each backup is a complete new copy, and
-backup.json says which height it has.`)
+Run the command as the user that runs the daemon, for example from cron. Each backup is a complete new copy,
+and backup.json says which height it has.`)
     .examples(
       'psephos backup --home ./home --out /backup/2027-01-31',
       'psephos backup --home ./home --out /backup/now --json',
@@ -160,14 +161,14 @@ backup.json says which height it has.`)
     .argument('<backup>', 'the directory that psephos backup made')
     .requiredOption('--home <dir>', 'the new home, which does not exist yet')
     .explain(`
-The command first checks everything: the hash of each file, the database, and the signatures under its last block. It
-does not change the backup.
+The command first checks everything: the hash of each file, the database, and the signatures under its last
+block. It does not change the backup.
 
-The old machine may have signed until the moment it failed, and no backup contains that. So a restored validator does
-not vote until a quorum of the other validators has said how far they are. This happens by itself after psephos start,
-and takes a few blocks. Never run the old machine again with the same keys. In a network of one validator there are no
-others to ask, and restore says what to do. If two of four validators were restored at once, psephos status says what to
-do.`)
+The old machine may have signed until the moment it failed, and no backup contains that. So a restored
+validator does not vote until a quorum of the other validators has said how far they are. This happens by
+itself after psephos start, and takes a few blocks. Never run the old machine again with the same keys. In a
+network of one validator there are no others to ask, and restore says what to do. If two of four validators
+were restored at once, psephos status says what to do.`)
     .examples('psephos restore /backup/2027-01-31 --home ./home', 'psephos start --home ./home')
     .runs(async () => (await import('./backup.ts')).runRestore)
 }
@@ -178,15 +179,15 @@ function defineDatabase(program: Command): void {
     .summary('check, measure and compact the database')
     .description("check, measure and compact a node's database")
     .explain(`
-Stop the daemon of the home first. To look at the database of a running node, make a copy of it: psephos backup, then
-psephos restore.`)
+Stop the daemon of the home first. To look at the database of a running node, make a copy of it: psephos
+backup, then psephos restore.`)
   const command = (name: string, text: string): Command =>
     db.command(name).description(text).requiredOption('--home <dir>', "the node's home directory")
 
   command('check', 'check everything: blocks, signatures, indexes and state')
     .explain(`
-If something is inconsistent, the command says what, and which command repairs it. It does not verify the proofs of the
-ballots again; psephos audit does that, from an archive.`)
+If something is inconsistent, the command says what, and which command repairs it. It does not verify the
+proofs of the ballots again; psephos audit does that, from an archive.`)
     .examples('psephos db check --home ./home')
     .runs(async () => (await import('./db.ts')).runDbCheck)
 
@@ -196,8 +197,8 @@ ballots again; psephos audit does that, from an archive.`)
 
   command('compact', 'free the space of replaced and deleted data')
     .explain(`
-LevelDB also does this by itself, bit by bit. This command does all of it at once, and needs as much free space as the
-database takes.`)
+LevelDB also does this by itself, bit by bit. This command does all of it at once, and needs as much free
+space as the database takes.`)
     .examples('psephos db compact --home ./home')
     .runs(async () => (await import('./db.ts')).runDbCompact)
 }

@@ -33,7 +33,8 @@ export async function runDbCheck(options: DbOptions, context: Context): Promise<
     throw new OfficeError('storage-damaged', detail)
   }
   context.say(
-    `The database is sound up to height ${height}: each block follows the one before and is signed by a quorum, the indexes are complete, and the state matches its root.`,
+    `The database is sound up to height ${height}: each block follows the one before ` +
+      'and is signed by a quorum, the indexes are complete, and the state matches its root.',
   )
   context.end({ ok: true, height })
 }

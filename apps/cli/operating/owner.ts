@@ -10,7 +10,8 @@ export async function requireOwner(home: string): Promise<void> {
   if ((await ownerOtherThanRoot(home)) === undefined) return
   throw new OfficeError(
     'wrong-user',
-    `${home} belongs to another user, whose node could not read files that root writes there; run this command as that user: put runuser -u "$(stat -c %U ${home})" -- before it`,
+    `${home} belongs to another user, whose node could not read files that root writes there; ` +
+      `run this command as that user: put runuser -u "$(stat -c %U ${home})" -- before it`,
   )
 }
 
@@ -19,7 +20,8 @@ export async function ownerAdvice(home: string): Promise<string | undefined> {
   const parent = dirname(resolve(home))
   return (await ownerOtherThanRoot(parent)) === undefined
     ? undefined
-    : `${home} belongs to root, but ${parent} to another user; if that user runs the node, run chown -R --reference=${parent} ${home}`
+    : `${home} belongs to root, but ${parent} to another user; ` +
+        `if that user runs the node, run chown -R --reference=${parent} ${home}`
 }
 
 async function ownerOtherThanRoot(path: string): Promise<number | undefined> {

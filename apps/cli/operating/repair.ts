@@ -25,11 +25,13 @@ export interface RepairOptions {
 export async function runRepair(options: RepairOptions, context: Context): Promise<void> {
   if (options.alone === true && options.signedUpTo !== undefined)
     throw usageError(
-      'give --alone or --signed-up-to, not both: --alone says that nothing was signed above the database, --signed-up-to says that something was',
+      'give --alone or --signed-up-to, not both: ' +
+        '--alone says that nothing was signed above the database, --signed-up-to says that something was',
     )
   if (options.first === true && (options.alone === true || options.signedUpTo !== undefined))
     throw usageError(
-      'give --first without --alone and without --signed-up-to: with --first, the other validators say what was signed',
+      'give --first without --alone and without --signed-up-to: ' +
+        'with --first, the other validators say what was signed',
     )
   await requireOwner(options.home)
   const home = await openHome(options.home, context.passphrase(`the keys in ${options.home}`))
@@ -51,14 +53,17 @@ export async function runRepair(options: RepairOptions, context: Context): Promi
       context.say('\nNothing has to be repaired.')
       return context.end({ ...report, done: false, setAside: [] })
     }
-    const what = `\nTo be done:\n${indent(steps.join('\n'))}\nReplaced files are kept beside the new ones, under another name.`
+    const what =
+      `\nTo be done:\n${indent(steps.join('\n'))}\n` +
+      'Replaced files are kept beside the new ones, under another name.'
     if (!(await context.agrees(what))) {
       context.say('\nNothing was changed. To repair this, repeat the command with --yes')
       return context.end({ ...report, done: false, setAside: [] })
     }
     const setAside = await repair.carryOut()
     const kept = `Kept, until you no longer need it:\n${indent(setAside.join('\n'))}`
-    context.say(`\nDone.${setAside.length === 0 ? '' : ` ${kept}`}`)
+    const keptNote = setAside.length === 0 ? '' : ` ${kept}`
+    context.say(`\nDone.${keptNote}`)
     context.end({ ...report, done: true, setAside })
   } finally {
     await repair.close()

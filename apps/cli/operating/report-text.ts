@@ -77,11 +77,11 @@ export function words(report: Report): string {
     : report.consensus === undefined
       ? 'It signs nothing at this moment.'
       : `At height ${report.consensus.height} it is in round ${report.consensus.round}, ${report.consensus.phase.replaceAll('-', ' ')}.`
-  return [`${where}. ${doing}`, ...amissLines(report)].join('\n')
+  return [`${where}. ${doing}`, ...problemLines(report)].join('\n')
 }
 
 /** Lists problems, one per line. A problem that blocks the node comes first. */
-export function amissLines({ waiting, situations }: Report): readonly string[] {
+export function problemLines({ waiting, situations }: Report): readonly string[] {
   const others = situations.filter(({ text }) => text !== waiting).map(({ text }) => `Note: ${text}`)
   return waiting === undefined ? others : [`It waits: ${waiting}`, ...others]
 }
@@ -89,14 +89,17 @@ export function amissLines({ waiting, situations }: Report): readonly string[] {
 function validatorsTable({ validators }: Report): string {
   return table([
     ['validator', 'last heard', 'with', 'its node stands at'],
-    ...validators.map(({ name, isSelf, isSilent, lastHeard, standsAt }) => [
-      `${name}${isSelf ? ' (this node)' : isSilent ? ' (silent)' : ''}`,
-      lastHeard === undefined ? (isSelf ? '' : 'never') : `${(lastHeard.agoMs / 1000).toFixed(1)} s ago`,
-      lastHeard === undefined
-        ? ''
-        : `${lastHeard.kind} of height ${lastHeard.height}, round ${lastHeard.round}`,
-      standsAt === undefined ? '' : `${standsAt}`,
-    ]),
+    ...validators.map(({ name, isSelf, isSilent, lastHeard, standsAt }) => {
+      const mark = isSelf ? ' (this node)' : isSilent ? ' (silent)' : ''
+      return [
+        `${name}${mark}`,
+        lastHeard === undefined ? (isSelf ? '' : 'never') : `${(lastHeard.agoMs / 1000).toFixed(1)} s ago`,
+        lastHeard === undefined
+          ? ''
+          : `${lastHeard.kind} of height ${lastHeard.height}, round ${lastHeard.round}`,
+        standsAt === undefined ? '' : `${standsAt}`,
+      ]
+    }),
   ])
 }
 
@@ -111,13 +114,16 @@ export function roundsTable({ consensus, validators }: Report): string | undefin
   }
   return table([
     [`round of height ${consensus.height}`, 'proposer', 'prepared', 'committed', 'asked for it'],
-    ...consensus.rounds.map(({ round, proposal, prepares, commits, roundChanges }) => [
-      `${round}`,
-      `${name(proposerOf(consensus.height, round, n))}${proposal === undefined ? ' (no proposal)' : ''}`,
-      who(prepares),
-      who(commits),
-      round === 0 ? '' : who(roundChanges),
-    ]),
+    ...consensus.rounds.map(({ round, proposal, prepares, commits, roundChanges }) => {
+      const mark = proposal === undefined ? ' (no proposal)' : ''
+      return [
+        `${round}`,
+        `${name(proposerOf(consensus.height, round, n))}${mark}`,
+        who(prepares),
+        who(commits),
+        round === 0 ? '' : who(roundChanges),
+      ]
+    }),
   ])
 }
 

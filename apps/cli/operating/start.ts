@@ -49,7 +49,8 @@ export async function prepareDaemon(
 ): Promise<{ readonly home: Home; readonly logger: RootLogger; readonly signal: AbortSignal }> {
   if (options.stopWithStdin === true && options.passphraseFile === '-')
     throw usageError(
-      'give the passphrase in a file: after a passphrase from standard input, --stop-with-stdin would stop the node at once',
+      'give the passphrase in a file: ' +
+        'after a passphrase from standard input, --stop-with-stdin would stop the node at once',
     )
   await requireOwner(options.home)
   const home = await open(context.passphrase(`the keys in ${options.home}`))

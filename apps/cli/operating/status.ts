@@ -45,7 +45,9 @@ async function requireNoNode(home: string): Promise<void> {
   if (listen.length > 0)
     throw new OfficeError(
       'no-peer',
-      `this command cannot find the address of the node of ${home} in its settings (listen: ${listen.join(', ')}); give the TCP address that the node printed when it was ready with --peer, or set a fixed port in node.yaml`,
+      `this command cannot find the address of the node of ${home} in its settings (listen: ` +
+        `${listen.join(', ')}); give the TCP address that the node printed when it was ready with --peer, ` +
+        'or set a fixed port in node.yaml',
     )
 }
 
@@ -70,6 +72,8 @@ async function firstReport(
   if (home === undefined) throw new OfficeError('no-peer', `no node answers: ${why}`)
   throw new OfficeError(
     'no-peer',
-    `the node of ${home} does not answer: ${why}. The last line of its log says why it stopped; psephos start --home ${home} starts it. What the others see: psephos status --genesis ${join(home, 'genesis.json')}`,
+    `the node of ${home} does not answer: ${why}. ` +
+      `The last line of its log says why it stopped; psephos start --home ${home} starts it. ` +
+      `What the others see: psephos status --genesis ${join(home, 'genesis.json')}`,
   )
 }

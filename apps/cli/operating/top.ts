@@ -8,7 +8,7 @@ import { count, printable, table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import { TOP_COLUMNS, TOP_INTERVAL_MS } from '../limits.ts'
 import type { Report } from './report.ts'
-import { amissLines, electionsLine, healthLine, roundsTable } from './report-text.ts'
+import { electionsLine, healthLine, problemLines, roundsTable } from './report-text.ts'
 import { withNode } from './status.ts'
 
 export interface TopOptions extends NetworkOptions {
@@ -104,7 +104,7 @@ export function frameOf(
 ): readonly string[] {
   const sections = [
     [...(trouble === undefined ? [] : [`${trouble}; the values below are old`]), ...headLines(report)],
-    amissLines(report),
+    problemLines(report),
     [...roundLines(report)],
     validatorLines(report),
     loadLines(report),
@@ -123,7 +123,8 @@ function headLines(report: Report): readonly string[] {
   const took =
     lastHeight === undefined
       ? ''
-      : `; the last one took ${(lastHeight.tookMs / 1000).toFixed(2)} s and ${count(lastHeight.rounds, 'round')}`
+      : `; the last one took ${(lastHeight.tookMs / 1000).toFixed(2)} ` +
+        `s and ${count(lastHeight.rounds, 'round')}`
   return [`${name} of ${network}: ${healthLine(report)}`, `height ${height}, ${age} s old${took}`]
 }
 
@@ -131,7 +132,9 @@ function roundLines(report: Report): readonly string[] {
   const { consensus, validators } = report
   if (consensus === undefined) return []
   const proposer = validators[consensus.proposer]?.name ?? ''
-  const doing = `height ${consensus.height}, round ${consensus.round} of ${proposer}: ${consensus.phase.replaceAll('-', ' ')}`
+  const doing =
+    `height ${consensus.height}, round ${consensus.round} of ${proposer}: ` +
+    `${consensus.phase.replaceAll('-', ' ')}`
   return [doing, ...(roundsTable(report)?.split('\n') ?? [])]
 }
 
@@ -151,7 +154,8 @@ function validatorLines({ validators }: Report): readonly string[] {
 function loadLines(report: Report): readonly string[] {
   const { pool, peers, clients, checks } = report
   return [
-    `pool: ${pool.transactions} transactions, ${pool.verifying} being verified; connected: ${count(peers.length, 'node')}, ${count(clients, 'client')}`,
+    `pool: ${pool.transactions} transactions, ${pool.verifying} being verified; ` +
+      `connected: ${count(peers.length, 'node')}, ${count(clients, 'client')}`,
     `elections: ${electionsLine(report)}`,
     `checks: ${checks.map(({ name, state }) => `${name} ${state}`).join(', ')}`,
   ]

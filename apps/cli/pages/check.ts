@@ -35,10 +35,8 @@ export async function runPagesCheck(
     bad.length === 0
       ? 'the servers are of different networks'
       : `${bad.length} of ${count(servers.length, 'server')} did not send the pages of release ${release}`
-  throw new OfficeError(
-    'pages-differ',
-    `${what}; show this to those who run ${bad.length === 1 ? 'it' : 'them'}`,
-  )
+  const them = bad.length === 1 ? 'it' : 'them'
+  throw new OfficeError('pages-differ', `${what}; show this to those who run ${them}`)
 }
 
 function serverText(server: ServerReport, release: string): string {

@@ -7,8 +7,9 @@ export function definePages(program: Command): void {
     .summary('the web pages on other servers: write them, compare them')
     .description('write the web pages for any server, or compare what servers send with this release')
     .explain(`
-A node serves the pages by itself, with the setting "pages" in node.yaml. These commands are for other web servers, and
-for everybody who wants to know whether a server has changed the pages. docs/pages.md explains both.`)
+A node serves the pages by itself, with the setting "pages" in node.yaml. These commands are for other web
+servers, and for everybody who wants to know whether a server has changed the pages. docs/pages.md explains
+both.`)
   pages
     .command('export')
     .summary('write the pages for any web server')
@@ -24,12 +25,13 @@ for everybody who wants to know whether a server has changed the pages. docs/pag
     .option('--enrolment <address...>', 'web addresses of the enrolment desks at which voters log in')
     .option('--yes', 'replace files without asking')
     .explain(`
-Besides the pages, the directory gets their headers for the usual servers: .htaccess for Apache, _headers for Netlify and
-Cloudflare Pages, and nginx.conf to include. They keep foreign code away from voters, so check that they arrive:
-psephos pages check. The command asks before it replaces a file, and never deletes one.`)
+Besides the pages, the directory gets their headers for the usual servers: .htaccess for Apache, _headers for
+Netlify and Cloudflare Pages, and nginx.conf to include. They keep foreign code away from voters, so check
+that they arrive: psephos pages check. The command asks before it replaces a file, and never deletes one.`)
     .examples(
       'psephos pages export ./public --home ./city --address https://vote.athens.example/',
-      'psephos pages export ./public --genesis genesis.json --host https://node.city.example https://node.paper.example',
+      'psephos pages export ./public --genesis genesis.json ' +
+        '--host https://node.city.example https://node.paper.example',
     )
     .runs(async () => (await import('./export.ts')).runPagesExport)
   pages
@@ -38,11 +40,11 @@ psephos pages check. The command asks before it replaces a file, and never delet
     .description('fetch the pages from web servers, and compare each file and header with this release')
     .argument('<url...>', "addresses of voters' pages")
     .explain(`
-Settings differ between networks. The command shows them, and compares them between the servers: all must have the same
-network. Compare its id with the one that the institutions have published.
+Settings differ between networks. The command shows them, and compares them between the servers: all must
+have the same network. Compare its id with the one that the institutions have published.
 
-The exit code is 1 if anything differs, or if a server does not answer. A server could still send a changed page to
-one voter only. So check from several places, at different times, and do not announce when.`)
+The exit code is 1 if anything differs, or if a server does not answer. A server could still send a changed
+page to one voter only. So check from several places, at different times, and do not announce when.`)
     .examples(
       'psephos pages check https://vote.athens.example',
       'psephos pages check vote.athens.example vote.university.example --json',

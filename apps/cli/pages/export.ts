@@ -19,14 +19,17 @@ export async function runPagesExport(
   }
   if (site.hosts.length === 1)
     context.warn('the pages ask only one node, which could show them an old state: name several with --host')
+  const stayed = others.length === 0 ? '' : ` ${count(others.length, 'other file')} stayed.`
   context.say(
-    `The pages are in ${path}: ${count(created.length, 'new file')}, ${replaced.length} replaced, ${unchanged.length} unchanged.${others.length === 0 ? '' : ` ${count(others.length, 'other file')} stayed.`}`,
+    `The pages are in ${path}: ${count(created.length, 'new file')}, ` +
+      `${replaced.length} replaced, ${unchanged.length} unchanged.${stayed}`,
     '',
     `Network: ${site.network}`,
     `The pages ask: ${site.hosts.join(', ')}`,
     ...(site.enrolment === undefined ? [] : [`Voters log in at: ${site.enrolment.join(', ')}`]),
     '',
-    'Apache, Netlify and Cloudflare Pages read the headers by themselves. For nginx, add this to the block of the pages:',
+    'Apache, Netlify and Cloudflare Pages read the headers by themselves. ' +
+      'For nginx, add this to the block of the pages:',
     `  include ${path}/nginx.conf;`,
     'Then check what arrives:',
     `  psephos pages check ${options.address ?? 'https://...'}`,

@@ -21,17 +21,18 @@ const MISSING = [
   ['omit'],
 ] as const
 const COMPARING = `
-A roll has no names. With --voters alone, only the number of voters of each weight is compared. With --register, too,
-the register must have exactly the credentials of the roll, and exactly the people of your list, with their weights.
-For an exchange, give the registers of all exchanges whose rolls are published: no person may be in two groups.
+A roll has no names. With --voters alone, only the number of voters of each weight is compared. With
+--register, too, the register must have exactly the credentials of the roll, and exactly the people of your
+list, with their weights. For an exchange, give the registers of all exchanges whose rolls are published: no
+person may be in two groups.
 
-No comparison stops a registrar who made the credentials from voting with them, from sending wrong ones, or from naming
-the wrong owners in the register. Voters who make their own credentials prevent the first two.`
+No comparison stops a registrar who made the credentials from voting with them, from sending wrong ones, or
+from naming the wrong owners in the register. Voters who make their own credentials prevent the first two.`
 const SIGNING = `${COMPARING}
 
-Keep the register, and keep it secret. Its fingerprint is noted beside your key, in KEY.registers, and \`roll strike\`
-then takes no other register. Nor does this command, for the same roll. For an exchange, KEY.people notes who has a
-ticket, so that you sign for no person in two groups.`
+Keep the register, and keep it secret. Its fingerprint is noted beside your key, in KEY.registers, and \`roll
+strike\` then takes no other register. Nor does this command, for the same roll. For an exchange, KEY.people
+notes who has a ticket, so that you sign for no person in two groups.`
 
 export function defineRoll(program: Command): void {
   const roll = program
@@ -50,9 +51,10 @@ export function defineRoll(program: Command): void {
     .listOfPeople()
     .option(...WITHOUT_ABANDONED)
     .explain(`
-Before such an election opens, voters hand in credentials for it, encrypted and signed with their tickets. The trustees
-shuffle and decrypt them. This command fetches the archives of the exchanges, verifies every proof in them, and computes
-the roll. Anybody can do it and gets the same file. It says how many people there are at each step:
+Before such an election opens, voters hand in credentials for it, encrypted and signed with their tickets.
+The trustees shuffle and decrypt them. This command fetches the archives of the exchanges, verifies every
+proof in them, and computes the roll. Anybody can do it and gets the same file. It says how many people there
+are at each step:
 
   eligible >= tickets >= ballots >= credentials
 
@@ -123,7 +125,8 @@ The other registrars must then sign again.`)
     .argument('<uuid>')
     .argument(
       '<file>',
-      "who voted on paper: a name or id of the list of voters, a credential, or the code of a voter's telephone, per line",
+      'who voted on paper: ' +
+        "a name or id of the list of voters, a credential, or the code of a voter's telephone, per line",
     )
     .option('--register <file...>', 'who has which credential: register.csv, or the entries of voters')
     .option('--voters <file>', 'the list of all voters, if the register has only those who enrolled')
@@ -133,29 +136,31 @@ The other registrars must then sign again.`)
     .option('--yes', 'do it without asking')
     .timeout()
     .explain(`
-Voters can be struck off from the time when the election is ready until it closes. This cannot be undone. A voter is
-struck off when as many registrars as must sign the roll have given this command, each with a list that they have
-checked. If your list grows, give the longer file again: the command only adds the new voters.
+Voters can be struck off from the time when the election is ready until it closes. This cannot be undone. A
+voter is struck off when as many registrars as must sign the roll have given this command, each with a list
+that they have checked. If your list grows, give the longer file again: the command only adds the new voters.
 
-Give the register with which you signed the roll, never a newer file from another registrar: the register decides whose
-ballot is taken out. If you signed with --register, the command refuses any other.
+Give the register with which you signed the roll, never a newer file from another registrar: the register
+decides whose ballot is taken out. If you signed with --register, the command refuses any other.
 
-A voter who has not enrolled can have the name of one who has. The command knows such voters from --voters, or from the
-missing.csv beside the register. It refuses a line that fits several voters, or whose number or address is not the voter's.
+A voter who has not enrolled can have the name of one who has. The command knows such voters from --voters,
+or from the missing.csv beside the register. It refuses a line that fits several voters, or whose number or
+address is not the voter's.
 
-Voters who made their own credentials show a code on their telephone, with which they give up the credential. Scan one
-code per line, and hand out the paper ballot when this command has taken it. If it says that all of them were struck off
-already, a code was used before: hand out no ballot for it.
+Voters who made their own credentials show a code on their telephone, with which they give up the credential.
+Scan one code per line, and hand out the paper ballot when this command has taken it. If it says that all of
+them were struck off already, a code was used before: hand out no ballot for it.
 
-Ballots that these voters have already cast stay public, and are never decrypted one by one. Struck-off voters who have
-not cast a ballot can no longer do so.
+Ballots that these voters have already cast stay public, and are never decrypted one by one. Struck-off
+voters who have not cast a ballot can no longer do so.
 
-If voters enrolled with a log-in and an exchange, registers have tickets, and nobody knows whose credential is whose. Give
-the registers of the exchanges that were held. The trustees then open the tickets: in batches of at least 20 of
-the same exchange, and the rest after the closing. A ticket that is opened alone shows its voter's credential, and
-whether a ballot was cast with it.`)
+If voters enrolled with a log-in and an exchange, registers have tickets, and nobody knows whose credential
+is whose. Give the registers of the exchanges that were held. The trustees then open the tickets: in batches
+of at least 20 of the same exchange, and the rest after the closing. A ticket that is opened alone shows its
+voter's credential, and whether a ballot was cast with it.`)
     .examples(
-      'psephos roll strike UUID station-3.csv --register ./letters/register.csv --key ./town/registrar-1.key --home ./town/node-1',
+      'psephos roll strike UUID station-3.csv --register ./letters/register.csv ' +
+        '--key ./town/registrar-1.key --home ./town/node-1',
     )
     .runs(async () => (await import('./roll.ts')).runStrike)
   roll
@@ -167,8 +172,8 @@ whether a ballot was cast with it.`)
     .requiredOption('--out <file>', 'the new list, which must end in .csv or .xlsx')
     .option('--key <file>', "a registrar's private key, to check that the roll was signed with this register")
     .explain(`
-The list has no times. Most elections must not have one, because it can be used to press people who have not voted.
-Delete it on the day that the law names.`)
+The list has no times. Most elections must not have one, because it can be used to press people who have not
+voted. Delete it on the day that the law names.`)
     .examples(
       'psephos roll voted UUID --register ./letters/register.csv --out voted.xlsx --home ./town/node-1',
     )

@@ -30,7 +30,8 @@ export async function runExchange(
     ...(eligible === undefined
       ? ['The tickets were not compared with the list of voters: add --voters FILE.']
       : []),
-    `${file} is the roll of election ${uuid}, hash ${hash}. Every registrar and auditor gets the same one. Publish it, then let the other registrars sign it:`,
+    `${file} is the roll of election ${uuid}, hash ${hash}. ` +
+      'Every registrar and auditor gets the same one. Publish it, then let the other registrars sign it:',
     `  psephos roll publish ${uuid} ${file} --key REGISTRAR.key ...`,
     `  psephos roll sign ${uuid} ${file} --key REGISTRAR.key ...`,
   )

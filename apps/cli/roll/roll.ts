@@ -29,7 +29,8 @@ export async function runCheck(file: string, options: RollCheckOptions, context:
   const hash = toHex(roll.hash)
   const totalWeight = roll.entries.reduce((sum, { weight }) => sum + weight, 0n)
   context.say(
-    `${file} is a sound roll: ${roll.entries.length} different credentials, total weight ${totalWeight}, hash ${hash}.`,
+    `${file} is a sound roll: ` +
+      `${roll.entries.length} different credentials, total weight ${totalWeight}, hash ${hash}.`,
     ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
     ...(isExchanged
       ? [`It follows from the exchanges of election ${election}: their archives were verified here.`]
@@ -56,12 +57,14 @@ function comparedText(compared: CheckedRoll['compared'], list: string | undefine
   switch (compared) {
     case 'nothing':
       return [
-        'NOT COMPARED: who is on the roll. If another registrar made it, add --voters FILE and --register FILE.',
+        'NOT COMPARED: who is on the roll. ' +
+          'If another registrar made it, add --voters FILE and --register FILE.',
       ]
     case 'numbers':
       return [
         `It has as many voters as ${list}, with the same weights.`,
-        'NOT COMPARED: whether they are the same people. If another registrar made the roll, add --register FILE.',
+        'NOT COMPARED: whether they are the same people. ' +
+          'If another registrar made the roll, add --register FILE.',
       ]
     case 'people':
       return [
@@ -78,7 +81,8 @@ function standingText(
 ): string {
   if (!isPublished) return `Nobody has published it for election ${election} yet.`
   const by = signers.length === 0 ? 'nobody yet' : signers.join(', ')
-  return `${accepted ? `Election ${election} has accepted it` : `It is published for election ${election}`}. Signed by ${by}; ${registrarThreshold} must sign.`
+  const state = accepted ? `Election ${election} has accepted it` : `It is published for election ${election}`
+  return `${state}. Signed by ${by}; ${registrarThreshold} must sign.`
 }
 
 type Act = (uuid: string, file: string, options: SigningOptions, context: Context) => Promise<void>
@@ -137,7 +141,8 @@ export async function runStrike(
       ? []
       : [
           `${waiting} more will be: the trustees open their tickets in batches of at least ` +
-            `${MIN_BATCH_TICKETS} of the same exchange, and the rest after the closing. The count waits for that.`,
+            `${MIN_BATCH_TICKETS} of the same exchange, and the rest after the closing. ` +
+            'The count waits for that.',
         ]),
     ...(absent === 0
       ? []
@@ -145,7 +150,8 @@ export async function runStrike(
     ...(undecided === 0
       ? []
       : [
-          `${undecided} more are not struck off until ${registrarThreshold} registrars have named them: each registrar runs this command, with a list that they have checked.`,
+          `${undecided} more are not struck off until ${registrarThreshold} registrars have named them: ` +
+            'each registrar runs this command, with a list that they have checked.',
         ]),
   )
   const { tickets } = record

@@ -10,7 +10,8 @@ export async function runVoted(uuid: string, options: AttendanceOptions, context
   await checkAttendanceRegister(uuid, options, context)
   const { voters, electronic, paper } = await writeAttendance(uuid, options, context)
   context.say(
-    `${electronic + paper} of ${voters} voters have voted, ${paper} of them on paper. ${options.out} lists their names. Delete this file when you no longer need it.`,
+    `${electronic + paper} of ${voters} voters have voted, ${paper} of them on paper. ` +
+      `${options.out} lists their names. Delete this file when you no longer need it.`,
   )
   context.end({ ok: true, election: uuid, file: options.out, voters, electronic, paper })
 }

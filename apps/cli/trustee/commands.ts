@@ -25,10 +25,11 @@ function defineInit(trustee: Command): void {
     .option('--peer <multiaddr...>', "more peers, besides the genesis file's validators, with their peer ids")
     .protection()
     .explain(`
-Send the card to the administrator, who puts it into the "trustees" of a draft. The card is public; make sure that it
-arrives unchanged.`)
+Send the card to the administrator, who puts it into the "trustees" of a draft. The card is public; make sure
+that it arrives unchanged.`)
     .examples(
-      'psephos trustee init --home ./notary --name "Notary of Athens" --genesis genesis.json --passphrase-file FILE',
+      'psephos trustee init --home ./notary --name "Notary of Athens" ' +
+        '--genesis genesis.json --passphrase-file FILE',
     )
     .runs(async () => (await import('./seed.ts')).runInit)
 }
@@ -45,17 +46,18 @@ function defineRun(trustee: Command): void {
     .number('--poll <seconds>', 'between two looks at elections', { min: 1, max: POLL_S_MAX, preset: POLL_S })
     .daemon()
     .explain(`
-The trustee does its part by itself in each election whose draft names it: first in the key ceremony, then when the
-ballots are counted. So leave it running. It only acts on what a quorum of the validators signed, and asks two peers
-each time. If no peer answers, it keeps trying. If validators have signed two different chains (a fork), it ends with
-an error.
+The trustee does its part by itself in each election whose draft names it: first in the key ceremony, then
+when the ballots are counted. So leave it running. It only acts on what a quorum of the validators signed,
+and asks two peers each time. If no peer answers, it keeps trying. If validators have signed two different
+chains (a fork), it ends with an error.
 
-Before it decrypts, it waits for the closing by its own clock, so keep that clock right. Then it fetches, verifies and
-adds up all ballots. It only ever decrypts one tally of an election. With trusteeMinVoters in node.yaml, it asks before
-it decrypts the tally of fewer voters.
+Before it decrypts, it waits for the closing by its own clock, so keep that clock right. Then it fetches,
+verifies and adds up all ballots. It only ever decrypts one tally of an election. With trusteeMinVoters in
+node.yaml, it asks before it decrypts the tally of fewer voters.
 
-Only one process can use a home. A daemon that runs in it (psephos start) is already the trustee. When the trustee is
-at work, it prints one line (with --json an object with its public key). Logs go to stderr, one JSON line per entry.`)
+Only one process can use a home. A daemon that runs in it (psephos start) is already the trustee. When the
+trustee is at work, it prints one line (with --json an object with its public key). Logs go to stderr, one
+JSON line per entry.`)
     .examples(
       'psephos trustee run --home ./notary --passphrase-file FILE',
       'psephos trustee run --home ./notary --poll 10 2>> notary.log',
@@ -71,9 +73,9 @@ function defineAllow(trustee: Command): void {
     .requiredOption('--home <dir>', "the trustee's home, which may also be a validator's")
     .option('--yes', 'do it without asking')
     .explain(`
-The trustee asks in two cases: if fewer voters have voted than trusteeMinVoters in node.yaml says, and if the election
-had closed before this home was restored from a backup. Before you allow anything, the command shows the election, the
-number of voters in the sum, and the reason. It works while the trustee or daemon runs.`)
+The trustee asks in two cases: if fewer voters have voted than trusteeMinVoters in node.yaml says, and if the
+election had closed before this home was restored from a backup. Before you allow anything, the command shows
+the election, the number of voters in the sum, and the reason. It works while the trustee or daemon runs.`)
     .examples('psephos trustee allow --home ./notary', 'psephos trustee allow UUID --home ./notary --yes')
     .runs(async () => (await import('./run.ts')).runAllow)
 }
@@ -87,9 +89,10 @@ function defineBackup(trustee: Command): void {
     .passphrase('of the keys in the home, if they are encrypted')
     .option('--backup-passphrase-file <file>', 'a file with the passphrase of the backup, or - for stdin')
     .explain(`
-One backup is enough for all elections, future ones included. Keep the file and the passphrase in different places:
-anybody who has both has the trustee's keys. Do not use a backup to run the same trustee on two machines. It does not
-contain the records in the folder trustee/ of the home; psephos backup copies the whole home.`)
+One backup is enough for all elections, future ones included. Keep the file and the passphrase in different
+places: anybody who has both has the trustee's keys. Do not use a backup to run the same trustee on two
+machines. It does not contain the records in the folder trustee/ of the home; psephos backup copies the whole
+home.`)
     .examples('psephos trustee backup --home ./notary --out notary.backup')
     .runs(async () => (await import('./seed.ts')).runBackup)
 }
@@ -106,20 +109,24 @@ function defineRestore(trustee: Command): void {
     .option('--old-is-stopped', 'the trustee no longer runs anywhere else, and never will')
     .protection()
     .explain(`
-STOP THE OLD MACHINE'S TRUSTEE FOR GOOD FIRST. Two machines with one seed contradict each other, which can spoil an
-election. If a validator stays on the old machine, delete keys/trustee.seed from its home and restart it.
+STOP THE OLD MACHINE'S TRUSTEE FOR GOOD FIRST. Two machines with one seed contradict each other, which can
+spoil an election. If a validator stays on the old machine, delete keys/trustee.seed from its home and
+restart it.
 
-The restored trustee asks before it decrypts elections that have already closed: see psephos trustee allow --help. The
-command never overwrites an existing seed. If the keys of the home are encrypted, the seed gets the same passphrase.`)
+The restored trustee asks before it decrypts elections that have already closed: see psephos trustee allow
+--help. The command never overwrites an existing seed. If the keys of the home are encrypted, the seed gets
+the same passphrase.`)
     .examples(
-      'psephos trustee restore notary.backup --home ./notary --genesis genesis.json --old-is-stopped --passphrase-file FILE',
+      'psephos trustee restore notary.backup --home ./notary ' +
+        '--genesis genesis.json --old-is-stopped --passphrase-file FILE',
       'psephos trustee restore notary.backup --home ./node --old-is-stopped --passphrase-file FILE',
     )
     .runs(async () => (await import('./seed.ts')).runRestore)
 }
 
 const TRUSTEE_HELP = `
-A trustee holds a share of the key of each election whose draft names it. Its only secret is one seed of 32 bytes
-(keys/trustee.seed): the keys and shares of each election follow from the seed and the finalised chain. The file
-trustee/decrypted.json records which tallies it has decrypted, and trustee/decrypted/ does when that file is full.
-If the record is missing after a restore, the trustee asks before it decrypts elections that have already closed.`
+A trustee holds a share of the key of each election whose draft names it. Its only secret is one seed of 32
+bytes (keys/trustee.seed): the keys and shares of each election follow from the seed and the finalised chain.
+The file trustee/decrypted.json records which tallies it has decrypted, and trustee/decrypted/ does when that
+file is full. If the record is missing after a restore, the trustee asks before it decrypts elections that
+have already closed.`

@@ -54,7 +54,8 @@ export async function runAllow(
   if (waiting.length === 0)
     throw new OfficeError(
       'not-waiting',
-      `election ${election} does not wait for permission to decrypt with ${home}; psephos trustee allow --home ${home} lists the elections that do`,
+      `election ${election} does not wait for permission to decrypt with ${home}; ` +
+        `psephos trustee allow --home ${home} lists the elections that do`,
     )
   const allowed = await context.agrees(waiting.map(waitingText).join('\n\n'))
   if (allowed) for (const one of waiting) await decryptions.allow(one, one.hash)
@@ -76,14 +77,17 @@ function waitingText({ kind, election, name, voters, closedAt, hash, reason }: W
   if (kind === 'tickets')
     return [
       `${oneLine(name)} (${election}): voters who voted on paper, to be struck off by their tickets`,
-      `  This home was restored from a backup after the exchange of ${closedAt}. If its trustee has opened other tickets since the backup was made, the two together can reveal which credential is whose.`,
+      `  This home was restored from a backup after the exchange of ${closedAt}. ` +
+        'If its trustee has opened other tickets since the backup was made, ' +
+        'the two together can reveal which credential is whose.',
     ].join('\n')
   const why =
     reason === 'restored'
       ? 'This home was restored from a backup after the closing. If its trustee has decrypted another ' +
         'tally of this election since the backup was made, the two together reveal votes. ' +
         'Check the number of voters, too: your permission also lifts trusteeMinVoters.'
-      : 'Fewer voters have voted than trusteeMinVoters in node.yaml asks for. The fewer voters there are, the more the result reveals about each of them.'
+      : 'Fewer voters have voted than trusteeMinVoters in node.yaml asks for. ' +
+        'The fewer voters there are, the more the result reveals about each of them.'
   return [
     `${oneLine(name)} (${election}), closed at ${closedAt}`,
     `  voters whose votes are in the sum: ${voters}`,

@@ -52,10 +52,20 @@ export async function runChallengeCheck(
 
 function whatIsCertified(isOnline: boolean, certifiedAt: number): string {
   if (isOnline)
-    return 'The election and its key are those that a quorum of the validators certified, and no ballot that counts was made with this randomness.'
+    return (
+      'The election and its key are those that a quorum of the validators certified, ' +
+      'and no ballot that counts was made with this randomness.'
+    )
   if (certifiedAt > 0)
-    return `The election and its key are those that a quorum of the validators certified at height ${certifiedAt}, as the file proves. Only the network can tell whether the ballot was cast anyway (--peer ADDRESS).`
-  return 'Whether the device had the right election and key was NOT checked. To check it, give the genesis file (--genesis FILE), or ask the network.'
+    return (
+      'The election and its key are those that a quorum of the ' +
+      `validators certified at height ${certifiedAt}, as the file proves. ` +
+      'Only the network can tell whether the ballot was cast anyway (--peer ADDRESS).'
+    )
+  return (
+    'Whether the device had the right election and key was NOT checked. ' +
+    'To check it, give the genesis file (--genesis FILE), or ask the network.'
+  )
 }
 
 interface ChallengeText {
@@ -87,7 +97,9 @@ async function checkOnline(
     if (counting !== undefined && shareRandomness(counting, opened.ballot))
       throw new OfficeError(
         'challenge-cast',
-        `${one.file}: the device did not keep its word: it used the same randomness for the ballot that counts for this credential, so anybody who has this file can read that ballot. Vote again with another device`,
+        `${one.file}: the device did not keep its word: ` +
+          'it used the same randomness for the ballot that counts for this credential, ' +
+          'so anybody who has this file can read that ballot. Vote again with another device',
       )
     all.push(opened)
   }
@@ -119,7 +131,8 @@ function requireFresh(opened: readonly Opened[]): void {
       if (shareRandomness(one.ballot, other.ballot))
         throw new OfficeError(
           'device-lies',
-          `${other.file} and ${one.file} were made with the same randomness, so anybody who sees one of them can read ballots that the device casts; do not vote with this device`,
+          `${other.file} and ${one.file} were made with the same randomness, so anybody who ` +
+            'sees one of them can read ballots that the device casts; do not vote with this device',
         )
 }
 

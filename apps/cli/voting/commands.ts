@@ -11,21 +11,23 @@ export function defineVoting(program: Command): void {
     .requiredOption('--credential <file>', 'a file with the private credential, or - for standard input')
     .option(
       '--answers <json>',
-      'a list of numbers for each question, or @FILE with these lists; without it, the command shows the questions and asks',
+      'a list of numbers for each question, or @FILE with these lists; ' +
+        'without it, the command shows the questions and asks',
     )
     .option('--receipt <file>', 'the file for the receipt')
     .option('--qr', 'show a QR code of the ballot, so that you can look it up on another device')
     .option(
       '--challenge <file>',
-      'after this device has committed to what it encrypted, ask whether to cast the ballot or to open it into this file; without a terminal, open it',
+      'after this device has committed to what it encrypted, ' +
+        'ask whether to cast the ballot or to open it into this file; without a terminal, open it',
     )
     .option('--keep <dir>', 'where the ballot is until it is final (default: ~/.local/state/psephos/ballots)')
     .option('--ignore-earlier', 'cast it although an earlier ballot is not final and may then override it')
     .timeout()
     .explain(`
-At a terminal, the command shows the questions, takes the numbers or names of your answers, and repeats your vote in
-words before it encrypts it. To rank answers, type them in your order, the best one first: 3, 1, 2. If the count allows
-equal places, 3, 1 = 2 puts two answers on the second place.
+At a terminal, the command shows the questions, takes the numbers or names of your answers, and repeats your
+vote in words before it encrypts it. To rank answers, type them in your order, the best one first: 3, 1, 2.
+If the count allows equal places, 3, 1 = 2 puts two answers on the second place.
 
 Programs use --answers, with a list for each question and a number for each answer in it:
 
@@ -38,15 +40,16 @@ Programs use --answers, with a list for each question and a number for each answ
 
 Other users of the machine can see a command's arguments; @FILE hides the answers from them.
 
-Challenges expose a device that lies about what it encrypts, because it cannot know beforehand which ballot you will
-open. An opened ballot does not count, and the file shows what you chose in it. Check the file on another device, and
-vote when you are satisfied.
+Challenges expose a device that lies about what it encrypts, because it cannot know beforehand which ballot
+you will open. An opened ballot does not count, and the file shows what you chose in it. Check the file on
+another device, and vote when you are satisfied.
 
-If the ballot is not final in time, run the same command again, with other peers if you can. The last ballot on the
-board counts, so the command first makes the earlier ballot final, and then casts the new one. Otherwise a peer that
-held back the earlier ballot could publish it later, in place of the new one.`)
+If the ballot is not final in time, run the same command again, with other peers if you can. The last ballot
+on the board counts, so the command first makes the earlier ballot final, and then casts the new one.
+Otherwise a peer that held back the earlier ballot could publish it later, in place of the new one.`)
     .examples(
-      "psephos vote UUID --credential voter.txt --answers '[[1,0]]' --receipt receipt.json --home ./town/node-1",
+      "psephos vote UUID --credential voter.txt --answers '[[1,0]]' " +
+        '--receipt receipt.json --home ./town/node-1',
       "psephos vote UUID --credential voter.txt --answers '[[0,1,0],[2,1,0]]' --home ./town/node-1",
       'psephos receipt verify receipt.json --genesis ./town/genesis.json',
     )
@@ -69,8 +72,8 @@ held back the earlier ballot could publish it later, in place of the new one.`)
     .description('ask the network whether a ballot still counts')
     .argument('<file-or-text>', 'a receipt, or the text in the QR code of a vote')
     .explain(`
-The exit code is 1 if the ballot does not count: a later ballot was cast with the same credential, the voter was struck
-off after voting on paper, or the ballot is not on the board.`)
+The exit code is 1 if the ballot does not count: a later ballot was cast with the same credential, the voter
+was struck off after voting on paper, or the ballot is not on the board.`)
     .examples('psephos receipt check receipt.json --genesis genesis.json --peer https://vote.example.org/')
     .runs(async () => (await import('./receipts.ts')).runReceiptCheck)
 
@@ -85,11 +88,12 @@ off after voting on paper, or the ballot is not on the board.`)
     .argument('<file...>', 'the files that `vote --challenge` wrote')
     .option('--commitment <text>', 'what the device showed before you challenged the ballot')
     .explain(`
-With --genesis, the command checks the proof in the file that the election and its key are certified. With a network as
-well (--home or --peer), it compares them with what is certified now, and finds out if the ballot was cast all the same.
-If you give several files of one device, it also compares them with each other.`)
+With --genesis, the command checks the proof in the file that the election and its key are certified. With a
+network as well (--home or --peer), it compares them with what is certified now, and finds out if the ballot
+was cast all the same. If you give several files of one device, it also compares them with each other.`)
     .examples(
-      "psephos vote UUID --credential voter.txt --answers '[[1,0]]' --challenge challenge.json --home ./town/node-1",
+      "psephos vote UUID --credential voter.txt --answers '[[1,0]]' " +
+        '--challenge challenge.json --home ./town/node-1',
       'psephos challenge check challenge.json --commitment TEXT --home ./town/node-2',
     )
     .runs(async () => (await import('./challenge-check.ts')).runChallengeCheck)

@@ -88,11 +88,10 @@ function failureOf(
 function sayStanding(standing: Standing, draft: ElectionDraft, context: Context): void {
   const { tracker, height, time, counts, isOnBoard, isStruckOff } = standing
   const where = isOnBoard ? 'is on the board' : 'is not on the board'
+  const counting = counts ? ' and is the one that counts for its credential' : ''
   context.say(
     `${oneLine(draft.name)}\n\n  ${tracker}\n`,
-    `At height ${height} (${localTime(time)}), certified by a quorum, this ballot ${where}${
-      counts ? ' and is the one that counts for its credential' : ''
-    }.`,
+    `At height ${height} (${localTime(time)}), certified by a quorum, this ballot ${where}${counting}.`,
     ...(isStruckOff ? ['It does not count, because its voter was struck off after voting on paper.'] : []),
     phaseText(standing, draft),
   )
@@ -123,6 +122,7 @@ export async function runReceiptVerify(
   const trust = await readTrust(options.genesis)
   const verified = ofFile(file, verifyReceipt(await readText(file, RECEIPT_BYTES_MAX), trust))
   const { election, tracker, weight, height, time, counts } = verified
+  const weighted = weight === 1n ? '' : `, of weight ${weight}`
   context.say(
     `The receipt is genuine. A quorum of the validators of "${trust.genesis.network}" signed that ballot`,
     '',
@@ -130,7 +130,7 @@ export async function runReceiptVerify(
     '',
     `is on the board of election ${election} at height ${height} (${localTime(time)}).`,
     counts
-      ? `At that height it was the ballot that counts for its credential${weight === 1n ? '' : `, of weight ${weight}`}.`
+      ? `At that height it was the ballot that counts for its credential${weighted}.`
       : 'At that height it did not count for the credential in the receipt. psephos receipt check says why.',
   )
   context.end({ ok: true, election, tracker, weight, height, time: isoTime(time), counts })

@@ -37,7 +37,10 @@ export function readCandidates({ answers }: Pick<ListsQuestion, 'answers'>, text
     if (list >= 0) {
       const numbers = part.normalize('NFKC').trim().split(/\s+/)
       if (numbers.every((one) => /^\d+$/.test(one) && numberOf(names, one) !== undefined))
-        return `"${part.trim()}" is both a list and the number of a candidate. Type the names of the candidates.`
+        return (
+          `"${part.trim()}" is both a list and the number of a candidate. ` +
+          'Type the names of the candidates.'
+        )
       if (lists.findLastIndex((name) => nameKey(name) === nameKey(part)) !== list)
         return `Several lists have the name "${part.trim()}". Type the numbers of the candidates.`
       named.add(list)

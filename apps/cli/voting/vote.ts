@@ -44,7 +44,8 @@ export async function runVote(uuid: string, options: VoteOptions, context: Conte
   const given = options.answers === undefined ? undefined : await readAnswers(options.answers)
   if (given === undefined && (terminal === undefined || options.credential === '-'))
     throw usageError(
-      "give the answers with --answers, for example '[[1,0]]'; without it the command asks at a terminal, and needs the credential in a file",
+      "give the answers with --answers, for example '[[1,0]]'; " +
+        'without it the command asks at a terminal, and needs the credential in a file',
     )
   for (const path of [options.receipt, options.challenge]) if (path !== undefined) await requireFree(path)
   const credential = await readCredential(options.credential, uuid, context)
@@ -95,14 +96,16 @@ async function castIt(
     if (!cast.ok && cast.error.code === 'earlier-not-final')
       throw new OfficeError(
         cast.error.code,
-        `${cast.error.detail}. To cast the new ballot anyway, add --ignore-earlier; the earlier one may then override it`,
+        `${cast.error.detail}. To cast the new ballot anyway, add --ignore-earlier; ` +
+          'the earlier one may then override it',
       )
     return orFail(cast)
   } catch (error) {
     if (!(error instanceof OfficeError) || error.code !== 'interrupted' || tracker === undefined) throw error
     throw new OfficeError(
       'interrupted',
-      `stopped before ballot ${tracker} was final. It may still become final. If you vote again, the command first waits until this ballot is final, so that the new one counts`,
+      `stopped before ballot ${tracker} was final. It may still become final. ` +
+        'If you vote again, the command first waits until this ballot is final, so that the new one counts',
     )
   }
 }
@@ -179,7 +182,8 @@ async function endCast(
   }
   context.say(
     'You may vote again until the election closes: the last ballot counts.',
-    'Anybody who has seen your credential or this tracker can find out whether you vote again, here or on paper.',
+    'Anybody who has seen your credential or this tracker can find out whether you vote again, ' +
+      'here or on paper.',
   )
   const receipt = options.receipt === undefined ? {} : { receipt: options.receipt }
   context.end({ ok: true, election: uuid, tracker, height, ballot: name, ...receipt })
@@ -198,7 +202,10 @@ function wordsOf(progress: CastProgress): string {
     case 'final':
       return `final at height ${progress.height}, certified by a quorum`
     case 'earlier':
-      return `your earlier ballot ${progress.tracker} is not final yet, so it is sent first; otherwise it could override the new one`
+      return (
+        `your earlier ballot ${progress.tracker} is not final yet, so it is sent first; ` +
+        'otherwise it could override the new one'
+      )
     case 'earlier-final':
       return `the earlier ballot is final at height ${progress.height}; now casting the new one`
   }
@@ -222,7 +229,8 @@ export function parseAnswers(text: string): readonly (readonly number[])[] {
   const wrong = (): OfficeError =>
     new OfficeError(
       'answers-invalid',
-      "--answers must be a JSON list with a list of numbers for each question, such as '[[1,0],[0,0,1]]'; psephos vote --help says what they mean",
+      '--answers must be a JSON list with a list of numbers for each question, ' +
+        "such as '[[1,0],[0,0,1]]'; psephos vote --help says what they mean",
     )
   let value: unknown
   try {

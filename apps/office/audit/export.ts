@@ -102,18 +102,22 @@ function checkExtends(path: string, draft: string, leftOut: number): void {
   if (!compared.ok)
     throw new OfficeError(
       'file-exists',
-      `${path} exists, but it is not an earlier archive of this election (${compared.error.detail}); name another file`,
+      `${path} exists, but it is not an earlier archive of this election (${compared.error.detail}); ` +
+        'name another file',
     )
   const [first, ...more] = compared.value
   if (first === undefined) return
   if (leftOut > 0)
     throw new OfficeError(
       'file-exists',
-      `when the election closed, ${leftOut} ballots of voters who voted on paper were removed from the board, so it no longer extends ${path}; name another file, and run psephos verify to check that nothing else is missing`,
+      `when the election closed, ${leftOut} ballots of voters who voted on ` +
+        `paper were removed from the board, so it no longer extends ${path}; ` +
+        'name another file, and run psephos verify to check that nothing else is missing',
     )
   const others = more.length === 0 ? '' : `, and ${more.length} more`
   throw new OfficeError(
     'board-changed',
-    `the board does not extend the archive in ${path}: ${first}${others}; keep that file: if it is from this election, it is evidence that the board was changed`,
+    `the board does not extend the archive in ${path}: ${first}${others}; ` +
+      'keep that file: if it is from this election, it is evidence that the board was changed',
   )
 }

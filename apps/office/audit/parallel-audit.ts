@@ -18,7 +18,7 @@ import { type SharedArchive, type SharedFile, sourceOfShared } from './file-sour
 import { examinerOf } from './task-examiner.ts'
 
 /** The files that can come with an archive. */
-export interface Beside {
+export interface CompanionFiles {
   readonly hints?: SharedFile | undefined
   /** The content of the file of factor proofs. */
   readonly proofs?: Uint8Array | undefined
@@ -33,7 +33,7 @@ export async function auditWith(
   archive: SharedArchive,
   onProgress: Progress,
   signal?: AbortSignal,
-  { hints, proofs }: Beside = {},
+  { hints, proofs }: CompanionFiles = {},
 ): Promise<AuditReport> {
   const all = threads.count > 0 ? shared(archive) : archive
   const source = sourceOfShared(all)

@@ -17,6 +17,7 @@ export function requireSound(file: string, { ok, election, checks }: AuditReport
   if (election === '') throw new OfficeError('archive-malformed', `${file} is not a sound archive: ${detail}`)
   throw new OfficeError(
     'audit-failed',
-    `${count(failed.length, 'failure')} in ${file}, the first is ${detail}; this archive does not prove its result`,
+    `${count(failed.length, 'failure')} in ${file}, the first is ${detail}; ` +
+      'this archive does not prove its result',
   )
 }

@@ -11,7 +11,7 @@ import { type Prompter, slowProgress } from '../prompter.ts'
 import { count, oneLine, table } from '../text.ts'
 import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
 import { type SharedArchive, sourceOfShared } from './file-source.ts'
-import { auditWith, type Beside } from './parallel-audit.ts'
+import { auditWith, type CompanionFiles } from './parallel-audit.ts'
 import { type QuestionResult, resultsJson, resultsText } from './results.ts'
 
 /** The output of `psephos audit --json`. */
@@ -44,7 +44,7 @@ export async function timedAudit(
   prompter: Pick<Prompter, 'progress'>,
   threads: AuditThreads = startAuditThreads(archive.length),
   signal?: AbortSignal,
-  beside: Beside = {},
+  beside: CompanionFiles = {},
 ): Promise<TimedAudit> {
   const start = performance.now()
   const tell = slowProgress(prompter)
@@ -84,14 +84,15 @@ const UNPROVEN = 'Not every decryption is fully proven: read the note on A16.'
  */
 export async function auditText({ report, summary }: TimedAudit, hasPaper?: boolean): Promise<string> {
   const { ok, result, counted } = report
+  const verdict = ok ? 'All checks passed' : 'NOT SOUND'
+  const pending = result === undefined ? ', no result yet' : ''
   return [
     `${oneLine(report.name)} (${report.election})`,
     checksTable(report.checks),
     ...notesOf(report.checks),
     ...(result !== undefined && ok ? [await resultsText(report.outcomes, hasPaper)] : []),
-    `${ok ? 'All checks passed' : 'NOT SOUND'}: ${count(report.ballots, 'ballot')}, ${counted} counted${
-      result === undefined ? ', no result yet' : ''
-    }; ${summary.seconds} s, ${summary.ballotsPerSecond} ballots/s`,
+    `${verdict}: ${count(report.ballots, 'ballot')}, ${counted} counted${pending}; ` +
+      `${summary.seconds} s, ${summary.ballotsPerSecond} ballots/s`,
     ...(ok && report.unproven !== undefined ? [UNPROVEN] : []),
   ].join('\n\n')
 }

@@ -56,7 +56,8 @@ export function verifyElection(
 export function auditFailure(problem: string): OfficeError {
   return new OfficeError(
     'audit-failed',
-    `${problem}. A quorum certified this record although it is not sound. Save it with psephos export: it is evidence against more than a third of the validators`,
+    `${problem}. A quorum certified this record although it is not sound. ` +
+      'Save it with psephos export: it is evidence against more than a third of the validators',
   )
 }
 

@@ -85,7 +85,8 @@ async function requireMixnet({ client }: Connection): Promise<void> {
   if (rulesOf(RELEASE, version)?.hasAllQuestions !== true)
     throw new OfficeError(
       'wrong-version',
-      `this network has protocol version ${version}, and an exchange needs version 2; its validators decide on that (psephos governance --help). Without "exchange", registrars can see who voted`,
+      `this network has protocol version ${version}, and an exchange needs version 2; its validators ` +
+        'decide on that (psephos governance --help). Without "exchange", registrars can see who voted',
     )
 }
 
@@ -153,7 +154,8 @@ export async function draftExchanges(
     if (open.length > 0 && known.has(election.uuid))
       throw new OfficeError(
         'election-exists',
-        `there is already an election ${election.uuid} without these exchanges; draft this one with another name, or another "uuid"`,
+        `there is already an election ${election.uuid} without these exchanges; ` +
+          'draft this one with another name, or another "uuid"',
       )
     for (const exchange of exchanges)
       if (!open.includes(exchange)) await requireSame(connection, exchange, election, pen)
@@ -161,7 +163,8 @@ export async function draftExchanges(
   }
   const existing = all.reduce((sum, { exchanges }) => sum + exchanges.length, 0) - missing.length
   const whose = all.length === 1 ? `election ${all[0]!.election.uuid}` : `${all.length} elections`
-  const others = existing === 0 ? '' : `; ${existing} ${existing === 1 ? 'is' : 'are'} there already`
+  const verb = existing === 1 ? 'is' : 'are'
+  const others = existing === 0 ? '' : `; ${existing} ${verb} there already`
   prompter.progress(`drafting ${count(missing.length, 'exchange')} for ${whose}${others}`)
   await sendDrafts(connection, missing, pen, timeoutS)
   return known
@@ -186,6 +189,7 @@ async function requireSame(
   if (fault === undefined) return
   throw new OfficeError(
     'election-exists',
-    `there is already an election ${exchange.uuid}, where an exchange for ${election.uuid} belongs, but ${fault}; draft the election with another "uuid"`,
+    `there is already an election ${exchange.uuid}, where an exchange for ${election.uuid} belongs, ` +
+      `but ${fault}; draft the election with another "uuid"`,
   )
 }

@@ -16,7 +16,8 @@ const TRUSTEES = z
   .array(
     z.union([z.string(), z.strictObject(SHORT_CARD), z.looseObject({ office: z.literal('validator') })], {
       error:
-        'a trustee is a name that the network knows (psephos governance show), or a card {"name": "...", "publicKey": "..."}',
+        'a trustee is a name that the network knows (psephos governance show), or a card {"name": ' +
+        '"...", "publicKey": "..."}',
     }),
   )
   .optional()
@@ -115,7 +116,8 @@ function keysOf(
     if (party === undefined)
       return refuse(
         'draft-invalid',
-        `"${field}": the network has no "${name}"; it has ${parties.map((candidate) => candidate.name).join(', ')}`,
+        `"${field}": the network has no "${name}"; ` +
+          `it has ${parties.map((candidate) => candidate.name).join(', ')}`,
       )
     keys.push(party.publicKey)
   }

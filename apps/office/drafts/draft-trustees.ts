@@ -36,22 +36,26 @@ export function readTrustees(file: TrusteeFields, genesis: Genesis): Result<Draf
   const twice = repeated([...mandatoryTrustees, ...trustees])
   if (twice !== undefined)
     return refuse('draft-invalid', `"trustees": ${twice}; do not list mandatory trustees again`)
-  if (mandatoryTrustees.length + trustees.length === 0)
+  if (mandatoryTrustees.length + trustees.length === 0) {
+    const reason = genesis.trustees.length === 0 ? ', since the network has none' : ''
     return refuse(
       'draft-invalid',
-      `"trustees": nobody would hold the key; name at least one trustee${genesis.trustees.length === 0 ? ', since the network has none' : ''}`,
+      `"trustees": nobody would hold the key; name at least one trustee${reason}`,
     )
+  }
   const preset = trustees.length === 0 ? 0 : quorum(trustees.length)
   const trusteeThreshold = file.trusteeThreshold ?? preset
   if (trustees.length === 0 && trusteeThreshold !== 0)
     return refuse(
       'draft-invalid',
-      `"trusteeThreshold" is ${trusteeThreshold}, but all trustees are mandatory; leave it out, or also name other trustees in "trustees"`,
+      `"trusteeThreshold" is ${trusteeThreshold}, but all trustees are mandatory; ` +
+        'leave it out, or also name other trustees in "trustees"',
     )
   if (trustees.length > 0 && (trusteeThreshold < 1 || trusteeThreshold > trustees.length))
     return refuse(
       'draft-invalid',
-      `"trusteeThreshold" is ${trusteeThreshold}; it must be a whole number from 1 to ${trustees.length}, and says how many of the ${trustees.length} trustees decrypt together`,
+      `"trusteeThreshold" is ${trusteeThreshold}; it must be a whole number from 1 to ` +
+        `${trustees.length}, and says how many of the ${trustees.length} trustees decrypt together`,
     )
   return ok({ mandatoryTrustees, trustees, trusteeThreshold })
 }
@@ -95,7 +99,8 @@ function namedParty(field: string, name: string, { trustees }: Genesis): Result<
   const known = trustees.length === 0 ? 'none' : trustees.map((one) => one.name).join(', ')
   return refuse(
     'draft-invalid',
-    `"${field}": the network has no trustee "${name}"; it has ${known}; name a trustee from outside the network by its card, {"name": "...", "publicKey": "..."}`,
+    `"${field}": the network has no trustee "${name}"; it has ${known}; ` +
+      'name a trustee from outside the network by its card, {"name": "...", "publicKey": "..."}',
   )
 }
 
@@ -114,7 +119,8 @@ function cardParty(field: string, item: Exclude<TrusteeItem, string>): Result<Pa
     ? ok({ name, publicKey: key })
     : refuse(
         'draft-invalid',
-        `"${field}": the publicKey of "${name}" is not an Ed25519 key of 64 hexadecimal digits; compare it with the trustee's card`,
+        `"${field}": the publicKey of "${name}" is not an Ed25519 key of 64 hexadecimal digits; ` +
+          "compare it with the trustee's card",
       )
 }
 

@@ -85,7 +85,8 @@ export async function draftFromFile(
     const path = await saveTranslations(json, options.home ?? '.')
     if (path !== undefined)
       prompter.progress(
-        `translations: ${path}. Copy this file to translations/ in the home of each node that serves pages, and beside pages on other servers`,
+        `translations: ${path}. Copy this file to translations/ in the home ` +
+          'of each node that serves pages, and beside pages on other servers',
       )
   }
   return withOffice('administrator', options, prompter, async (connection, administrator, offices) => {
@@ -100,7 +101,9 @@ export async function draftFromFile(
     if (isPollFile(content)) {
       if (exchange !== undefined && list !== undefined)
         throw usageError(
-          '--voters: each electorate has a list of its own, so the exchanges cannot follow from one list; say in the draft how many voters each electorate has, such as { name: Athens, exchange: { voters: 240 } }',
+          '--voters: each electorate has a list of its own, so the exchanges cannot follow ' +
+            'from one list; say in the draft how many voters each electorate has, such as { name: ' +
+            'Athens, exchange: { voters: 240 } }',
         )
       const poll = ofFile(file, readPollDraft(content, surroundings))
       const planned = await planPoll(connection, administrator, poll, ofElectorates, around, (read) =>

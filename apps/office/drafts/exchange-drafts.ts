@@ -35,7 +35,8 @@ export function uuidOfContents(
 export function contentOf({ questions, ...draft }: ElectionDraft): string {
   const isBytes = (value: unknown): value is Uint8Array => value instanceof Uint8Array
   const fields = Object.entries(draft).sort(([a], [b]) => (a < b ? -1 : 1))
-  return `${JSON.stringify(fields, (_, value: unknown) => (isBytes(value) ? toHex(value) : value))}${anyQuestionsJson(questions)}`
+  const json = JSON.stringify(fields, (_, value: unknown) => (isBytes(value) ? toHex(value) : value))
+  return json + anyQuestionsJson(questions)
 }
 
 /**
@@ -117,8 +118,11 @@ export function sizesPreview({ sizes }: Pick<ExchangePlan, 'sizes'>): readonly s
 }
 
 function sizeText({ weight, voters, groups }: ExchangeSize, isWeighted: boolean): string {
-  const who = `${voters === undefined ? 'all voters' : count(voters, 'voter')}${isWeighted ? ` of weight ${weight}` : ''}`
-  return `${who}: ${groups === 1 ? 'shuffled together' : `shuffled in ${groups} groups`}`
+  const voterCount = voters === undefined ? 'all voters' : count(voters, 'voter')
+  const ofWeight = isWeighted ? ` of weight ${weight}` : ''
+  const who = `${voterCount}${ofWeight}`
+  const how = groups === 1 ? 'shuffled together' : `shuffled in ${groups} groups`
+  return `${who}: ${how}`
 }
 
 /** Returns warnings about a plan that the ledger accepts, but that can go wrong. */
@@ -126,14 +130,19 @@ export function exchangeWarnings(plan: ExchangePlan): readonly string[] {
   const { sizes, safeOpensAt, safeExchangeAt, signingMs } = plan
   const few = sizes.filter(({ voters }) => voters !== undefined && voters < EXCHANGE_VOTERS_MIN)
   return [
-    ...few.map(({ weight, voters = 0 }) =>
-      sizes.length === 1
+    ...few.map(({ weight, voters = 0 }) => {
+      const verb = voters === 1 ? 'has' : 'have'
+      const risk =
+        voters === 1 ? 'everybody sees whether this voter votes' : 'each of them hides among so few only'
+      return sizes.length === 1
         ? `only ${count(voters, 'voter')}: others can guess who of them voted, exchange or not`
-        : `only ${count(voters, 'voter')} ${voters === 1 ? 'has' : 'have'} weight ${weight}: ${voters === 1 ? 'everybody sees whether this voter votes' : 'each of them hides among so few only'}. Rounded weights make larger groups`,
-    ),
+        : `only ${count(voters, 'voter')} ${verb} weight ${weight}: ${risk}. ` +
+            'Rounded weights make larger groups'
+    }),
     ...(sizes.some(({ voters }) => voters === undefined)
       ? [
-          'the draft does not say how many voters there are, so all of one weight are shuffled together; this works for up to 16,384 of them. Say how many with "exchange": {"voters": 240}',
+          'the draft does not say how many voters there are, so all of one weight are shuffled together; ' +
+            'this works for up to 16,384 of them. Say how many with "exchange": {"voters": 240}',
         ]
       : []),
     ...(safeOpensAt === undefined ? [] : [tightText(safeOpensAt, safeExchangeAt)]),

@@ -57,7 +57,8 @@ export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal
   if (!read.success)
     return refuse(
       'draft-invalid',
-      '"exchange" is true, or has any of opensAt, closesAt, voters (their number), weights (such as {1: 240, 5: 30}: the weight, and how many have it) and reserve (false, or its opensAt and closesAt)',
+      '"exchange" is true, or has any of opensAt, closesAt, voters (their number), weights (such as {1: ' +
+        '240, 5: 30}: the weight, and how many have it) and reserve (false, or its opensAt and closesAt)',
     )
   if (read.data === false) return ok({ draft })
   const exchange = read.data === true ? {} : read.data
@@ -85,10 +86,12 @@ function ofElectorate(
     return ok({ draft: electorate, exchange: common })
   const { exchange, ...draft } = electorate
   const sizes = SIZES.safeParse(exchange)
+  const quotedName = JSON.stringify('name' in draft ? draft.name : '')
   return sizes.success
     ? ok({ draft, exchange: { ...times, ...sizes.data } })
     : refuse(
         'draft-invalid',
-        `"exchange" of electorate ${JSON.stringify('name' in draft ? draft.name : '')} has voters (their number) or weights (such as {1: 240, 5: 30}); times and reserve are the same for all electorates`,
+        `"exchange" of electorate ${quotedName} has voters (their number) or weights (such as {1: ` +
+          '240, 5: 30}); times and reserve are the same for all electorates',
       )
 }

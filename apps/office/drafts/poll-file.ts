@@ -26,7 +26,9 @@ const POLL = z.looseObject({
     .optional(),
   electorates: z.array(
     z.union([z.string(), OWN.partial().required({ name: true })], {
-      error: `an electorate is a name, or an object with a name and any of ${Object.keys(OWN.shape).slice(1).join(', ')}`,
+      error:
+        'an electorate is a name, ' +
+        `or an object with a name and any of ${Object.keys(OWN.shape).slice(1).join(', ')}`,
     }),
   ),
 })

@@ -6,7 +6,7 @@ import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../.
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { localTimeText } from '../local-time.ts'
 import { tieLines } from '../records/ties.ts'
-import { oneLine } from '../text.ts'
+import { count, oneLine } from '../text.ts'
 
 /** Returns lines with all texts, rules and times of a draft. Times are local to `timeZone`. */
 export function draftPreview(draft: ElectionDraft, timeZone: string): readonly string[] {
@@ -71,7 +71,8 @@ function countingText(question: NumbersQuestion): string {
   const { method, settings, grades, isBlankAllowed } = stated
   const { seats = 1, most = 1 } = settings
   const blank = isBlankAllowed ? '' : '; no blank vote'
-  const counted = `counted by ${METHOD_NAMES[method]}${seats > 1 ? `, ${seats} seats` : ''}${blank}`
+  const seatCount = seats > 1 ? `, ${seats} seats` : ''
+  const counted = `counted by ${METHOD_NAMES[method]}${seatCount}${blank}`
   const best = `"${oneLine(grades[0] ?? '')}" counts as the best`
   if (grades.length > 0) return `give each answer a grade: ${oneLine(grades.join(', '))}; ${best}; ${counted}`
   if (method === 'approval') return `mark each answer that you accept; ${counted}`
@@ -109,8 +110,6 @@ export function durationText(ms: number): string {
     [Math.floor(minutes / 60) % 24, 'hour'],
     [minutes % 60, 'minute'],
   ] as const
-  const shown = parts
-    .filter(([count]) => count > 0)
-    .map(([count, unit]) => `${count} ${unit}${count === 1 ? '' : 's'}`)
+  const shown = parts.filter(([amount]) => amount > 0).map(([amount, unit]) => count(amount, unit))
   return shown.length === 0 ? 'less than a minute' : shown.join(' ')
 }

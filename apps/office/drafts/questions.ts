@@ -1,9 +1,9 @@
 /**
  * Reads the questions of a draft file. Besides Belenios' own form, it takes these shorter ones:
- *
- *     { question, answers, min, max, blank }           voters choose some of the answers
- *     { question, answers, method, ... }               voters rank or grade them; `method` is one of `psephos count`, and needs its seats, grades or points
- *     { question, lists: [{ name, candidates }] }      voters choose a list, and candidates of it
+ * - `{ question, answers, min, max, blank }`: voters choose some of the answers.
+ * - `{ question, answers, method, ... }`: voters rank or grade them. `method` is one of `psephos count`, and
+ *   needs its seats, grades or points.
+ * - `{ question, lists: [{ name, candidates }] }`: voters choose a list, and candidates of it.
  */
 import * as z from 'zod'
 import { type Refusal, type Result, refuse } from '../../../core/base/index.ts'
@@ -112,7 +112,10 @@ function faultOfTexts(questions: readonly AnyQuestion[]): string | undefined {
       const earlier = seen.get(nameKey(answer))
       if (answer.trim() === '') return `${place}: answer ${k + 1} has no text`
       if (earlier !== undefined)
-        return `${place}: the answers "${earlier}" and "${answer}" are the same; voters could not tell them apart`
+        return (
+          `${place}: the answers "${earlier}" and "${answer}" are the same; ` +
+          'voters could not tell them apart'
+        )
       seen.set(nameKey(answer), answer)
     }
   }

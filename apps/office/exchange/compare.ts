@@ -45,7 +45,9 @@ export async function requireExchanged(
   const missing = [...known].filter((entry) => !given.has(entry)).length
   throw new OfficeError(
     'roll-differs',
-    `${file} is not the roll that follows from the exchanges of election ${uuid}: ${added} of its voters did not come out of them, and ${missing} are missing. Write the right one with psephos roll exchange ${uuid} --out DIR`,
+    `${file} is not the roll that follows from the exchanges of election ${uuid}: ` +
+      `${added} of its voters did not come out of them, and ${missing} are missing. ` +
+      `Write the right one with psephos roll exchange ${uuid} --out DIR`,
   )
 }
 
@@ -88,8 +90,8 @@ export async function confirmReserve(
   const first = orFail(await client.exchanges(election)).find((one) => isReserveOf(stated, one))
   if (first?.read.record.phase === 'abandoned') return
   prompter.warn(
-    `exchange ${draft.uuid} is a reserve that is not needed so far. With a roll it is decrypted in any case, ` +
-      'and the two results show the credentials of voters who are in only one',
+    `exchange ${draft.uuid} is a reserve that is not needed so far. With a roll it is decrypted ` +
+      'in any case, and the two results show the credentials of voters who are in only one',
   )
   if (!refuses && (await prompter.confirms(['You are about to sign its roll all the same.']))) return
   throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')
@@ -103,8 +105,8 @@ function showExchanges({ exchanges }: ExchangedRoll, prompter: Prompter): void {
     )
     if (ballots < tickets)
       prompter.warn(
-        `${tickets - ballots} of ${count(tickets, 'voter')} of weight ${weight} have no ballot in exchange ${uuid}, ` +
-          'so they cannot vote electronically',
+        `${tickets - ballots} of ${count(tickets, 'voter')} of weight ${weight} ` +
+          `have no ballot in exchange ${uuid}, so they cannot vote electronically`,
       )
   }
 }
@@ -154,7 +156,7 @@ export function requireOwnTickets(record: ElectionRecord, { file, entries }: Omi
   if (strays.length > 0)
     throw new OfficeError(
       'roll-differs',
-      `${file} has tickets of another group than that of exchange ${uuid} (${strays.length} of ${entries.length}); ` +
-        'use the roll that was made for this exchange',
+      `${file} has tickets of another group than that of exchange ${uuid} ` +
+        `(${strays.length} of ${entries.length}); use the roll that was made for this exchange`,
     )
 }

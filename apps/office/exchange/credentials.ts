@@ -67,7 +67,8 @@ export async function exchangedRoll(
   for (const text of abandonedTexts(all, options.listed)) prompter.warn(`${text}. Its voters cannot vote`)
   for (const [i, exchange] of wanted.entries()) {
     const { draft, roll } = exchange.read.record
-    prompter.progress(`exchange ${draft.uuid}${wanted.length === 1 ? '' : ` (${i + 1} of ${wanted.length})`}`)
+    const position = wanted.length === 1 ? '' : ` (${i + 1} of ${wanted.length})`
+    prompter.progress(`exchange ${draft.uuid}${position}`)
     const { certified, audit, problem } = await verifyElection(draft.uuid, options, prompter)
     const { credentials: exchanged } = audit.report
     if (problem !== undefined) throw auditFailure(`exchange ${draft.uuid}: ${problem}`)
@@ -141,12 +142,14 @@ function heldAmong(
         if (next.isReserve && roll === undefined)
           throw new OfficeError(
             'not-tallied',
-            `the roll of election ${uuid} is not known yet: the reserve ${draft.uuid} has no roll. Sign its ` +
-              `roll if it has voters; otherwise repeat the command after ${localTime(draft.opensAt)}`,
+            `the roll of election ${uuid} is not known yet: the reserve ${draft.uuid} has no roll. Sign ` +
+              `its roll if it has voters; otherwise repeat the command after ${localTime(draft.opensAt)}`,
           )
         throw new OfficeError(
           'not-tallied',
-          `the roll of election ${uuid} is not known yet: exchange ${draft.uuid} is in phase ${phase}, and takes ballots until ${localTime(draft.closesAt)}. Repeat the command when its trustees have decrypted it`,
+          `the roll of election ${uuid} is not known yet: exchange ${draft.uuid} is in phase ${phase}, ` +
+            `and takes ballots until ${localTime(draft.closesAt)}. ` +
+            'Repeat the command when its trustees have decrypted it',
         )
       }
       if (withoutAbandoned) return []

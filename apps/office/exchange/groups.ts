@@ -251,10 +251,9 @@ export async function warnOfUncomparedGroups(
   if (lines.some((line) => held.every((one) => isAmong(one, line.split(' '))))) return
   const uuids = held.map(({ read }) => read.record.draft.uuid)
   prompter.warn(
-    'NOT COMPARED: ' +
-      `whether a person had tickets in more than one of the exchanges ${quotedNames(uuids)}, and so can vote twice. ` +
-      `To compare, run psephos roll sign ${uuids[0]} ROLL --voters FILE --register FILE... ` +
-      'with the roll of that exchange and the registers of all of them.',
+    `NOT COMPARED: whether a person had tickets in more than one of the exchanges ${quotedNames(uuids)}, ` +
+      `and so can vote twice. To compare, run psephos roll sign ${uuids[0]} ROLL --voters FILE ` +
+      '--register FILE... with the roll of that exchange and the registers of all of them.',
   )
 }
 
@@ -291,8 +290,8 @@ function sharedText(all: readonly Holders[]): string | undefined {
       first.set(ticket, earlier)
       if (groupKey(earlier.exchange) !== groupKey(holders.exchange))
         return (
-          `the ticket ${ticket} is on the rolls of the exchanges ${quotedNames([earlier.uuid, holders.uuid])}, ` +
-          "so one voter could be struck off in another's place"
+          `the ticket ${ticket} is on the rolls of the exchanges ` +
+          `${quotedNames([earlier.uuid, holders.uuid])}, so one voter could be struck off in another's place`
         )
     }
   return undefined

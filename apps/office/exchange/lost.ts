@@ -16,11 +16,11 @@ export function abandonedTexts(all: readonly CertifiedExchange[], listed?: Liste
     if (records.some(({ phase }) => phase !== 'abandoned')) return []
     const { draft, reason = 'no reason is given' } = first.read.record
     const tickets = records.flatMap(({ roll }) => roll?.voters ?? [])
+    const reserveText = reserve ? `and so was its reserve ${reserve.draft.uuid}` : 'and has no reserve'
+    const ticketCount = tickets.length === 0 ? 'no roll' : count(Math.max(...tickets), 'ticket')
     return (
-      `exchange ${draft.uuid} was abandoned (${reason}), ` +
-      `${reserve ? `and so was its reserve ${reserve.draft.uuid}` : 'and has no reserve'}. ` +
-      `It is for weight ${first.weight}, group ${first.group + 1} of ${first.groups}, ` +
-      `and had ${tickets.length === 0 ? 'no roll' : count(Math.max(...tickets), 'ticket')}` +
+      `exchange ${draft.uuid} was abandoned (${reason}), ${reserveText}. It is for weight ` +
+      `${first.weight}, group ${first.group + 1} of ${first.groups}, and had ${ticketCount}` +
       peopleText(first.weight, listed)
     )
   })

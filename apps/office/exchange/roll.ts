@@ -35,7 +35,8 @@ export async function writeExchangedRoll(
   if (all.length === 0)
     throw new OfficeError(
       'no-exchange',
-      `election ${uuid} was drafted without an exchange; its roll is that of psephos credentials generate, or of the voters who logged in`,
+      `election ${uuid} was drafted without an exchange; ` +
+        'its roll is that of psephos credentials generate, or of the voters who logged in',
     )
   const roll = await exchangedRoll(uuid, all, { ...options, listed: list?.voters }, prompter)
   const eligible = list?.voters.length

@@ -113,7 +113,8 @@ export class Codes {
     if (code !== undefined) return code
     throw new OfficeError(
       'credentials-invalid',
-      'the list of credentials and the register belong to different elections, or one of them was changed: restore both from a backup',
+      'the list of credentials and the register belong to different elections, ' +
+        'or one of them was changed: restore both from a backup',
     )
   }
 }

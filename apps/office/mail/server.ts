@@ -91,7 +91,8 @@ export class MailConnection {
     if (!smtp.allowsAuth)
       throw new OfficeError(
         'mail-login-unavailable',
-        `${host} takes no user and password on this connection; leave the user empty, or choose another encryption`,
+        `${host} takes no user and password on this connection; ` +
+          'leave the user empty, or choose another encryption',
       )
     await this.#wait((done) => smtp.login({ user, pass: password }, done)).catch((error: SMTPError) => {
       throw error.code === 'EAUTH'
@@ -200,7 +201,8 @@ function connectionError({ host, port }: MailServer, error: SMTPError): OfficeEr
   if (isOtherProtocol || code === 'EPROTOCOL')
     return new OfficeError(
       'mail-encryption',
-      `${at} does not speak this kind of encryption: ${message}; port 465 wants it from the beginning, port 587 after the greeting`,
+      `${at} does not speak this kind of encryption: ${message}; ` +
+        'port 465 wants it from the beginning, port 587 after the greeting',
       error,
     )
   return new OfficeError('mail-unreachable', `${at} does not answer: ${message}`, error)

@@ -59,7 +59,10 @@ async function findPages(
     const { url, elsewhere } = await fetchPageFile(from, SITE_BYTES_MAX, signal)
     if (elsewhere === undefined) return { base: new URL('./', url), differences }
     const isSafe = parsePageAddress(elsewhere.origin).ok
-    const text = `${from.host} sends visitors to ${elsewhere.href}, and the voting codes of their letters with them${isSafe ? '' : '; that address has no TLS'}`
+    const insecure = isSafe ? '' : '; that address has no TLS'
+    const text =
+      `${from.host} sends visitors to ${elsewhere.href}, ` +
+      `and the voting codes of their letters with them${insecure}`
     differences.push({ what: 'redirect', files: [], text })
     if (!isSafe) break
     from = elsewhere

@@ -46,7 +46,9 @@ export function differencesOf(files: readonly FileFault[]): readonly Difference[
     found.push({
       what: 'content',
       files: other,
-      text: `${count(other.length, 'file')} with another content: ${listText(other)}. Visitors run another program than this release`,
+      text:
+        `${count(other.length, 'file')} with another content: ${listText(other)}. ` +
+        'Visitors run another program than this release',
     })
   if (missing.length > 0)
     found.push({

@@ -85,7 +85,10 @@ function preview(directory: string, replaced: readonly string[], present: Readon
   const what = present.has(MANIFEST_FILE)
     ? 'from an earlier export'
     : 'not from psephos, because it has no pages there yet'
-  return `These files in ${directory} are ${what}, and will be replaced:\n${replaced.map((name) => `  ${name}`).join('\n')}`
+  return (
+    `These files in ${directory} are ${what}, and will be replaced:\n` +
+    `${replaced.map((name) => `  ${name}`).join('\n')}`
+  )
 }
 
 /** Returns the names in a directory; none if it does not exist. */

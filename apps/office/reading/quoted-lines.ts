@@ -44,8 +44,8 @@ export class QuotedLines {
     const [, cell] = [...this.#cells].find(([width]) => width >= usual) ?? []
     return (
       cell &&
-      `line ${cell.from}: a quotation mark makes one cell of lines ${cell.from} to ${cell.to}; remove the mark. ` +
-        'If they are one cell, write it on one line, or save the list as .xlsx'
+      `line ${cell.from}: a quotation mark makes one cell of lines ${cell.from} to ${cell.to}; ` +
+        'remove the mark. If they are one cell, write it on one line, or save the list as .xlsx'
     )
   }
 }

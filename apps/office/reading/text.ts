@@ -121,7 +121,8 @@ function damaged(bytes: Uint8Array, share: number): Result<never, TextRefusal> |
   const at = text.indexOf('\ufffd')
   return refuse(
     'file-unreadable',
-    `line ${lineAt(text, at)}: a letter is damaged (${around(text, at)}); correct it, and save the file in UTF-8`,
+    `line ${lineAt(text, at)}: a letter is damaged (${around(text, at)}); ` +
+      'correct it, and save the file in UTF-8',
   )
 }
 
@@ -134,7 +135,8 @@ function garbled({ text }: Text): Result<never, TextRefusal> | undefined {
   if (lost !== -1)
     return refuse(
       'file-unreadable',
-      `line ${lineAt(text, lost)}: letters were lost when the file was saved (${around(text, lost)}); save it again from its source as "CSV UTF-8" or .xlsx`,
+      `line ${lineAt(text, lost)}: letters were lost when the file was saved (${around(text, lost)}); ` +
+        'save it again from its source as "CSV UTF-8" or .xlsx',
     )
   // A UTF-8 sequence of two or three bytes, read as windows-1252. Quotation marks, dashes and no-break blanks
   // also follow correct letters, as in "marché »".
@@ -145,7 +147,9 @@ function garbled({ text }: Text): Result<never, TextRefusal> | undefined {
   if (twice === null) return undefined
   return refuse(
     'file-unreadable',
-    `line ${lineAt(text, twice.index)}: the letters are garbled (${around(text, twice.index)}), because a program opened the file in the wrong encoding and saved it; save it again from its source as "CSV UTF-8" or .xlsx`,
+    `line ${lineAt(text, twice.index)}: the letters are garbled (${around(text, twice.index)}), ` +
+      'because a program opened the file in the wrong encoding and saved it; ' +
+      'save it again from its source as "CSV UTF-8" or .xlsx',
   )
 }
 
@@ -160,8 +164,9 @@ function around(text: string, index: number): string {
   return `"${start}${end}"`
 }
 
-const WAY_OUT =
-  'save it in UTF-8 (in Excel as "CSV UTF-8" or .xlsx). The encoding of a list of voters can also be given with --encoding'
+const ADVICE =
+  'save it in UTF-8 (in Excel as "CSV UTF-8" or .xlsx). ' +
+  'The encoding of a list of voters can also be given with --encoding'
 
 /** A text decoded with one code page, and how well it fits: 1 if every word fits a language of the page. */
 interface Reading extends Text {
@@ -209,7 +214,7 @@ function legacyOf(bytes: Uint8Array): Result<Text, TextRefusal> {
         'file-unreadable',
         'encoding',
         `it is neither Unicode nor in a code page that its letters show (see line ${firstOddLine(bytes)}); ` +
-          WAY_OUT,
+          ADVICE,
       )
     )
   if (rival !== undefined && best.fit - rival.fit < LEAD_MIN)
@@ -230,7 +235,10 @@ function doubt(best: Reading, rival: Reading): string {
   const a = best.text.split(/[\r\n,;\t"]+/)
   const b = rival.text.split(/[\r\n,;\t"]+/)
   const at = a.findIndex((cell, i) => cell !== b[i])
-  return `its encoding is unclear: a cell reads "${a[at] ?? ''}" in ${best.encoding} and "${b[at] ?? ''}" in ${rival.encoding}; ${WAY_OUT}`
+  return (
+    'its encoding is unclear: ' +
+    `a cell reads "${a[at] ?? ''}" in ${best.encoding} and "${b[at] ?? ''}" in ${rival.encoding}; ${ADVICE}`
+  )
 }
 
 /**

@@ -70,7 +70,8 @@ export function readTime(text: string, now: number, timeZone?: string): Result<n
     return unclear(`does not exist in ${timeZone}: the clocks skip this hour when summer time begins`)
   if (second !== undefined)
     return unclear(
-      `happens twice in ${timeZone}, because summer time ends; write ${new Date(moment).toISOString()} for the first, or ${new Date(second).toISOString()} for the second`,
+      `happens twice in ${timeZone}, because summer time ends; write ${new Date(moment).toISOString()} ` +
+        `for the first, or ${new Date(second).toISOString()} for the second`,
     )
   return ok(moment)
 }
@@ -86,7 +87,11 @@ function dateIn(text: string): number | string {
     if (sign === '.' || a === b || Number(a) > 12) return dateOf(Number(c), Number(b), Number(a))
     if (Number(b) > 12) return dateOf(Number(c), Number(a), Number(b))
     const readings = [dateOf(Number(c), Number(b), Number(a)), dateOf(Number(c), Number(a), Number(b))]
-    return `can be ${readings.map((date) => localTimeText(Number(date), 'UTC').replace(/, \d\d:.*/, '')).join(' or ')}; write the month as a word`
+    return (
+      'can be ' +
+      `${readings.map((date) => localTimeText(Number(date), 'UTC').replace(/, \d\d:.*/, '')).join(' or ')}` +
+      '; write the month as a word'
+    )
   }
   const words = text.toLowerCase().match(/\p{L}[\p{L}\p{M}'’]*/gu) ?? []
   const month = words.map((word) => MONTHS.get(word)).find((found) => found !== undefined)

@@ -40,7 +40,8 @@ export function readWorkbook(bytes: Uint8Array): Result<readonly Sheet[], Workbo
   if (unpacked > UNPACKED_BYTES_MAX)
     return refuse(
       'file-too-large',
-      `the workbook unpacks to more than ${UNPACKED_BYTES_MAX >> 20} MiB; delete what is not part of the list, or save the list as "CSV UTF-8"`,
+      `the workbook unpacks to more than ${UNPACKED_BYTES_MAX >> 20} MiB; ` +
+        'delete what is not part of the list, or save the list as "CSV UTF-8"',
     )
   try {
     if (parts['xl/workbook.xml'] !== undefined) return ok(readXlsx(parts))

@@ -2,6 +2,7 @@
  * Describes how a list of voters was understood, so that a person can check that before anything is made from
  * it.
  */
+import { count } from '../text.ts'
 import type { VoterList } from './voter-list.ts'
 
 /** Maximum number of skipped lines that the description quotes. */
@@ -29,7 +30,8 @@ export function accountOf(list: VoterList): readonly string[] {
       ...from('e-mail', columns.email),
       ...(otherColumns.length === 0 ? [] : [`also ${otherColumns.map((name) => `"${name}"`).join(', ')}`]),
     ].join(', '),
-    `${count(voters.length, 'voter')}, ${count(Number(total), 'vote')}; the first is "${voters[0]?.name}", the last "${voters.at(-1)?.name}"`,
+    `${count(voters.length, 'voter')}, ${count(Number(total), 'vote')}; ` +
+      `the first is "${voters[0]?.name}", the last "${voters.at(-1)?.name}"`,
     ...(leftOut.length === 0 ? [] : [`left out: ${leftOutText(list)}`]),
   ]
 }
@@ -39,8 +41,4 @@ function leftOutText({ leftOut }: VoterList): string {
   return [...lines, ...(leftOut.length > LEFT_OUT_MAX ? [`${leftOut.length - LEFT_OUT_MAX} more`] : [])].join(
     ', ',
   )
-}
-
-function count(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? '' : 's'}`
 }

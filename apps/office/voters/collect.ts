@@ -26,7 +26,7 @@ import {
 import { Directory } from './directory.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
 import { type Match, warnOfSharedFiles, writeMatches } from './matches.ts'
-import { isTurnedRound } from './names.ts'
+import { hasReversedText } from './names.ts'
 import { warnOfWeights } from './roll.ts'
 import type { Voter, VoterList } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
@@ -69,7 +69,9 @@ export async function collectRoll(
     choice !== undefined || named.has(voter)
       ? []
       : [
-          `${options.voters}: line ${lines[i]}: "${voter.name}" has handed in nothing; wait for the entry, or leave such voters out with --missing omit, or give them credentials with --missing issue`,
+          `${options.voters}: line ${lines[i]}: "${voter.name}" has handed in nothing; ` +
+            'wait for the entry, or leave such voters out with --missing omit, ' +
+            'or give them credentials with --missing issue',
         ],
   )
   if (faults.length + silent.length > 0) return { faults: [...faults, ...silent] }
@@ -166,7 +168,7 @@ function judge(
     }
     named.add(voter)
     const fault =
-      faultOfSight(name, isHidden && hiddenRows !== 'keep') ??
+      hiddenEntryFault(name, isHidden && hiddenRows !== 'keep') ??
       faultOf(uuid, enrolment, accepted.get(voter), owners.get(toHex(credential)))
     if (fault !== undefined) faults.push(`${place}: ${fault}`)
     else {
@@ -182,13 +184,13 @@ function judge(
 /**
  * Says why a clerk who opens the file would not see the entry as it is; undefined if there is no such reason.
  */
-function faultOfSight(name: string, isHidden: boolean): string | undefined {
+function hiddenEntryFault(name: string, isHidden: boolean): string | undefined {
   if (isHidden)
     return (
       'this row is hidden, and it has an entry; ask the voter for a file with only their own entry. ' +
       'If you hid the row yourself, show it or add --hidden-rows keep'
     )
-  if (!isTurnedRound(name)) return undefined
+  if (!hasReversedText(name)) return undefined
   return (
     'the name has a mark that changes the direction of the text, so it can look like another name; ' +
     'ask the voter to enrol again, and to type the name without copying it'
@@ -207,11 +209,15 @@ function faultOf(
 ): string | undefined {
   const { name, credential } = enrolment
   if (!isProven(uuid, enrolment))
-    return `its proof is not valid: the entry was altered, copied from another voter, or made for another election. Remove it. If "${name}" has no other entry, ask them to enrol again with --election ${uuid}`
+    return (
+      'its proof is not valid: the entry was altered, copied from another voter, or made for another ' +
+      `election. Remove it. If "${name}" has no other entry, ask them to enrol again with --election ${uuid}`
+    )
   if (earlier !== undefined)
     return equalBytes(earlier.enrolment.credential, credential)
       ? `the same entry is also at ${earlier.place}; remove one of the two`
-      : `"${name}" has also handed in another credential (${earlier.place}); ask the voter which one they kept, and remove the other entry`
+      : `"${name}" has also handed in another credential (${earlier.place}); ` +
+          'ask the voter which one they kept, and remove the other entry'
   if (owner !== undefined)
     return `"${owner}" has the same credential; ask "${name}" to enrol again, for a credential of their own`
   return undefined

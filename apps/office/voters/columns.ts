@@ -112,7 +112,8 @@ function columnsOf({ number, cells }: Row, options: ColumnOptions): Result<Colum
     return unclear(
       'voters-invalid',
       'weightColumn',
-      `line ${number}: ${quoted(weights.map((i) => cells[i]!))} can all be the number of votes; choose one with --weight-column`,
+      `line ${number}: ${quoted(weights.map((i) => cells[i]!))} can all be the number of votes; ` +
+        'choose one with --weight-column',
     )
   const ids = at('id').filter((i) => !name.includes(i) && i !== weights[0])
   const emails = at('email').filter((i) => !name.includes(i))
@@ -122,7 +123,8 @@ function columnsOf({ number, cells }: Row, options: ColumnOptions): Result<Colum
     return unclear(
       'voters-invalid',
       'nameColumn',
-      `line ${number}: ${quoted(name.map((i) => cells[i]!))} can all be the name; choose one with --name-column`,
+      `line ${number}: ${quoted(name.map((i) => cells[i]!))} can all be the name; ` +
+        'choose one with --name-column',
     )
   const used = new Set([...names, ...weights])
   const id = ids.find((i) => !used.has(i))
@@ -211,12 +213,15 @@ function columnsWithout(rows: readonly Row[], options: ColumnOptions): Result<Co
     return unclear(
       'voters-invalid',
       'weightColumn',
-      `${place}: nothing says what the number "${rows[0]?.cells[number] ?? ''}" is. If it is the number of votes, add --weight-column ${number + 1}; if not, --name-column ${unknown.find((i) => i !== number)! + 1}; or write a heading such as "name,weight"`,
+      `${place}: nothing says what the number "${rows[0]?.cells[number] ?? ''}" is. ` +
+        `If it is the number of votes, add --weight-column ${number + 1}; if not, ` +
+        `--name-column ${unknown.find((i) => i !== number)! + 1}; or write a heading such as "name,weight"`,
     )
   return unclear(
     'voters-invalid',
     'nameColumn',
-    `${place}: the list has ${width} columns and no heading; name the columns in its first line, or choose the names with --name-column`,
+    `${place}: the list has ${width} columns and no heading; ` +
+      'name the columns in its first line, or choose the names with --name-column',
   )
 }
 

@@ -36,7 +36,8 @@ export class PeopleDiffer extends OfficeError {
     ]
     super(
       'people-differ',
-      `the roll does not have the people of your list. ${parts.join('')}Do not sign it; call the registrar who made it`,
+      'the roll does not have the people of your list. ' +
+        `${parts.join('')}Do not sign it; call the registrar who made it`,
     )
     this.differences = differences
   }
@@ -218,7 +219,8 @@ export function compareNumbers(
   const odd = [...counts].find(([, difference]) => difference !== 0)
   if (odd === undefined) return
   const [weight, difference] = odd
-  const gap = `${Math.abs(difference)} ${difference > 0 ? 'fewer' : 'more'}`
+  const direction = difference > 0 ? 'fewer' : 'more'
+  const gap = `${Math.abs(difference)} ${direction}`
   throw new OfficeError(
     'roll-differs',
     entries.length !== voters.length

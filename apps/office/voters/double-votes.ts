@@ -60,7 +60,8 @@ export function votedTwice(
       if (stranger !== undefined)
         throw new OfficeError(
           'credential-unknown',
-          `nobody can tell whether "${stranger.name}" also voted electronically: only the ticket is known, not the credential. Take paper ballots out of the count that can still be told apart`,
+          `nobody can tell whether "${stranger.name}" also voted electronically: only the ticket is ` +
+            'known, not the credential. Take paper ballots out of the count that can still be told apart',
         )
       twice.push(...some.filter((_, i) => found[i]!.tracker !== undefined))
     }

@@ -21,10 +21,12 @@ const REGISTERS: readonly string[] = [
   'register-for-mails.csv',
 ]
 const LOST_REGISTER =
-  '  Voters who vote on paper cannot be struck off, because nobody knows which entry of the roll is theirs (--keep-register keeps register.csv).\n'
+  '  Voters who vote on paper cannot be struck off, ' +
+  'because nobody knows which entry of the roll is theirs (--keep-register keeps register.csv).\n'
 const LOSS = `What is lost for good:
   No letter can be printed again: a voter whose letter does not arrive cannot vote.
-${LOST_REGISTER}What is not deleted: roll.json, which is public; copies in other places, such as backups, a printer's memory, or letters that were written
+${LOST_REGISTER}What is not deleted: roll.json, which is public; copies in other places, such as backups, a \
+printer's memory, or letters that were written
 to another directory; and traces of deleted files that the disk may keep.`
 
 /**

@@ -17,7 +17,7 @@ export function cleanName(name: string): string {
  * Whether a mark of direction shows letters or digits in reverse order. The mark for left to right is
  * harmless around numbers, where telephones put it.
  */
-export function isTurnedRound(name: string): boolean {
+export function hasReversedText(name: string): boolean {
   const hasRightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/.test(name)
   return name.includes('\u202e') || (name.includes('\u202d') && hasRightToLeft)
 }

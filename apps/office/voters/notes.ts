@@ -2,9 +2,11 @@
 import { headingKey, kindOf } from '../reading/headings.ts'
 
 const TOTALS: ReadonlySet<string> = new Set(
-  `total totals grandtotal subtotal sum numberofvoters count summe gesamt gesamtsumme gesamtergebnis insgesamt zwischensumme anzahl
-  totale totalgeneral sommetotale ensemble suma sumatotal totalgeral soma subtotale somma totaal totalt ialt yhteensa razem suma celkem spolu osszesen ukupno skupaj toplam kopa viso kokku
-  итого всего сумма разом усього σύνολο συνολο 合計 総計 小計 計 総数 人数 合计 总计 總計 小计 总数 합계 총계 소계 총원 סהכ المجموع الإجمالي الاجمالي جمع جمعکل`
+  `total totals grandtotal subtotal sum numberofvoters count summe gesamt gesamtsumme gesamtergebnis
+  insgesamt zwischensumme anzahl totale totalgeneral sommetotale ensemble suma sumatotal totalgeral soma
+  subtotale somma totaal totalt ialt yhteensa razem suma celkem spolu osszesen ukupno skupaj toplam kopa
+  viso kokku итого всего сумма разом усього σύνολο συνολο 合計 総計 小計 計 総数 人数 合计 总计 總計 小计 总数 합계 총계 소계 총원 סהכ
+  المجموع الإجمالي الاجمالي جمع جمعکل`
     .split(/\s+/)
     .map(headingKey),
 )
@@ -32,7 +34,8 @@ export function isTitle(text: string): boolean {
 }
 
 const LISTS: ReadonlySet<string> = new Set(
-  'list register roll liste verzeichnis wahlerverzeichnis lista registro elenco registre lijst luettelo lista seznam список реестр 名簿 一覧 名单 名單 명부 رشیمه قائمة'
-    .split(' ')
+  `list register roll liste verzeichnis wahlerverzeichnis lista registro elenco registre lijst luettelo lista
+  seznam список реестр 名簿 一覧 名单 名單 명부 رشیمه قائمة`
+    .split(/\s+/)
     .map(headingKey),
 )

@@ -29,6 +29,8 @@ export function readPaperCode(text: string, { uuid, station = '' }: PaperPlace):
   return verifyPaperCode(code, station).ok
     ? { credential: code.credential }
     : {
-        fault: `the code was not made for polling station "${station}": compare the name, or let the voter make a new code`,
+        fault:
+          `the code was not made for polling station "${station}": ` +
+          'compare the name, or let the voter make a new code',
       }
 }

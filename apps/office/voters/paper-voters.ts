@@ -116,7 +116,8 @@ export async function readPaperVoters(
   throw new OfficeError(
     'voters-unknown',
     registers.length === 0
-      ? `${file} has names of voters; also give the register that says who has which credential, with --register FILE`
+      ? `${file} has names of voters; ` +
+          'also give the register that says who has which credential, with --register FILE'
       : `${file}: no register has a credential for ${listed(faults)}; nobody was struck off`,
   )
 }
@@ -149,14 +150,15 @@ const REASONS: Readonly<Record<Doubt, string>> = {
   several:
     ' (several voters have this name; add their numbers, and remove or correct a cell that fits a namesake)',
   differs:
-    ' (the register has this name with another number or address; if it is the same person, correct the line ' +
-    'or add --voters, and if it is a person who has not enrolled, delete it)',
+    ' (the register has this name with another number or address; if it is the same person, ' +
+    'correct the line or add --voters, and if it is a person who has not enrolled, delete it)',
   absent:
     ' (this voter is on the list of voters; check with your own list, --voters, and only then delete the ' +
     'line if the voter has not enrolled)',
   note:
-    ' looks like a title, heading or sum, but is also a voter. If the voter voted on paper, write the ' +
-    "voter's number or public credential in place of the name, below the heading. If not, delete or reword the line",
+    ' looks like a title, heading or sum, but is also a voter. ' +
+    "If the voter voted on paper, write the voter's number or public credential in place of the name, " +
+    'below the heading. If not, delete or reword the line',
 }
 
 /** Returns the voter that a row names, or else an explanation for the error message. */

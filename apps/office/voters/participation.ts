@@ -51,7 +51,8 @@ export async function readParticipation(
     if (strangers === 0) return voters
     throw new OfficeError(
       'register-differs',
-      `${strangers} people have voted who are not in ${register}: it belongs to another roll than the one that the registrars have accepted`,
+      `${strangers} people have voted who are not in ${register}: ` +
+        'it belongs to another roll than the one that the registrars have accepted',
     )
   })
 }

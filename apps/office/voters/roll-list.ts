@@ -158,7 +158,8 @@ function requireOwnRoll(
   if (uuid !== '' && (sealed?.uuid ?? uuid) !== uuid)
     throw new OfficeError(
       'register-unfit',
-      `the register was made for election ${sealed?.uuid}, so its codes cannot vote in ${uuid}. Ask for new codes`,
+      `the register was made for election ${sealed?.uuid}, so its codes cannot vote in ${uuid}. ` +
+        'Ask for new codes',
     )
   if (!comparesForm || lines !== entries.length || sealed?.roll === undefined) return
   if (sealed.isWeighted !== isWeighted || sealed.roll !== rollDigest(entries))

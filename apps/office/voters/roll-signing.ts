@@ -70,10 +70,11 @@ export async function publishRollFile(
     if (record.roll !== undefined)
       throw new OfficeError(
         'roll-exists',
-        `election ${uuid} already has an accepted roll of ${record.roll.voters} voters, which nobody can change`,
+        `election ${uuid} already has an accepted roll of ${record.roll.voters} voters, ` +
+          'which nobody can change',
       )
     const given = await withList(options, prompter)
-    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, given, prompter)
+    const isExchanged = await checkBeforeSigning(connection, uuid, { ...roll, file }, given, prompter)
     const place = { client: connection.client, record, signer: { key: options.key, pen: registrar } }
     const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
     // An exchange has no votes that its result could reveal.
@@ -107,20 +108,23 @@ export async function signRollFile(
     if (record.phase === 'abandoned')
       throw new OfficeError(
         'refused',
-        `election ${uuid} was abandoned: ${record.reason ?? 'no reason is given'}; it needs a new draft, and a new roll for that draft`,
+        `election ${uuid} was abandoned: ${record.reason ?? 'no reason is given'}; ` +
+          'it needs a new draft, and a new roll for that draft',
       )
     if (record.roll !== undefined && standingOf(record, roll) === undefined)
       throw new OfficeError(
         'roll-exists',
-        `election ${uuid} has accepted another roll, of ${record.roll.voters} voters, which nobody can change`,
+        `election ${uuid} has accepted another roll, ` +
+          `of ${record.roll.voters} voters, which nobody can change`,
       )
     if (standingOf(record, roll) === undefined)
       throw new OfficeError(
         'roll-unknown',
-        `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; publish it with psephos roll publish ${uuid} ${file}`,
+        `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; ` +
+          `publish it with psephos roll publish ${uuid} ${file}`,
       )
     const given = await withList(options, prompter)
-    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, given, prompter)
+    const isExchanged = await checkBeforeSigning(connection, uuid, { ...roll, file }, given, prompter)
     const place = { client: connection.client, record, signer: { key: options.key, pen: registrar } }
     const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
     const signed = await signRoll(connection, uuid, roll, registrar, options.timeout)
@@ -132,7 +136,7 @@ export async function signRollFile(
  * Before a registrar signs a roll, shows the election's terms and who can decrypt. Then compares the roll
  * with the exchanges, and returns whether it did.
  */
-async function requireRight(
+async function checkBeforeSigning(
   { client }: Connection,
   uuid: string,
   roll: RollFile & { readonly file: string },
@@ -213,7 +217,8 @@ export async function checkRoll(
     if (record.roll !== undefined && standing?.accepted !== true)
       throw new OfficeError(
         'roll-differs',
-        `election ${uuid} has accepted another roll, of ${record.roll.voters} voters, with hash ${toHex(record.roll.hash)}`,
+        `election ${uuid} has accepted another roll, ` +
+          `of ${record.roll.voters} voters, with hash ${toHex(record.roll.hash)}`,
       )
     showTerms(record.draft, prompter)
     const isExchanged = await requireExchanged(client, uuid, { ...roll, file }, given, prompter)

@@ -31,7 +31,8 @@ export async function readRoll(file: string): Promise<RollFile> {
   if (entries.length > MAX_VOTERS || total > MAX_TOTAL_WEIGHT)
     throw new OfficeError(
       'roll-invalid',
-      `${file}: ${entries.length} voters with ${total} votes altogether; an election has at most ${MAX_VOTERS} voters and ${MAX_TOTAL_WEIGHT} votes`,
+      `${file}: ${entries.length} voters with ${total} votes altogether; ` +
+        `an election has at most ${MAX_VOTERS} voters and ${MAX_TOTAL_WEIGHT} votes`,
     )
   return { entries, isWeighted: weighted, hash: payloadHash(json) }
 }

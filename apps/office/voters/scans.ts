@@ -33,9 +33,10 @@ export async function readScans(file: string, place: PaperPlace): Promise<readon
     else faults.set(code.fault, [line])
   }
   if (faults.size > 0) {
-    const named = [...faults].map(
-      ([fault, lines]) => `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}: ${fault}`,
-    )
+    const named = [...faults].map(([fault, lines]) => {
+      const noun = lines.length === 1 ? 'line' : 'lines'
+      return `${noun} ${lines.join(', ')}: ${fault}`
+    })
     throw new OfficeError(
       'paper-code-invalid',
       `${file}: ${named.join('; ')}; nobody was struck off. Correct or delete these lines, and try again`,

@@ -1,7 +1,7 @@
 /** Waits until a registrar's lists of paper voters are final. */
 import type { ElectionRecord, Transaction } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
-import { ON_ITS_WAY_MS } from '../limits.ts'
+import { PROPAGATION_MS } from '../limits.ts'
 import type { Connection } from '../network.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
 
@@ -19,7 +19,7 @@ export async function waitForLists(
   const until = performance.now() + timeoutS * 1000
   for (;;) {
     const left = Math.max(0, Math.ceil(until - performance.now()))
-    const read = await client.waitFor(uuid, isDone, Math.min(left, ON_ITS_WAY_MS))
+    const read = await client.waitFor(uuid, isDone, Math.min(left, PROPAGATION_MS))
     if (read.ok || read.error.code !== 'not-final-in-time') return orFail(read).record
     if (await areNeedless({ client }, lists)) return orFail(await client.election(uuid)).record
     if (performance.now() >= until)

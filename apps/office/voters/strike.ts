@@ -92,7 +92,8 @@ export function requireAllStruck(struck: Struck | undefined): void {
     code === 'unknown-ticket'
       ? `"${name}" is not on the roll of this election or of its exchanges; ` +
         'is this the register of an exchange that was held?'
-      : `"${name}" is not on the roll of this election: the credential ${toHex(credential)} is not on the roll`,
+      : `"${name}" is not on the roll of this election: ` +
+        `the credential ${toHex(credential)} is not on the roll`,
   )
   throw new OfficeError(first.code, `${listed(faults)}. You have struck off all other voters of the list`)
 }
@@ -109,7 +110,7 @@ export function strikePaperVoters(
     const before = orFail(await connection.client.election(uuid))
     requireOpen(before.record)
     const doubts = await checkRegisters(connection, before, registrar, options)
-    const named = await bothKinds(connection, before, voters, prompter)
+    const named = await splitByKind(connection, before, voters, prompter)
     const what = [
       `${voters.length} voters in ${source} will be struck off the election ` +
         `"${oneLine(before.record.draft.name)}".`,
@@ -176,9 +177,10 @@ const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that th
 function namesText(voters: readonly PaperVoter[]): readonly string[] {
   const nameless = voters.filter(({ isNameless }) => isNameless).length
   return [
-    ...voters.map(({ name, label = name, registered, isUnconfirmed }) =>
-      registered ? `  "${name}" is ${registered}${isUnconfirmed ? UNCONFIRMED : ''}` : `  ${label}`,
-    ),
+    ...voters.map(({ name, label = name, registered, isUnconfirmed }) => {
+      const warning = isUnconfirmed ? UNCONFIRMED : ''
+      return registered ? `  "${name}" is ${registered}${warning}` : `  ${label}`
+    }),
     ...(nameless === 0
       ? []
       : [
@@ -214,7 +216,7 @@ interface Named {
  * Sorts the voters into those on the roll itself and those with tickets, who exist only if the roll is from
  * an exchange. If a voter has several tickets, the ticket of a held exchange counts.
  */
-async function bothKinds(
+async function splitByKind(
   { client }: Pick<Connection, 'client'>,
   election: CertifiedElection,
   voters: readonly PaperVoter[],
@@ -379,7 +381,8 @@ async function sendList(
     if (error.code !== 'wrong-version') throw error
     throw new OfficeError(
       error.code,
-      'the network does not know tickets yet: its validators must decide on protocol version 3 (psephos governance propose upgrade). Until then, only voters who bring their credential can vote on paper',
+      'the network does not know tickets yet: its validators must decide on protocol version 3 (psephos ' +
+        'governance propose upgrade). Until then, only voters who bring their credential can vote on paper',
       error,
     )
   }

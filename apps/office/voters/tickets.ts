@@ -79,12 +79,14 @@ export async function generateTickets(
   if (left.length > 0)
     throw new OfficeError(
       'voters-invalid',
-      `${options.voters}: the election has no exchange for voters with ${listText(left.map((weight) => `weight ${weight}`))}, so they could not vote; correct the list, or draft the election again with --voters`,
+      `${options.voters}: the election has no exchange for voters with ` +
+        `${listText(left.map((weight) => `weight ${weight}`))}, so they could not vote; ` +
+        'correct the list, or draft the election again with --voters',
     )
   requireAllGroups(exchanges.filter(({ isReserve }) => !isReserve))
   const made: ExchangeLetters[] = []
   const open = withRoom(exchanges, options.skip ?? [])
-  const dealt = table.voters.map(({ weight }) => dealtTo(open, weight))
+  const dealt = table.voters.map(({ weight }) => randomExchange(open, weight))
   for (const exchange of open) {
     const voters = table.voters.filter((_, i) => dealt[i] === exchange)
     if (voters.length === 0) continue
@@ -130,7 +132,7 @@ function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readon
 }
 
 /** Chooses one of the exchanges of a weight at random. */
-function dealtTo(exchanges: readonly Listed[], weight: bigint): Listed {
+function randomExchange(exchanges: readonly Listed[], weight: bigint): Listed {
   const own = exchanges.filter((one) => one.weight === weight)
   if (own.length === 0) throw usageError(`no exchange is left for voters with weight ${weight}`)
   return own[Number(bigEndian(systemRandom(8)) % BigInt(own.length))]!
@@ -148,7 +150,8 @@ async function readElection(path: string): Promise<z.infer<typeof FILE>> {
   if (read.success) return read.data
   throw new OfficeError(
     'election-invalid',
-    `${path} names no exchanges; use what "psephos election show UUID --json" prints of an election with exchanges`,
+    `${path} names no exchanges; ` +
+      'use what "psephos election show UUID --json" prints of an election with exchanges',
   )
 }
 

@@ -113,7 +113,8 @@ function votersAmong(
     return unclear(
       'voters-invalid',
       'hiddenRows',
-      `${hidden.length} rows are hidden, perhaps by a filter (the first is row ${hidden[0]!.number}); show or delete them, or add --hidden-rows keep or skip`,
+      `${hidden.length} rows are hidden, perhaps by a filter (the first is row ${hidden[0]!.number}); ` +
+        'show or delete them, or add --hidden-rows keep or skip',
     )
   const rows = hiddenRows === 'skip' ? sheet.rows.filter(({ isHidden }) => !isHidden) : sheet.rows
   const top = heading === undefined ? -1 : rows.indexOf(heading)
@@ -147,9 +148,11 @@ function votersAmong(
         : undefined
   if (odd === undefined || (odd !== first && voters.indexOf(odd) < voters.length - FOOTER_ROWS_MAX))
     return ok(voters)
+  const kind = odd === first ? 'title' : 'footer'
   return refuse(
     'voters-invalid',
-    `line ${odd.number}: "${labelOf(odd)}" looks like a ${odd === first ? 'title' : 'footer'}, not like a voter; delete the line, or write the heading "name" above the voters and only names below it`,
+    `line ${odd.number}: "${labelOf(odd)}" looks like a ${kind}, not like a voter; ` +
+      'delete the line, or write the heading "name" above the voters and only names below it',
   )
 }
 
@@ -213,7 +216,8 @@ function voterOf(
   if (hasHeading && unnamed !== -1)
     return refuse(
       'cell-unclear',
-      `nothing says what the number "${cells[last + 1 + unnamed]}" in column ${last + 2 + unnamed} is; write a heading above it, such as "weight" for the number of votes`,
+      `nothing says what the number "${cells[last + 1 + unnamed]}" in column ${last + 2 + unnamed} is; ` +
+        'write a heading above it, such as "weight" for the number of votes',
     )
   const votes = weight === undefined ? ok(1n) : readVotes(cells[weight] ?? '')
   if (!votes.ok) return refuse('votes-unclear', `"${name}": ${votes.error.detail}`)
@@ -236,9 +240,13 @@ function faultOfCell(text: string): string | undefined {
   if (/^#(?:NAME\?|REF!|N\/A|VALUE!|DIV\/0!|NUM!|NULL!|#+)/.test(text))
     return `the cell has the error ${text}; repair its formula`
   if (withoutExponent(text) === undefined)
-    return `the spreadsheet program has shortened a long number to ${text}; format its column as text, and enter the number again`
+    return (
+      `the spreadsheet program has shortened a long number to ${text}; ` +
+      'format its column as text, and enter the number again'
+    )
   return /\p{L}\?+\p{L}|^\?[?\s]+$|\?{2}/u.test(text)
-    ? `letters of "${text}" were lost when the file was saved; save it again from its source as "CSV UTF-8" or .xlsx`
+    ? `letters of "${text}" were lost when the file was saved; ` +
+        'save it again from its source as "CSV UTF-8" or .xlsx'
     : undefined
 }
 
@@ -248,7 +256,10 @@ function faultOfAll(voters: readonly Voter[]): string | undefined {
   if (voters.length > MAX_VOTERS)
     return `there are ${voters.length} voters; an election has at most ${MAX_VOTERS}`
   if (total <= MAX_TOTAL_WEIGHT) return undefined
-  return `the voters have ${total} votes altogether; an election counts at most ${MAX_TOTAL_WEIGHT}. Divide all of them by the same number`
+  return (
+    `the voters have ${total} votes altogether; ` +
+    `an election counts at most ${MAX_TOTAL_WEIGHT}. Divide all of them by the same number`
+  )
 }
 
 /**

@@ -17,6 +17,7 @@ export async function votersIn(
   if (await prompter.confirms([`${path}:`, ...accountOf(list).map((line) => `  ${line}`)])) return list
   throw new OfficeError(
     'not-confirmed',
-    `nothing was done. Name the columns in the first line of ${path}, or choose them with --name-column and --weight-column`,
+    'nothing was done. ' +
+      `Name the columns in the first line of ${path}, or choose them with --name-column and --weight-column`,
   )
 }

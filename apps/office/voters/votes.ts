@@ -27,7 +27,8 @@ export function readVotes(text: string): Result<bigint, Refusal<'votes-unclear'>
   if (/^[1-9]\d{0,2}[.,]\d{3}$/.test(joined)) {
     const digits = joined.replace(/[.,]/, '')
     return wrong(
-      `"${text}" can be ${digits}, or ${joined.replace(/[.,].*/, '')} and a fraction; write it as ${digits} if it is that`,
+      `"${text}" can be ${digits}, or ${joined.replace(/[.,].*/, '')} and a fraction; ` +
+        `write it as ${digits} if it is that`,
     )
   }
   const whole = /^(\d+|\d{1,3}(?:,\d{3})+|\d{1,3}(?:\.\d{3})+)(?:[.,]0+)?$/

@@ -78,7 +78,9 @@ export function weightWarning({
   if (distinctWeights < 2)
     return `with ${voters} voters, the result may well be unanimous, and then it shows how each of them voted`
   const about = Math.max(1, Math.round(readableVotes))
-  const found = `the result is likely to show how about ${about} of ${voters} voters voted, because their weights differ so much (${distinctWeights} different weights)`
+  const found =
+    `the result is likely to show how about ${about} of ${voters} voters voted, ` +
+    `because their weights differ so much (${distinctWeights} different weights)`
   if (coarser === undefined) return `${found}; rounding the weights does not help`
   const [most] = coarser.changes
   const rest =
@@ -88,6 +90,10 @@ export function weightWarning({
   const share =
     most === undefined
       ? ''
-      : `; the largest change is that of weight ${most.weight}, whose voters then have ${most.roundedPercent}% of all votes instead of ${most.percent}%`
-  return `${found}. Rounded to multiples of ${coarser.step}, ${rest}, and the result shows about ${Math.round(coarser.readableVotes)} votes${share}`
+      : `; the largest change is that of weight ${most.weight}, ` +
+        `whose voters then have ${most.roundedPercent}% of all votes instead of ${most.percent}%`
+  return (
+    `${found}. Rounded to multiples of ${coarser.step}, ${rest}, ` +
+    `and the result shows about ${Math.round(coarser.readableVotes)} votes${share}`
+  )
 }

@@ -43,7 +43,7 @@ export function webInputs(): readonly Target[] {
     ),
     ofText(
       {
-        name: 'way back from a log-in',
+        name: 'redirect server of a log-in',
         covers: 'apps/pages/vote/enrolment/log-in.ts readArrival',
         form: 'text',
         samples: [

@@ -28,7 +28,7 @@ const UNPROVEN = /NOT CHECKED: who wrote/
 const draft = b.aDraft({ closesAt: Date.now() + 3_000_000 })
 const { uuid: election } = draft
 
-function aDesk(warnings: string[] = []): Parameters<typeof checkRoll>[2] {
+function aPrompter(warnings: string[] = []): Parameters<typeof checkRoll>[2] {
   return {
     progress: () => {},
     warn: (line) => void warnings.push(line),
@@ -45,7 +45,7 @@ async function made(folder: string, more = {}) {
   writeFileSync(voters, LIST)
   const { roll, files, reserveRoll } = await generateCredentials(
     { voters, election, out: join(folder, 'made'), ...more },
-    aDesk(),
+    aPrompter(),
   )
   return { voters, roll, reserveRoll, ...files }
 }
@@ -116,7 +116,7 @@ describe('a registrar without the codes', () => {
         const codes = async (name: string, lines: string) => {
           const voters = write(`${name}.csv`, `name,weight\n${lines}`)
           const out = join(folder, name)
-          const { roll, files } = await generateCredentials({ voters, election, out }, aDesk())
+          const { roll, files } = await generateCredentials({ voters, election, out }, aPrompter())
           return { entries: (await readRoll(roll)).entries, register: files.register }
         }
         const check = async (entries: typeof old.entries, lines: string, ...registers: string[]) => {
@@ -206,8 +206,12 @@ describe('the seal of a register', () => {
         }
         const warnings: string[] = []
         const { voters } = files
-        await checkRoll(files.roll, { voters, register: [files.register] }, aDesk(warnings))
-        await checkRoll(files.reserveRoll!, { voters, register: [files.reserveRegister!] }, aDesk(warnings))
+        await checkRoll(files.roll, { voters, register: [files.register] }, aPrompter(warnings))
+        await checkRoll(
+          files.reserveRoll!,
+          { voters, register: [files.reserveRegister!] },
+          aPrompter(warnings),
+        )
         assert.doesNotMatch(warnings.join(), UNPROVEN)
       })
   })

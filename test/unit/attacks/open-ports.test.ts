@@ -53,7 +53,7 @@ const SERVERS: Readonly<Record<string, () => Promise<Running>>> = {
     const { url, stop } = await startDesk({ folder })
     return { port: portOf(url), stop: () => stop().then(() => rm(folder, { recursive: true })) }
   },
-  'the way back from a log-in': async () => {
+  'the redirect server of a log-in': async () => {
     const { address, close } = await openRedirectServer('nonce')
     return { port: portOf(address), stop: close }
   },

@@ -26,10 +26,10 @@ export interface Office {
 }
 
 /**
- * The desk of a registrar who agrees to everything, so that only the product's own checks protect the
+ * The prompter of a registrar who agrees to everything, so that only the product's own checks protect the
  * election.
  */
-const DESK: Prompter = {
+const PROMPTER: Prompter = {
   progress: () => undefined,
   warn: () => undefined,
   agrees: async () => true,
@@ -54,7 +54,7 @@ export async function atOffice<T>(
         return path(name)
       }
       const network = { genesis: write('genesis.json', genesisFile(world.site.genesis)), peer: [ADDRESS] }
-      result = await work({ network, prompter: DESK, path, write })
+      result = await work({ network, prompter: PROMPTER, path, write })
     })
   } catch (error) {
     if (!(error instanceof OfficeError)) throw error

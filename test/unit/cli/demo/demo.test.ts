@@ -3,7 +3,7 @@ import type { Context } from '../../../../apps/cli/context.ts'
 import { planTimes, slownessOf } from '../../../../apps/cli/demo/plan.ts'
 import { ceremonyWatcher } from '../../../../apps/cli/demo/prepare.ts'
 import { DEFAULT_DEMO_ELECTION, readDemoElection } from '../../../../apps/cli/demo/questions.ts'
-import { insist, type Stage } from '../../../../apps/cli/demo/stage.ts'
+import { type Stage, withRetries } from '../../../../apps/cli/demo/stage.ts'
 import { castBallots } from '../../../../apps/cli/demo/story.ts'
 import { countInTheClear, createVoters, isSameResult } from '../../../../apps/cli/demo/voters.ts'
 import { OfficeError } from '../../../../apps/office/error.ts'
@@ -212,9 +212,9 @@ describe('a demo on a busy machine', () => {
       if (attempts % 2 === 1) throw new OfficeError(code, 'not done')
       return attempts
     }
-    assert.equal(await insist(context, () => act('no-peer')), 2)
+    assert.equal(await withRetries(context, () => act('no-peer')), 2)
     await assert.rejects(
-      insist(context, () => act('answers-invalid')),
+      withRetries(context, () => act('answers-invalid')),
       /not done/,
     )
     assert.equal(attempts, 3)

@@ -30,7 +30,7 @@ export interface CastState {
 /** The states by the ids (UUID) of the exchanges. */
 export type CastStates = Readonly<Record<string, CastState>>
 
-export interface CasterOptions {
+export interface SubmitterOptions {
   /** The ids (UUID) of the exchanges. */
   readonly exchanges: readonly string[]
   /** Calls `use` with a client of the network. */
@@ -47,8 +47,8 @@ interface Progress {
   readonly notOnRoll: Set<string>
 }
 
-export class Caster {
-  readonly #options: CasterOptions
+export class BallotSubmitter {
+  readonly #options: SubmitterOptions
   readonly #book: Book
   readonly #logger: Logger
   readonly #stop = new AbortController()
@@ -58,7 +58,7 @@ export class Caster {
   #lone: readonly HandedTicket[] = []
   #isDown = false
 
-  constructor(options: CasterOptions, book: Book, logger: Logger) {
+  constructor(options: SubmitterOptions, book: Book, logger: Logger) {
     this.#options = options
     this.#book = book
     this.#logger = logger

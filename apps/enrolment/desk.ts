@@ -38,7 +38,7 @@ import { type Provider, ProviderError } from './provider.ts'
 import { References } from './references.ts'
 
 /** The key of an enrolment server, with its private part. */
-export interface DeskSigner extends DeskKey {
+export interface EnrolmentSigner extends DeskKey {
   readonly privateKey: Uint8Array
 }
 
@@ -50,7 +50,7 @@ interface EntryAnswer extends EntryReceipt {
 export interface EnrolmentParts {
   /** The public description of the enrolment server, without its key. */
   readonly notice: Omit<DeskNotice, 'key'>
-  readonly key: DeskSigner
+  readonly key: EnrolmentSigner
   /** The id of this enrolment server at the identity provider. */
   readonly clientId: string
   /** The pages to which a log-in may return. */
@@ -280,7 +280,7 @@ function queueOf(places: number): RequestQueue {
   return new RequestQueue({ atOnce: places, atOncePerHost: places, waiting: places, waitingPerHost: places })
 }
 
-function publicPart({ privateKey: _, ...key }: DeskSigner): DeskKey {
+function publicPart({ privateKey: _, ...key }: EnrolmentSigner): DeskKey {
   return key
 }
 

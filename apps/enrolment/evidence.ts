@@ -15,7 +15,7 @@ import { OfficeError } from '../office/error.ts'
 import { unreadable, writeNewFileOf } from '../office/files.ts'
 import { listOf, recordOf } from '../office/long-lists.ts'
 import type { Book, Kept } from './book.ts'
-import type { DeskSigner } from './desk.ts'
+import type { EnrolmentSigner } from './desk.ts'
 import { readEntry } from './entry.ts'
 import { EVIDENCE_LINE_MAX, MALFORMED_LINES_MAX } from './limits.ts'
 import { parseExchange, type Terms } from './terms.ts'
@@ -81,7 +81,7 @@ export async function writeEvidence(
   path: string,
   head: Omit<EvidenceHead, 'kind' | 'version' | 'key' | 'providerKeys'>,
   book: Book,
-  { privateKey, ...key }: DeskSigner,
+  { privateKey, ...key }: EnrolmentSigner,
 ): Promise<number> {
   const first: EvidenceHead = {
     kind: 'psephos enrolment evidence',

@@ -21,7 +21,7 @@ import { nameOf } from '../office/names.ts'
 import { type OfficeOptions, withOffice } from '../office/offices.ts'
 import type { Prompter } from '../office/prompter.ts'
 import { readTime } from '../office/reading/times.ts'
-import type { DeskSigner } from './desk.ts'
+import type { EnrolmentSigner } from './desk.ts'
 
 const HEX = (bytes: number): z.ZodString => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
 const FILE = z.object({
@@ -54,9 +54,9 @@ export async function createEnrolmentKey(
   await requireFree(out)
   const wanted = text === undefined ? undefined : readTime(text, Date.now(), undefined)
   if (wanted?.ok === false) throw usageError(`--until: ${wanted.error.detail}`)
-  return withOffice('registrar', options, prompter, async ({ client, trust }, pen, genesis) => {
+  return withOffice('registrar', options, prompter, async ({ client, trust }, signingKey, genesis) => {
     const { draft } = orFail(await client.election(election)).record
-    const registrar = toHex(pen.publicKey)
+    const registrar = toHex(signingKey.publicKey)
     if (!draft.registrars.some((key) => toHex(key) === registrar))
       throw new OfficeError(
         'unknown-registrar',
@@ -69,7 +69,7 @@ export async function createEnrolmentKey(
     const network = toHex(trust.networkId)
     const privateKey = systemRandom(PRIVATE_KEY_BYTES)
     const key = { publicKey: toHex(publicKeyOf(privateKey)), registrar, until }
-    const signature = toHex(sign(deskKeyBytes(network, election, key), pen.privateKey))
+    const signature = toHex(sign(deskKeyBytes(network, election, key), signingKey.privateKey))
     const file: z.infer<typeof FILE> = {
       kind: 'psephos enrolment desk',
       network,
@@ -79,7 +79,7 @@ export async function createEnrolmentKey(
       privateKey: toHex(privateKey),
     }
     await writeNewFile(out, `${JSON.stringify(file, undefined, 2)}\n`, 0o600)
-    const name = nameOf(genesis, 'registrar', pen.publicKey)
+    const name = nameOf(genesis, 'registrar', signingKey.publicKey)
     return { registrar: name, until, electionName: draft.name }
   })
 }
@@ -91,9 +91,9 @@ interface KeyPlace {
 }
 
 /** Reads the key of an enrolment server for this election. */
-export async function readDeskKey(path: string, place: KeyPlace): Promise<DeskSigner> {
+export async function readEnrolmentKey(path: string, place: KeyPlace): Promise<EnrolmentSigner> {
   const hint = missing(`no key can be read at ${path}: make one with psephos enrolment key`)
-  return parseDeskKey(await readKeyFile(path).catch(hint), path, place)
+  return parseEnrolmentKey(await readKeyFile(path).catch(hint), path, place)
 }
 
 /**
@@ -108,7 +108,11 @@ export function missing(message: string): (error: unknown) => never {
 }
 
 /** Parses the file with the key of an enrolment server. */
-export function parseDeskKey(bytes: Uint8Array, path: string, { network, election }: KeyPlace): DeskSigner {
+export function parseEnrolmentKey(
+  bytes: Uint8Array,
+  path: string,
+  { network, election }: KeyPlace,
+): EnrolmentSigner {
   const read = FILE.safeParse(fromJson(bytes))
   const wrong = (detail: string): OfficeError => new OfficeError('desk-key-invalid', `${path} ${detail}`)
   if (!read.success) throw wrong('is no key of a desk: make one with psephos enrolment key')

@@ -15,36 +15,36 @@ import { readVoterList, type VoterList } from '../office/index.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { type Connection, genesisPeers, readTrust, withClient } from '../office/network.ts'
 import type { Prompter } from '../office/prompter.ts'
-import type { CasterOptions } from './caster.ts'
-import type { DeskSigner } from './desk.ts'
+import type { SubmitterOptions } from './caster.ts'
+import type { EnrolmentSigner } from './desk.ts'
 import { type ElectionFacts, keptFacts, readFacts, saveFacts } from './facts.ts'
-import { missing, readDeskKey } from './key.ts'
+import { missing, readEnrolmentKey } from './key.ts'
 import { FACTS_PAUSE_MS } from './limits.ts'
 import { missingColumn } from './people.ts'
 import type { EnrolmentSettings } from './settings.ts'
 import { type EnrolmentOptions, type RunningEnrolmentServer, startEnrolmentServer } from './start.ts'
 
 /** Everything that the settings name, read and checked. */
-export interface DeskFiles {
+export interface ServerFiles {
   readonly trust: Trust
   readonly network: string
-  readonly key: DeskSigner
+  readonly key: EnrolmentSigner
   readonly voters: VoterList
   readonly clientSecret?: string
   readonly mailPassword?: string
 }
 
 /** Reads all files. Throws the first fault. */
-export async function readDeskFiles(settings: EnrolmentSettings): Promise<DeskFiles> {
-  const read = await tryDeskFiles(settings)
+export async function readServerFiles(settings: EnrolmentSettings): Promise<ServerFiles> {
+  const read = await tryServerFiles(settings)
   if ('faults' in read) throw read.faults[0]
   return read
 }
 
 /** Reads all files, or returns all their faults. */
-export async function tryDeskFiles(
+export async function tryServerFiles(
   settings: EnrolmentSettings,
-): Promise<DeskFiles | { readonly faults: readonly unknown[] }> {
+): Promise<ServerFiles | { readonly faults: readonly unknown[] }> {
   const { provider, confirmation } = settings
   const faults: unknown[] = []
   const part = <T>(reading: Promise<T>): Promise<T | undefined> =>
@@ -62,10 +62,12 @@ export async function tryDeskFiles(
   }
 }
 
-async function readKeyed(settings: EnrolmentSettings): Promise<Pick<DeskFiles, 'trust' | 'network' | 'key'>> {
+async function readKeyed(
+  settings: EnrolmentSettings,
+): Promise<Pick<ServerFiles, 'trust' | 'network' | 'key'>> {
   const trust = await readTrust(settings.genesis)
   const network = toHex(trust.networkId)
-  const key = await readDeskKey(settings.key, { network, election: settings.election })
+  const key = await readEnrolmentKey(settings.key, { network, election: settings.election })
   if (key.until < settings.closesAt)
     throw new OfficeError(
       'desk-key-expires',
@@ -108,18 +110,18 @@ async function readSecret(path: string | undefined): Promise<string | undefined>
  * Opens the enrolment server. First waits until the trustees have made the keys of the exchanges, which
  * devices need.
  */
-export async function openDesk(
+export async function openEnrolmentServer(
   settings: EnrolmentSettings,
   prompter: Pick<Prompter, 'signal'>,
   logger: Logger,
 ): Promise<RunningEnrolmentServer> {
-  const files = await readDeskFiles(settings)
+  const files = await readServerFiles(settings)
   await makePrivateDirectory(settings.data)
   const facts = await factsFor(settings, files, prompter, logger)
   const registrar = registrarOf(facts, files.key)
   const options: EnrolmentOptions = { ...files, ...facts, settings, registrar }
   const database = await openLevelDatabase(join(settings.data, 'entries'))
-  const withNetwork: CasterOptions['withNetwork'] = (use) =>
+  const withNetwork: SubmitterOptions['withNetwork'] = (use) =>
     askNetwork(settings, files, prompter, ({ client }) => use(client))
   return startEnrolmentServer(options, {
     database,
@@ -131,14 +133,14 @@ export async function openDesk(
 /** Connects to the nodes that the settings name. */
 export function askNetwork<T>(
   { peers }: Pick<EnrolmentSettings, 'peers'>,
-  { trust }: Pick<DeskFiles, 'trust'>,
+  { trust }: Pick<ServerFiles, 'trust'>,
   { signal }: Pick<Prompter, 'signal'>,
   use: (connection: Connection) => Promise<T>,
 ): Promise<T> {
   return withClient(trust, peers ?? genesisPeers(trust.genesis), { signal, warn: () => {} }, use)
 }
 
-export function registrarOf({ registrars }: ElectionFacts, key: DeskSigner): string {
+export function registrarOf({ registrars }: ElectionFacts, key: EnrolmentSigner): string {
   const [, name] = registrars.find(([publicKey]) => publicKey === key.registrar) ?? []
   if (name !== undefined) return name
   throw new OfficeError(
@@ -149,7 +151,7 @@ export function registrarOf({ registrars }: ElectionFacts, key: DeskSigner): str
 
 async function factsFor(
   settings: EnrolmentSettings,
-  files: DeskFiles,
+  files: ServerFiles,
   prompter: Pick<Prompter, 'signal'>,
   logger: Logger,
 ): Promise<ElectionFacts> {

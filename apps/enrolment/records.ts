@@ -16,7 +16,7 @@ import { Book } from './book.ts'
 import { type CastStates, readCastStates } from './caster.ts'
 import { writeEvidence } from './evidence.ts'
 import { keptFacts } from './facts.ts'
-import { readDeskKey } from './key.ts'
+import { readEnrolmentKey } from './key.ts'
 import { readPeople, registrarOf } from './open.ts'
 import { type Listed, People } from './people.ts'
 import type { EnrolmentSettings } from './settings.ts'
@@ -101,7 +101,7 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
   const { data, election, genesis } = settings
   await requireFree(out)
   const network = toHex((await readTrust(genesis)).networkId)
-  const key = await readDeskKey(settings.key, { network, election })
+  const key = await readEnrolmentKey(settings.key, { network, election })
   const facts = await keptFacts(data, election)
   if (facts === undefined) throw noEntries(data)
   const { electionName, exchanges } = facts

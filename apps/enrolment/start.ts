@@ -6,9 +6,9 @@ import { parseHttpListen } from '../../node/web/index.ts'
 import type { Database } from '../../storage/index.ts'
 import type { VoterList } from '../office/index.ts'
 import { Book } from './book.ts'
-import { Caster, type CasterOptions } from './caster.ts'
+import { BallotSubmitter, type SubmitterOptions } from './caster.ts'
 import { DayCount } from './day-count.ts'
-import { type DeskSigner, EnrolmentDesk } from './desk.ts'
+import { EnrolmentDesk, type EnrolmentSigner } from './desk.ts'
 import { EntryCheck } from './entry.ts'
 import { KeyWatch } from './key-watch.ts'
 import { LogInStates } from './log-in-state.ts'
@@ -33,7 +33,7 @@ export interface EnrolmentOptions {
   /** Belenios' JSON of each exchange of the election; none if tickets are its credentials. */
   readonly exchanges?: readonly string[]
   readonly voters: VoterList
-  readonly key: DeskSigner
+  readonly key: EnrolmentSigner
   /** The secret that the identity provider shares with this enrolment server. */
   readonly clientSecret?: string | undefined
   readonly mailPassword?: string | undefined
@@ -44,7 +44,7 @@ export interface EnrolmentDependencies {
    * Options for submitting the ballots of exchanges. Without them, other enrolment servers must submit the
    * ballots.
    */
-  readonly casting?: Omit<CasterOptions, 'exchanges'>
+  readonly casting?: Omit<SubmitterOptions, 'exchanges'>
   /** The enrolment server closes the database when it stops. */
   readonly database: Database
   readonly logger: Logger
@@ -95,7 +95,7 @@ export async function startEnrolmentServer(
     return place === undefined ? undefined : people.all[place]
   }
   const messenger = messages && new Messenger(messages, book, addressee, logger)
-  const desk = new EnrolmentDesk({
+  const enrolment = new EnrolmentDesk({
     notice: {
       version: 1,
       network: terms.network,
@@ -119,7 +119,7 @@ export async function startEnrolmentServer(
     ...(messenger && { onEntry: (id) => messenger.add(id) }),
   })
   const count = new DayCount(logger, now)
-  let caster: Caster | undefined
+  let submitter: BallotSubmitter | undefined
   const metered: MeteredServer = {
     terms,
     eligible: people.all.length,
@@ -128,22 +128,22 @@ export async function startEnrolmentServer(
     enrolled: () => book.enrolled,
     isProviderUp: () => keys.isUp,
     isMailUp: () => messenger?.isUp,
-    exchanges: () => caster?.states ?? {},
+    exchanges: () => submitter?.states ?? {},
   }
   const stopAll = async (): Promise<void> => {
-    await Promise.all([messenger?.stop(), caster?.stop()])
+    await Promise.all([messenger?.stop(), submitter?.stop()])
     keys.stop()
     count.stop()
     await book.close()
   }
-  const server = await serve(desk, settings, metered, logger).catch(async (error: unknown) => {
+  const server = await serve(enrolment, settings, metered, logger).catch(async (error: unknown) => {
     await stopAll()
     throw error
   })
   await messenger?.start()
   const exchanges = [...exchangesOf(terms).keys()]
   if (casting !== undefined && exchanges.length > 0)
-    caster = new Caster({ ...casting, exchanges }, book, logger)
+    submitter = new BallotSubmitter({ ...casting, exchanges }, book, logger)
   logger.info('the enrolment desk is open', { enrolled: book.enrolled, eligible: people.all.length })
   return {
     address,
@@ -161,7 +161,7 @@ export async function startEnrolmentServer(
 
 /** Listens for voters, and for readers of the metrics if the settings name an address for them. */
 async function serve(
-  desk: EnrolmentDesk,
+  enrolment: EnrolmentDesk,
   { listen, address, certificate, certificateKey, metrics }: EnrolmentSettings,
   metered: MeteredServer,
   logger: Logger,
@@ -169,7 +169,7 @@ async function serve(
   const observed = metrics === undefined ? undefined : await serveMetrics(metrics, metered)
   try {
     const options = { listen: parseHttpListen(listen)!, address, certificate, certificateKey }
-    const { port, stop } = await startServer(desk, options, { count: metered.count, logger })
+    const { port, stop } = await startServer(enrolment, options, { count: metered.count, logger })
     return { port, stop: async () => void (await Promise.all([stop(), observed?.stop()])) }
   } catch (error) {
     await observed?.stop()

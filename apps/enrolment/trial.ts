@@ -14,7 +14,7 @@ import type { Prompter } from '../office/prompter.ts'
 import { readFacts } from './facts.ts'
 import { PROVIDER_TIMEOUT_MS, UNFINDABLE_MAX } from './limits.ts'
 import { messagesOf } from './notice-text.ts'
-import { askNetwork, type DeskFiles, registrarOf, tryDeskFiles } from './open.ts'
+import { askNetwork, registrarOf, type ServerFiles, tryServerFiles } from './open.ts'
 import { People, type Unfindable } from './people.ts'
 import { Provider } from './provider.ts'
 import type { EnrolmentSettings } from './settings.ts'
@@ -37,7 +37,7 @@ export async function trySettings(
   settings: EnrolmentSettings,
   prompter: Pick<Prompter, 'signal'>,
 ): Promise<readonly Finding[]> {
-  const files = await tryDeskFiles(settings)
+  const files = await tryServerFiles(settings)
   if ('faults' in files) return files.faults.map((fault) => ({ about: 'files', ...problem(fault) }))
   const trials: readonly (readonly [Finding['about'], () => Promise<readonly Outcome[]>])[] = [
     ['voters', async () => votersOutcome(settings, files)],
@@ -69,7 +69,7 @@ function problem(error: unknown): Outcome {
 
 function votersOutcome(
   { voters: { file }, person }: EnrolmentSettings,
-  { voters }: DeskFiles,
+  { voters }: ServerFiles,
 ): readonly Outcome[] {
   const groups = new People(voters, person).unfindable()
   return [
@@ -93,7 +93,7 @@ function unfindableText({ lines, names, reason }: Unfindable, columns: readonly 
 
 async function tryNetwork(
   settings: EnrolmentSettings,
-  files: DeskFiles,
+  files: ServerFiles,
   prompter: Pick<Prompter, 'signal'>,
 ): Promise<readonly Outcome[]> {
   const { election, closesAt } = settings
@@ -134,7 +134,7 @@ function weightProblem(exchanges: readonly string[], { voters }: VoterList): rea
 
 async function tryProvider(
   { provider, person, address }: EnrolmentSettings,
-  { clientSecret }: DeskFiles,
+  { clientSecret }: ServerFiles,
 ): Promise<readonly Outcome[]> {
   const claims = Object.keys(person)
   const { issuer, clientId, scopes, acr } = provider
@@ -181,7 +181,7 @@ async function tryCertificate({
 
 async function tryMail(
   { confirmation }: EnrolmentSettings,
-  { mailPassword: password }: DeskFiles,
+  { mailPassword: password }: ServerFiles,
 ): Promise<readonly Outcome[]> {
   const messages = messagesOf(confirmation, { electionName: '', registrar: '', password })
   if (messages === undefined) return []
@@ -192,7 +192,7 @@ async function tryMail(
 
 async function tryOtherServers(
   { desks: servers, election }: EnrolmentSettings,
-  { network }: DeskFiles,
+  { network }: ServerFiles,
 ): Promise<readonly Outcome[]> {
   return Promise.all(
     servers.map(async ({ address }) => {

@@ -18,7 +18,7 @@ export interface OfficeOptions extends NetworkOptions {
   readonly timeout: number
 }
 
-export interface Pen {
+export interface SigningKey {
   readonly publicKey: Uint8Array
   readonly privateKey: Uint8Array
 }
@@ -33,7 +33,7 @@ export async function withOffice<T>(
   office: SigningOffice,
   options: OfficeOptions,
   prompter: Prompter,
-  use: (connection: Connection, pen: Pen, genesis: CertifiedGenesis) => Promise<T>,
+  use: (connection: Connection, signingKey: SigningKey, genesis: CertifiedGenesis) => Promise<T>,
 ): Promise<T> {
   // Open the key first, so that a wrong passphrase shows before a peer is asked.
   const privateKey = await loadKey(options.key, office, prompter.passphrase(options.key))

@@ -1,4 +1,4 @@
-/** The desk at which clerks, registrars and auditors work: a terminal, or a page. */
+/** The interface through which the office talks to a clerk, registrar or auditor: a terminal, or a page. */
 
 import { PROGRESS_INTERVAL_MS } from '../../node/chain/limits.ts'
 import type { AskPassphrase } from '../../node/keys/keys.ts'
@@ -7,11 +7,11 @@ export interface Prompter {
   /** Says how far the work is. `share` is the part that is done, from 0 to 1, if it is known. */
   progress(line: string, share?: number): void
   warn(line: string): void
-  /** Shows what is about to be done and cannot be undone, and returns whether the person agrees. */
+  /** Shows an action that cannot be undone, and returns whether the person agrees to it. */
   agrees(what: string): Promise<boolean>
   /**
-   * Shows what was understood of a file, and asks a person, if there is one, whether it is right. Returns
-   * false if the person says no.
+   * Shows how a file was understood, and asks whether that is right if a person is there. Returns false for
+   * no.
    */
   confirms(understood: readonly string[]): Promise<boolean>
   /**
@@ -34,7 +34,7 @@ export function slowProgress(
   }
 }
 
-/** Returns a desk for a part of some work, which begins and ends at these shares of the whole. */
+/** Returns a prompter for one part of some work. The part begins and ends at these shares of the whole. */
 export function partOf(prompter: Prompter, from: number, to: number): Prompter {
   return {
     ...prompter,

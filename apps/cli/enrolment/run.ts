@@ -1,7 +1,7 @@
 /** `psephos enrolment run` and `status`. */
 import { once } from 'node:events'
 import { createLogger, type LogLevel, logStream } from '../../../node/log.ts'
-import { openDesk } from '../../enrolment/open.ts'
+import { openEnrolmentServer } from '../../enrolment/open.ts'
 import { readStatus, type StatusOptions } from '../../enrolment/records.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import type { Context } from '../context.ts'
@@ -20,7 +20,7 @@ export async function runEnrolmentServer(
   const settings = await readSettings(config)
   const logger = createLogger(logLevel, await logStream(settings.logFormat))
   const signal = context.signal()
-  const server = await openDesk(settings, context, logger)
+  const server = await openEnrolmentServer(settings, context, logger)
   const { address, eligible, book } = server
   const { enrolled } = book
   context.say(`The enrolment desk is open at ${address}: ${enrolled} of ${eligible} voters have enrolled.`)

@@ -37,14 +37,16 @@ export async function runInit(options: InitOptions, context: Context): Promise<v
   const card = await createFounderHome(home, { settings, addresses, now: Date.now() }, protection)
   const cardFile = join(home, 'card.json')
   context.say(
-    `The home of ${name} is ${home}. It has the keys of its validator and its trustee. Its card, ${cardFile}:`,
+    `The home of ${name} is ${home}. ` +
+      `It has the keys of its validator and its trustee. Its card, ${cardFile}:`,
     '',
     JSON.stringify(card, null, 2),
     '',
     'These keys cannot be made again. Keep a copy of them, and keep the passphrase in another place:',
     `  psephos backup --home ${home} --out DIR`,
     '',
-    'Send the card to the other founders; it holds no secret. Once all cards are there, one of you makes the genesis file:',
+    'Send the card to the other founders; it holds no secret. ' +
+      'Once all cards are there, one of you makes the genesis file:',
     '  psephos genesis create --name NETWORK --card FILE ... --administrator FILE ... --registrar FILE ...',
     'and each of you joins with it:',
     `  psephos genesis join --home ${home} genesis.json`,
@@ -62,7 +64,8 @@ function requireReachable(addresses: readonly string[], context: Context): void 
   if (open !== undefined)
     throw new NodeError(
       'address-invalid',
-      `other nodes cannot connect to ${open}; give an address where they reach this node, for example --address /dns4/vote.example.org/tcp/7000`,
+      `other nodes cannot connect to ${open}; ` +
+        'give an address where they reach this node, for example --address /dns4/vote.example.org/tcp/7000',
     )
   if (addresses.every((address) => /^\/ip4\/127\.|^\/ip6\/::1\//.test(address)))
     context.warn('all its addresses are loopback addresses, so only nodes on this machine can reach it')
@@ -94,7 +97,8 @@ export async function runGenesisCreate(options: GenesisCreateOptions, context: C
     '',
     genesisText(genesis, networkId),
     '',
-    'Send it to the other founders. Each of them looks at it, compares the network id with the others by telephone, and joins:',
+    'Send it to the other founders. ' +
+      'Each of them looks at it, compares the network id with the others by telephone, and joins:',
     `  psephos genesis show ${options.out}`,
     `  psephos genesis join --home DIR ${options.out}`,
   )
@@ -112,7 +116,8 @@ async function readCards(paths: readonly string[], office: Card['office']): Prom
     if (card.office !== office)
       throw new OfficeError(
         'card-misplaced',
-        `${path}: "${card.name}" is ${card.office}, not ${office}; give cards of institutions with --card, of administrators with --administrator, and of registrars with --registrar`,
+        `${path}: "${card.name}" is ${card.office}, not ${office}; give cards of institutions with ` +
+          '--card, of administrators with --administrator, and of registrars with --registrar',
       )
     cards.push(card)
   }
@@ -126,7 +131,7 @@ export async function runGenesisShow(path: string, _options: object, context: Co
 }
 
 /**
- * Gives a home its genesis file: one that contains the home's card, or that of a running network that the
+ * Gives a home its genesis file. The file contains the home's card, or belongs to a running network that the
  * home wants to join.
  */
 export async function runGenesisJoin(
@@ -137,14 +142,17 @@ export async function runGenesisJoin(
   const file = await readInput(path, GENESIS_BYTES_MAX)
   await requireOwner(home)
   const { genesis, networkId, card } = await joinNetwork(home, file, newcomer)
+  const partners = newcomer ? 'one of its validators' : 'the other founders'
   context.say(
     newcomer
       ? `${card.name} follows "${genesis.network}" with this file, and has no vote yet. The network id:`
-      : `${card.name} is one of the ${genesis.validators.length} validators of "${genesis.network}", with its card unchanged. The network id:`,
+      : `${card.name} is one of the ${genesis.validators.length} validators of "${genesis.network}", ` +
+          'with its card unchanged. The network id:',
     '',
     indent(idText(networkId)),
     '',
-    `Compare this id with ${newcomer ? 'one of its validators' : 'the other founders'} by telephone. If theirs differs, they have another file. If it is the same:`,
+    `Compare this id with ${partners} by telephone. ` +
+      'If theirs differs, they have another file. If it is the same:',
     `  psephos start --home ${home}`,
     ...(newcomer
       ? [

@@ -34,7 +34,7 @@ export interface GovernanceState {
   readonly convictions: readonly Conviction[]
 }
 
-export async function readCouncil({ client, trust }: Connection): Promise<GovernanceState> {
+export async function readGovernanceState({ client, trust }: Connection): Promise<GovernanceState> {
   const { convictions } = orFail(await client.validators())
   const read = orFail(await client.governance())
   return { read, genesis: certifiedGenesis(trust.genesis, read), convictions }

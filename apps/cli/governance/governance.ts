@@ -12,7 +12,7 @@ import { openHome } from '../../../node/home/home.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { LOOK_INTERVAL_MS } from '../../office/limits.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
-import type { Pen } from '../../office/offices.ts'
+import type { SigningKey } from '../../office/offices.ts'
 import { lookUntil, send } from '../../office/transact.ts'
 import type { Context } from '../context.ts'
 import { genesisJson, membersText } from '../founding/genesis-text.ts'
@@ -23,7 +23,7 @@ import {
   governanceJson,
   governanceText,
   outcomeText,
-  readCouncil,
+  readGovernanceState,
 } from './decisions.ts'
 import { defaultHeight } from './intent.ts'
 import { requireMeant } from './short-id.ts'
@@ -34,7 +34,7 @@ export interface DecideOptions extends NetworkOptions {
 
 export async function runGovernanceList(options: NetworkOptions, context: Context): Promise<void> {
   await withNetwork(options, context, async (connection) => {
-    const state = await readCouncil(connection)
+    const state = await readGovernanceState(connection)
     context.say(governanceText(state))
     context.end({ ok: true, ...governanceJson(state) })
   })
@@ -106,7 +106,7 @@ async function confirmDelay(measure: Measure, { genesis }: GovernanceState, cont
 export async function withValidator(
   options: NetworkOptions,
   context: Context,
-  use: (connection: Connection, validator: Pen, state: GovernanceState) => Promise<void>,
+  use: (connection: Connection, validator: SigningKey, state: GovernanceState) => Promise<void>,
 ): Promise<void> {
   const { home } = options
   if (home === undefined) throw usageError('validators decide with the key in their home: give --home DIR')
@@ -118,7 +118,7 @@ export async function withValidator(
   if (privateKey === undefined) throw stranger
   const publicKey = publicKeyOf(privateKey)
   await withNetwork(options, context, async (connection) => {
-    const state = await readCouncil(connection)
+    const state = await readGovernanceState(connection)
     if (!state.read.keys.some((key) => equalBytes(key, publicKey))) throw stranger
     await use(connection, { publicKey, privateKey }, state)
   })
@@ -151,7 +151,7 @@ export async function decide(
           'see psephos governance list, and propose it again if it is still needed',
       )
     if (isDecided || (motion !== undefined && hasApproved(read, motion, validator))) {
-      const state = await readCouncil(connection)
+      const state = await readGovernanceState(connection)
       context.say(outcomeText(measure, id, state))
       context.end({ ok: true, motion: toHex(id), decided: isDecided, ...governanceJson(state) })
       return

@@ -18,7 +18,7 @@ import { readInput } from '../../office/files.ts'
 import { indent } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
-/** A character of UTF-8 has up to four bytes. */
+/** Maximum size of a settings file. A character of UTF-8 has up to four bytes. */
 const SETTINGS_BYTES_MAX = 4 * MAX_SETTINGS_CHARACTERS
 
 export async function runConfigCheck(
@@ -33,11 +33,14 @@ export async function runConfigCheck(
     home === undefined ? checked.faults : [...checked.faults, ...(await faultsOfFiles(home, checked))]
   for (const fault of faults) context.say(faultText(fault, file))
   context.end({ ok: faults.length === 0, file, faults })
-  if (faults.length > 0)
+  if (faults.length > 0) {
+    const found = faults.length === 1 ? 'one fault' : `${faults.length} faults`
     throw new OfficeError(
       'settings-invalid',
-      `${faults.length === 1 ? 'one fault' : `${faults.length} faults`} in ${file}; correct it: a node does not start with this file, and a running node keeps its present settings`,
+      `${found} in ${file}; correct it: ` +
+        'a node does not start with this file, and a running node keeps its present settings',
     )
+  }
   context.say(`${file}: all is well`)
 }
 
@@ -62,7 +65,9 @@ async function faultsOfFiles(
   }
 }
 
-/** Prints every setting of a home with its effective value. Of files with secrets it prints only the path. */
+/**
+ * Prints every setting of a home with its effective value. For a file with a secret, prints only the path.
+ */
 export async function runConfigShow({ home }: { readonly home: string }, context: Context): Promise<void> {
   const file = settingsPath(home)
   const { settings, faults, lineOf } = checkSettings(await readInput(file, SETTINGS_BYTES_MAX))
@@ -78,8 +83,10 @@ export async function runConfigShow({ home }: { readonly home: string }, context
     isDefault: lineOf([name]) === undefined,
     description: describeSetting(name),
   }))
-  for (const { name, value, isDefault, description } of shown)
-    context.say(`${entryText(name, value)}${isDefault ? '  (default)' : ''}\n${indent(description)}`)
+  for (const { name, value, isDefault, description } of shown) {
+    const defaultMark = isDefault ? '  (default)' : ''
+    context.say(`${entryText(name, value)}${defaultMark}\n${indent(description)}`)
+  }
   const byName = Object.fromEntries(shown.map(({ name, ...setting }) => [name, setting]))
   context.end({ ok: true, file, settings: byName })
 }
@@ -90,7 +97,7 @@ function valueText(value: unknown): string {
   return value.length === 0 ? 'none' : value.join(' ')
 }
 
-/** A name with its value. The fields of an object get a line each. */
+/** Formats a name with its value. The fields of an object get a line each. */
 function entryText(name: string, value: unknown): string {
   if (value === null || typeof value !== 'object' || Array.isArray(value))
     return `${name}: ${valueText(value)}`

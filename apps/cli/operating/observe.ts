@@ -49,7 +49,8 @@ export async function openObserver(
     if (file === undefined)
       throw new NodeError(
         'home-missing',
-        `there is no home at ${options.home} yet; the first start needs --genesis FILE, and also --peer MULTIADDR if the genesis file has no addresses`,
+        `there is no home at ${options.home} yet; the first start needs --genesis FILE, ` +
+          'and also --peer MULTIADDR if the genesis file has no addresses',
       )
     await createHome(options, file)
     context.progress(`made ${options.home} with a network key of its own: it has no vote`)
@@ -58,7 +59,8 @@ export async function openObserver(
   if (file !== undefined && toHex(networkIdOf(file)) !== toHex(home.networkId))
     throw new NodeError(
       'wrong-network',
-      `${options.home} belongs to network ${toHex(home.networkId)}, but ${options.genesis} is the genesis file of network ${toHex(networkIdOf(file))}; give another --home`,
+      `${options.home} belongs to network ${toHex(home.networkId)}, but ${options.genesis} ` +
+        `is the genesis file of network ${toHex(networkIdOf(file))}; give another --home`,
     )
   const peers = new Set([...home.settings.peers, ...peer])
   if (peers.size > MAX_PEER_ADDRESSES)

@@ -1,4 +1,7 @@
-/** `psephos trustee init`, `backup` and `restore`: where a trustee's only secret, its seed, is kept. */
+/**
+ * `psephos trustee init`, `backup` and `restore`: create, back up and restore a trustee's only secret, its
+ * seed.
+ */
 import { toHex } from '../../../core/base/index.ts'
 import type { TrusteeCard } from '../../../node/home/card.ts'
 import { openHome } from '../../../node/home/home.ts'
@@ -70,7 +73,8 @@ export async function runBackup(options: BackupOptions, context: Context): Promi
   await writeNewFile(out, file, 0o600)
   const network = toHex(home.networkId)
   context.warn(
-    'use the backup only after this machine has stopped for good: two machines must never run the same trustee',
+    'use the backup only after this machine has stopped for good: ' +
+      'two machines must never run the same trustee',
   )
   context.say(
     `The trustee ${card.name} is backed up in ${out} (network id ${network}).`,
@@ -115,7 +119,8 @@ async function requireOldIsStopped(
   context: Context,
 ): Promise<void> {
   context.warn(
-    `STOP THE TRUSTEE ON ITS OLD MACHINE FOR GOOD before it starts here: two machines with one seed contradict each other (trustee ${name}, ${publicKey})`,
+    'STOP THE TRUSTEE ON ITS OLD MACHINE FOR GOOD before it starts here: ' +
+      `two machines with one seed contradict each other (trustee ${name}, ${publicKey})`,
   )
   if (oldIsStopped === true) return
   const answer = await context.terminal?.ask('Is it stopped, for good? Type yes to go on: ', 'shown')
@@ -126,7 +131,9 @@ async function requireOldIsStopped(
     )
 }
 
-/** All keys of a home have the same passphrase, so a restored seed gets the home's. */
+/**
+ * Chooses the protection of a restored seed. In an encrypted home, it gets the passphrase of the other keys.
+ */
 async function protectionAt(
   place: RestorePlace,
   options: RestoreOptions,

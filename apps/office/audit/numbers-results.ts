@@ -1,6 +1,6 @@
 /**
- * The votes for rankings and grades, counted by the method of their question. This loads all counting
- * methods, so only audits of such elections import it.
+ * Counts rankings and grades by the method of their question. This module loads all counting methods, so only
+ * audits of such elections import it.
  */
 import {
   blankIn,
@@ -13,7 +13,7 @@ import { exchangeIn, type NumbersQuestion } from '../../../core/election/any/ind
 import type { Method } from '../../../core/election/counting/index.ts'
 import { partsText } from '../counting/parts-text.ts'
 
-/** What the JSON of commands says of rankings or grades, besides the question. */
+/** The JSON output for a question with rankings or grades, apart from the question itself. */
 export interface NumbersResult {
   readonly ballots?: {
     readonly all: number
@@ -25,7 +25,7 @@ export interface NumbersResult {
   readonly exchanged?: number
   readonly method?: Method
   readonly winners?: readonly string[]
-  /** People also voted on paper, so `winners` are not those of the election. */
+  /** Set if people also voted on paper, so that `winners` may not be the election's winners. */
   readonly lacksPaperBallots?: true
 }
 

@@ -1,4 +1,4 @@
-/** What an audited archive says was voted, question by question, for the terminal and for scripts. */
+/** Formats the result of an audited archive, question by question, for the terminal and for scripts. */
 import { voteRows } from '../../../client/result/index.ts'
 import type { QuestionOutcome } from '../../../core/election/audit/index.ts'
 import { resultTable } from '../result-table.ts'
@@ -23,7 +23,9 @@ async function outcomeText({ type, question, votes }: QuestionOutcome, hasPaper?
   return resultTable({ kind: 'votes', question, rows })
 }
 
-/** A question with its votes in the JSON of commands. Those of rankings and grades are numbers of ballots. */
+/**
+ * A question with its votes in the JSON output. Rankings and grades have numbers of ballots instead of votes.
+ */
 export interface QuestionResult extends NumbersResult {
   readonly type: QuestionOutcome['type']
   readonly question: string

@@ -8,7 +8,7 @@ import { anyQuestionsJson } from '../../../core/election/index.ts'
 import { type ElectionDraft, exchangeFault, RELEASE, rulesOf } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
-import type { Pen } from '../offices.ts'
+import type { SigningKey } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
 import { versionIn } from '../risks.ts'
 import { count } from '../text.ts'
@@ -44,14 +44,14 @@ type OfFile = <T>(result: Result<T, Refusal>) => T
 /** Plans the exchanges of an election. Fails if the network cannot hold them. */
 export async function planExchanged(
   connection: Connection,
-  pen: Pen,
+  signingKey: SigningKey,
   { draft, isNamed, exchange }: ExchangedFile,
   surroundings: Omit<ExchangeSurroundings, 'drafted'>,
   ofFile: OfFile,
 ): Promise<ExchangedDraft> {
-  const origin = { networkId: connection.trust.networkId, administrator: pen.publicKey }
+  const origin = { networkId: connection.trust.networkId, administrator: signingKey.publicKey }
   const election = isNamed ? draft : { ...draft, uuid: uuidOfContents(draft, exchange, origin) }
-  const [planned] = await planAll(connection, pen, [{ election, exchange }], surroundings, ofFile)
+  const [planned] = await planAll(connection, signingKey, [{ election, exchange }], surroundings, ofFile)
   return planned!
 }
 
@@ -61,18 +61,18 @@ export async function planExchanged(
  */
 export async function planAll(
   connection: Connection,
-  pen: Pen,
+  signingKey: SigningKey,
   elections: readonly ElectionWithExchange[],
   surroundings: Omit<ExchangeSurroundings, 'drafted'>,
   ofFile: OfFile,
 ): Promise<readonly ExchangedDraft[]> {
   await requireMixnet(connection)
   const { election: first } = elections[0]!
-  const drafted = await draftedTimes(connection, first, 0, pen)
+  const drafted = await draftedTimes(connection, first, 0, signingKey)
   const planned = (draftedReserve?: ExchangeTimes): readonly ExchangePlan[] =>
     ofFile(planExchanges(elections, { ...surroundings, drafted, draftedReserve }))
   const firstReserve = planned()[0]!.sizes.reduce((sum, { groups }) => sum + groups, 0)
-  const plans = planned(drafted && (await draftedTimes(connection, first, firstReserve, pen)))
+  const plans = planned(drafted && (await draftedTimes(connection, first, firstReserve, signingKey)))
   return plans.map((plan, i) => {
     const { election } = elections[i]!
     return { election, plan, exchanges: exchangeDrafts(election, plan) }
@@ -98,12 +98,12 @@ async function draftedTimes(
   { client }: Connection,
   { uuid }: ElectionDraft,
   number: number,
-  pen: Pen,
+  signingKey: SigningKey,
 ): Promise<ExchangeTimes | undefined> {
   const read = await client.election(exchangeUuid(uuid, number))
   if (!read.ok && read.error.code === 'unknown-election') return undefined
   const { record } = orFail(read)
-  if (!equalBytes(record.administrator, pen.publicKey)) return undefined
+  if (!equalBytes(record.administrator, signingKey.publicKey)) return undefined
   return number === 0 || exchangeIn(record.draft.questions)?.isReserve ? record.draft : undefined
 }
 
@@ -114,15 +114,15 @@ async function draftedTimes(
 export async function draftExchanged(
   connection: Connection,
   exchanged: ExchangedDraft,
-  pen: Pen,
+  signingKey: SigningKey,
   timeoutS: number,
   prompter: Pick<Prompter, 'progress'>,
 ): Promise<number> {
   const { election } = exchanged
-  const known = await draftExchanges(connection, [exchanged], pen, timeoutS, prompter)
+  const known = await draftExchanges(connection, [exchanged], signingKey, timeoutS, prompter)
   if (known.has(election.uuid)) {
     const { record, height } = orFail(await connection.client.election(election.uuid))
-    if (!equalBytes(record.administrator, pen.publicKey)) throw idTaken(record)
+    if (!equalBytes(record.administrator, signingKey.publicKey)) throw idTaken(record)
     if (contentOf(record.draft) === contentOf(election)) return height
     throw new OfficeError(
       'election-exists',
@@ -130,7 +130,7 @@ export async function draftExchanged(
     )
   }
   prompter.progress(`drafting election ${election.uuid}`)
-  const [final] = await sendDrafts(connection, [election], pen, timeoutS)
+  const [final] = await sendDrafts(connection, [election], signingKey, timeoutS)
   return final?.height ?? 0
 }
 
@@ -141,7 +141,7 @@ export async function draftExchanged(
 export async function draftExchanges(
   connection: Connection,
   all: readonly ExchangedDraft[],
-  pen: Pen,
+  signingKey: SigningKey,
   timeoutS: number,
   prompter: Pick<Prompter, 'progress'>,
 ): Promise<ReadonlySet<string>> {
@@ -158,7 +158,7 @@ export async function draftExchanges(
           'draft this one with another name, or another "uuid"',
       )
     for (const exchange of exchanges)
-      if (!open.includes(exchange)) await requireSame(connection, exchange, election, pen)
+      if (!open.includes(exchange)) await requireSame(connection, exchange, election, signingKey)
     missing.push(...open)
   }
   const existing = all.reduce((sum, { exchanges }) => sum + exchanges.length, 0) - missing.length
@@ -166,7 +166,7 @@ export async function draftExchanges(
   const verb = existing === 1 ? 'is' : 'are'
   const others = existing === 0 ? '' : `; ${existing} ${verb} there already`
   prompter.progress(`drafting ${count(missing.length, 'exchange')} for ${whose}${others}`)
-  await sendDrafts(connection, missing, pen, timeoutS)
+  await sendDrafts(connection, missing, signingKey, timeoutS)
   return known
 }
 
@@ -175,7 +175,7 @@ async function requireSame(
   { client }: Connection,
   exchange: ElectionDraft,
   election: ElectionDraft,
-  { publicKey: administrator }: Pen,
+  { publicKey: administrator }: SigningKey,
 ): Promise<void> {
   const { record } = orFail(await client.election(exchange.uuid))
   if (!equalBytes(record.administrator, administrator)) throw idTaken(record)

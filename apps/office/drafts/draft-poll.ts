@@ -6,7 +6,7 @@ import { equalBytes, type Refusal, type Result } from '../../../core/base/index.
 import type { ElectionDraft, IdentifiedPoll } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
-import type { Pen } from '../offices.ts'
+import type { SigningKey } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
 import { pollOf } from '../records/poll-text.ts'
 import { draftExchanges, type ExchangedDraft, planAll } from './draft-exchanged.ts'
@@ -39,18 +39,18 @@ export interface DraftedPoll {
 /** Computes the uuids of a poll, and plans its exchanges if its electorates have any. */
 export async function planPoll(
   connection: Connection,
-  pen: Pen,
+  signingKey: SigningKey,
   poll: PollDraft,
   exchanges: readonly ExchangeFields[] | undefined,
   surroundings: Omit<ExchangeSurroundings, 'drafted' | 'listed'>,
   ofFile: <T>(result: Result<T, Refusal>) => T,
 ): Promise<PlannedPoll> {
-  const origin = { networkId: connection.trust.networkId, administrator: pen.publicKey }
+  const origin = { networkId: connection.trust.networkId, administrator: signingKey.publicKey }
   const identified = orFail(identifiedDrafts(poll, origin))
   const names = poll.names.electorates
   if (exchanges === undefined) return { ...identified, names, exchanged: [], warnings: [] }
   const elections = identified.drafts.map((election, i) => ({ election, exchange: exchanges[i]! }))
-  const exchanged = await planAll(connection, pen, elections, surroundings, ofFile)
+  const exchanged = await planAll(connection, signingKey, elections, surroundings, ofFile)
   const warnings = byElectorate(names, exchanged, ({ plan }) => exchangeWarnings(plan))
   return { ...identified, names, exchanged, warnings }
 }
@@ -89,20 +89,20 @@ function byElectorate(
 export async function draftPoll(
   connection: Connection,
   { id, drafts, exchanged }: PlannedPoll,
-  pen: Pen,
+  signingKey: SigningKey,
   timeoutS: number,
   prompter: Pick<Prompter, 'progress'>,
 ): Promise<DraftedPoll> {
   const known =
     exchanged.length === 0
       ? await knownUuids(connection)
-      : await draftExchanges(connection, exchanged, pen, timeoutS, prompter)
-  for (const draft of drafts) if (known.has(draft.uuid)) await requireSame(connection, draft, pen)
-  if (known.has(id)) await requireOwnId(connection, id, pen)
+      : await draftExchanges(connection, exchanged, signingKey, timeoutS, prompter)
+  for (const draft of drafts) if (known.has(draft.uuid)) await requireSame(connection, draft, signingKey)
+  if (known.has(id)) await requireOwnId(connection, id, signingKey)
   const missing = drafts.filter(({ uuid }) => !known.has(uuid))
   prompter.progress(`drafting ${missing.length} elections of poll ${id}`)
-  await sendDrafts(connection, missing, pen, timeoutS)
-  await requireOwnId(connection, id, pen)
+  await sendDrafts(connection, missing, signingKey, timeoutS)
+  await requireOwnId(connection, id, signingKey)
   const { electorates } = orFail(await connection.client.poll(id))
   if (electorates.length !== drafts.length)
     throw new OfficeError(
@@ -120,11 +120,11 @@ export async function draftPoll(
 }
 
 /** Fails if an election already has the poll's id. */
-async function requireOwnId({ client }: Connection, id: string, pen: Pen): Promise<void> {
+async function requireOwnId({ client }: Connection, id: string, signingKey: SigningKey): Promise<void> {
   const election = await client.election(id)
   if (!election.ok || (await pollOf(client, id)) !== undefined) return
   const { record } = election.value
-  if (!equalBytes(record.administrator, pen.publicKey)) throw idTaken(record)
+  if (!equalBytes(record.administrator, signingKey.publicKey)) throw idTaken(record)
   throw new OfficeError(
     'election-exists',
     `your election "${record.draft.name}" has the id of this poll; give the poll another name or other times`,
@@ -134,9 +134,13 @@ async function requireOwnId({ client }: Connection, id: string, pen: Pen): Promi
 /**
  * Fails if an existing electorate differs from this draft. A poll's id does not cover parties or description.
  */
-async function requireSame({ client }: Connection, draft: ElectionDraft, pen: Pen): Promise<void> {
+async function requireSame(
+  { client }: Connection,
+  draft: ElectionDraft,
+  signingKey: SigningKey,
+): Promise<void> {
   const { record } = orFail(await client.election(draft.uuid))
-  if (!equalBytes(record.administrator, pen.publicKey)) throw idTaken(record)
+  if (!equalBytes(record.administrator, signingKey.publicKey)) throw idTaken(record)
   if (contentOf(record.draft) === contentOf(draft)) return
   throw new OfficeError(
     'election-exists',

@@ -25,10 +25,10 @@ export interface ExchangeTimes {
   readonly closesAt: number
 }
 
-/** The voters of one weight, who are mixed with each other only. */
+/** The voters of one weight. They are shuffled only with each other. */
 export interface ExchangeSize {
   readonly weight: bigint
-  /** Undefined if the file does not say how many they are. */
+  /** The number of voters; undefined if the file does not say it. */
   readonly voters?: number
   readonly groups: number
 }
@@ -37,17 +37,15 @@ export interface ExchangePlan {
   readonly sizes: readonly ExchangeSize[]
   readonly first: ExchangeTimes
   readonly reserve?: ExchangeTimes
-  /**
-   * Present if silent trustees could keep the election from opening: an opening that leaves time for them.
-   */
+  /** A later opening of the election. Set if silent trustees could keep it from opening as planned. */
   readonly safeOpensAt?: number
-  /** Present if the file opens the exchange too soon for a second key ceremony: a time that would do. */
+  /** A later opening of the exchange. Set if the planned one leaves no time for a second key ceremony. */
   readonly safeExchangeAt?: number
-  /** Present if slow trustees can leave registrars too little time to sign by hand: the time that is left. */
+  /** The time that registrars have to sign if trustees are slow. Set only if it is too short for people. */
   readonly signingMs?: number
 }
 
-/** An election, and what its file says about its exchanges. */
+/** An election, and the settings of its exchanges. */
 export interface ElectionWithExchange {
   readonly election: ElectionDraft
   readonly exchange: ExchangeFields
@@ -55,7 +53,7 @@ export interface ElectionWithExchange {
 
 type PlanRefusal = Refusal<'draft-invalid'>
 
-/** What is needed to plan exchanges. */
+/** The context that is needed to plan exchanges. */
 export interface ExchangeSurroundings {
   readonly now: number
   readonly timeZone?: string | undefined
@@ -64,7 +62,7 @@ export interface ExchangeSurroundings {
   readonly listed?: readonly bigint[] | undefined
   /** The times of an exchange that an interrupted command has drafted. */
   readonly drafted?: ExchangeTimes | undefined
-  /** The same for an exchange in reserve. */
+  /** The times of a reserve that an interrupted command has drafted. */
   readonly draftedReserve?: ExchangeTimes | undefined
 }
 
@@ -116,13 +114,15 @@ function checkedSizes(
   if (sizes.value.length > weightsMax)
     return refuse(
       'draft-invalid',
-      `"exchange": ${sizes.value.length} different weights, at most ${weightsMax}, because each needs an exchange of its own; round the weights, or leave out the exchange`,
+      `"exchange": ${sizes.value.length} different weights, at most ${weightsMax}, ` +
+        'because each needs an exchange of its own; round the weights, or leave out the exchange',
     )
   const exchanges = rounds * sizes.value.reduce((sum, { groups }) => sum + groups, 0)
   if (exchanges > EXCHANGES_MAX || sizes.value.some(({ groups }) => groups > MAX_EXCHANGE_GROUPS))
     return refuse(
       'draft-invalid',
-      `"exchange": so many voters need ${exchanges} exchanges, at most ${EXCHANGES_MAX}; say reserve: false, or leave out the exchange`,
+      `"exchange": so many voters need ${exchanges} exchanges, at most ${EXCHANGES_MAX}; ` +
+        'say reserve: false, or leave out the exchange',
     )
   return sizes
 }
@@ -160,21 +160,22 @@ function planTimes(
     : refuse('draft-invalid', `"exchange": ${fault}; choose other times, or say reserve: false`)
 }
 
-/** Time units of a schedule, so that the times are those that people choose. */
+/** The units for default times, so that these are round numbers. */
 const UNITS_S: readonly number[] = [
   86_400, 43_200, 21_600, 10_800, 3600, 1800, 900, 600, 300, 120, 60, 30, 10,
 ]
 const MINUTE_MS = 60_000
 /**
- * The time for two key ceremonies, in minimum lengths of a step. A late trustee can take a third of the time
- * left in each of four steps, and the second ceremony needs four more: 4 / (2/3)^4, rounded up.
+ * The time for two key ceremonies, as a multiple of a step's minimum length. A late trustee can use a third
+ * of the remaining time in each of four steps, and the second ceremony needs four more: 4 / (2/3)^4, rounded
+ * up.
  */
 const TWO_CEREMONIES_STEPS = 21
 
 /**
- * Opens three units before the election: three days, or less if the election opens soon. Opens earlier if
- * the last exchange can then close by `closesBy`, voters keep a quarter of the time to log in, and trustees
- * keep the time for a second key ceremony.
+ * Returns the default times of the first exchange. It opens three units before the election: three days, or
+ * less if the election opens soon. It opens earlier if that lets the last exchange close by `closesBy`, but
+ * only if voters keep a quarter of the time to log in, and trustees keep the time for a second key ceremony.
  */
 function defaultFirst(
   fields: ExchangeFields,
@@ -194,7 +195,8 @@ function defaultFirst(
 }
 
 /**
- * Opens after a third of the time from the first exchange to the election, or earlier to close by `closesBy`.
+ * Returns the default times of the reserve. It opens after a third of the time from the first exchange to the
+ * election, or earlier in order to close by `closesBy`.
  */
 function defaultReserve(first: ExchangeTimes, { opensAt }: ElectionDraft, closesBy: number): ExchangeTimes {
   const length = first.closesAt - first.opensAt
@@ -205,8 +207,8 @@ function defaultReserve(first: ExchangeTimes, { opensAt }: ElectionDraft, closes
 }
 
 /**
- * The time to repeat a key ceremony without a late trustee, and then to log in and sign the rolls. Zero if
- * the threshold needs all trustees.
+ * Returns the time to repeat a key ceremony without a late trustee, and then to log in and sign the rolls.
+ * Zero if the threshold needs all trustees.
  */
 function ceremoniesMs(election: ElectionDraft, parameters: Parameters): number {
   const size = election.trustees.length
@@ -215,7 +217,7 @@ function ceremoniesMs(election: ElectionDraft, parameters: Parameters): number {
 }
 
 /**
- * Adds an opening that would do, if the last exchange closes less than `safeMs` before the election, or the
+ * Suggests a later opening if the last exchange closes less than `safeMs` before the election, or if the
  * first one opens too soon for a second key ceremony.
  */
 function withSafeOpening(
@@ -231,13 +233,13 @@ function withSafeOpening(
   const rounded = (time: number): number => Math.ceil((time + HAND_SIGNING_MS) / MINUTE_MS) * MINUTE_MS
   const safeExchangeAt = isEarly && exchange.opensAt ? rounded(now + keysMs) : undefined
   const delay = safeExchangeAt === undefined ? 0 : safeExchangeAt - plan.first.opensAt
-  // Default times move with the opening. They fit if it is twice as far away as the room after them, and
-  // three times as far as the room before them.
+  // Default times move with the election's opening. They fit if the time until the opening is at least twice
+  // `safeMs`, and three times `keysMs`.
   const safeOpensAt = rounded(Math.max(closesAt + delay + safeMs, now + 2 * safeMs, now + 3 * keysMs))
   return { ...plan, safeOpensAt, ...(safeExchangeAt !== undefined && { safeExchangeAt }) }
 }
 
-/** Adds the time that is left after slow and missed turns, if people need more to sign the roll. */
+/** Adds `signingMs` if slow and missed turns would leave people too little time to sign the roll. */
 function withSigningTime(
   plan: ExchangePlan,
   election: ElectionDraft,
@@ -304,8 +306,8 @@ function sizesOf(
 }
 
 /**
- * How long the trustees need from the closing of an exchange to its credentials, if no validator is late; and
- * at most, as long as they are honest.
+ * Returns how long the trustees need from an exchange's closing to its credentials: `leastMs` if no validator
+ * is late, and `mostMs` at worst while they are honest.
  */
 export function mixingTimes(
   election: Pick<ElectionDraft, 'mandatoryTrustees' | 'trusteeThreshold'>,
@@ -322,13 +324,13 @@ export function mixingTimes(
 }
 
 /**
- * How long before the election an exchange must close, so that as many trustees can miss their turns as the
- * threshold tolerates. Zero if it tolerates none.
+ * Returns how long before the election an exchange must close, so that as many trustees can miss their turns
+ * as the threshold tolerates. Zero if it tolerates none.
  */
 function safeRoomMs(election: ElectionDraft, sizes: readonly ExchangeSize[], parameters: Parameters): number {
   const missed = election.trustees.length - election.trusteeThreshold
   if (missed <= 0) return 0
-  // A turn grows with the ballots. If the file does not count the voters, a group can be full.
+  // A turn takes longer with more ballots. If the file does not count the voters, assume a full group.
   const largest = Math.max(
     ...sizes.map(({ voters = EXCHANGE_VOTERS_MAX, groups }) => Math.ceil(voters / groups)),
   )
@@ -350,6 +352,8 @@ function roomFault(
   const seconds = (ms: number): number => Math.ceil(ms / 1000)
   if (left >= needed) return undefined
   return left <= 0
-    ? `${what} closes when the election is already open; it must close before, and the trustees need ${seconds(needed)} s to shuffle its ballots`
-    : `${what} closes ${seconds(left)} s before the election opens; the trustees need ${seconds(needed)} s to shuffle its ballots, and then registrars must sign the roll of the election`
+    ? `${what} closes when the election is already open; ` +
+        `it must close before, and the trustees need ${seconds(needed)} s to shuffle its ballots`
+    : `${what} closes ${seconds(left)} s before the election opens; the trustees need ${seconds(needed)} ` +
+        's to shuffle its ballots, and then registrars must sign the roll of the election'
 }

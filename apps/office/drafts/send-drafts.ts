@@ -14,7 +14,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
-import type { Pen } from '../offices.ts'
+import type { SigningKey } from '../offices.ts'
 import { send } from '../transact.ts'
 
 type SignedDraft = TransactionOf<'draft'>
@@ -22,7 +22,7 @@ type SignedDraft = TransactionOf<'draft'>
 export function signDraft(
   { trust }: Pick<Connection, 'trust'>,
   draft: ElectionDraft,
-  { publicKey, privateKey }: Pen,
+  { publicKey, privateKey }: SigningKey,
 ): SignedDraft {
   const body = { kind: 'draft', draft, administrator: publicKey } as const
   return signTransaction(trust.networkId, body, privateKey) as SignedDraft
@@ -40,10 +40,10 @@ export async function knownUuids({ client }: Pick<Connection, 'client'>): Promis
 export async function sendDrafts(
   connection: Connection,
   drafts: readonly ElectionDraft[],
-  pen: Pen,
+  signingKey: SigningKey,
   timeoutS: number,
 ): Promise<readonly CertifiedElection[]> {
-  const signed = drafts.map((draft) => signDraft(connection, draft, pen))
+  const signed = drafts.map((draft) => signDraft(connection, draft, signingKey))
   await send(connection, signed).catch(async (error: unknown) => {
     if (error instanceof OfficeError && error.code === 'election-exists')
       await requireUntaken(connection, signed)

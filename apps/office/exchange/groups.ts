@@ -20,7 +20,7 @@ import { exists } from '../../../node/home/home.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { makePrivateDirectory, readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
-import type { Pen } from '../offices.ts'
+import type { SigningKey } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
 import { comparePeople, finderOf, labelOf, quotedNames } from '../voters/compare.ts'
 import { personKey } from '../voters/directory.ts'
@@ -32,7 +32,7 @@ import { rollHash } from './credentials.ts'
 /** A registrar who signs. `key` is the path of the private key. */
 export interface Signer {
   readonly key: string
-  readonly pen: Pen
+  readonly signingKey: SigningKey
 }
 
 /** The people of the registrar's list who have a ticket for an exchange. */
@@ -73,7 +73,8 @@ export function rollOfRegister(register: Register): { entries: readonly RollEntr
 
 /** Whether this roll of an exchange is accepted, or has the signature of this registrar. */
 function isVouched({ roll, rolls }: ElectionRecord, hash: Uint8Array, signer: Signer | undefined): boolean {
-  const isOwn = (key: Uint8Array): boolean => signer !== undefined && equalBytes(key, signer.pen.publicKey)
+  const isOwn = (key: Uint8Array): boolean =>
+    signer !== undefined && equalBytes(key, signer.signingKey.publicKey)
   return roll !== undefined || rolls.some((one) => equalBytes(one.hash, hash) && one.signers.some(isOwn))
 }
 
@@ -138,9 +139,9 @@ async function comparedLines(key: string): Promise<readonly string[]> {
   return (await exists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n') : []
 }
 
-function markOf({ pen }: Signer, { election }: Exchange, voter: Voter): string {
+function markOf({ signingKey }: Signer, { election }: Exchange, voter: Voter): string {
   const text = `psephos/ticket-holder\n${election}\n${personKey(voter)}`
-  return createHmac('sha256', pen.privateKey).update(text).digest().toString('base64url', 0, 15)
+  return createHmac('sha256', signingKey.privateKey).update(text).digest().toString('base64url', 0, 15)
 }
 
 /**

@@ -74,7 +74,8 @@ export function checkAge(
   if (Date.parse(made) > now)
     return refuse(
       'card-early',
-      `the card of "${name}" has a time in the future, ${made}: correct the clock of this machine, or of the one that made the card`,
+      `the card of "${name}" has a time in the future, ${made}: ` +
+        'correct the clock of this machine, or of the one that made the card',
     )
   return Date.parse(made) + CARD_LIFETIME_MS < now
     ? refuse('card-expired', `the card of "${name}" was made at ${made} and is too old: ask for a new one`)

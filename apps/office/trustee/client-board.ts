@@ -1,12 +1,12 @@
 /**
- * The board of a trustee without a validator. It reads from two peers at a time, other ones for each request
- * (T24), and accepts only data that a quorum certified. So peers can delay the trustee but not mislead it. It
- * recounts the tally itself (`recount.ts`, T22).
+ * The board of a trustee without a validator. It reads from two peers at a time, and from other peers for
+ * each request (T24). It accepts only data that a quorum certified, so peers can delay the trustee but not
+ * mislead it. It recounts the tally itself (`recount.ts`, T22).
  *
- * Lists of elections may come from a peer that is behind. So the trustee reads its own elections in every
- * pass, whatever the lists contain, until it is certified that they are over. Of a long list it reads only
- * the end in most passes. Administrators take turns, and each has its own lanes (`reads.ts`), so the many or
- * large drafts of one do not hide those of another.
+ * A list of elections may come from a peer that is behind. So the trustee reads its own elections in every
+ * pass, whatever the lists contain, until their end is certified. In most passes it reads only the end of a
+ * long list. Administrators take turns, and each has its own queue of reads (`reads.ts`), so one
+ * administrator's many or large drafts cannot hide another's.
  */
 
 import {
@@ -43,7 +43,7 @@ interface Dependencies {
   /** Only used to schedule reads. */
   readonly clock: Pick<Clock, 'now' | 'setTimer'>
   readonly checkTally: TrusteeBoard['checkTally']
-  /** Called once when no peer answers any more, with the reason, and once when a peer answers again. */
+  /** Called once when peers stop answering, with the reason, and once when a peer answers again. */
   readonly onPeers: (areThere: boolean, reason: string) => void
 }
 
@@ -51,15 +51,15 @@ export function createClientBoard(
   publicKey: Uint8Array,
   { client, clock, onPeers, checkTally }: Dependencies,
 ): TrusteeBoard {
-  /** This trustee's elections that are not over, each as read at the greatest height. */
+  /** This trustee's elections that are not over, each in its newest state. */
   const own = new Map<string, CertifiedElection>()
   /**
-   * Whether these elections got their roll from an exchange. Then registrars can strike off tickets at any
-   * time until the closing.
+   * Whether each election got its roll from an exchange. If so, registrars can strike off tickets until the
+   * closing.
    */
   const hasExchange = new Map<string, boolean>()
   const settled = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
-  /** The administrators of the listed live elections that were not read yet. */
+  /** The listed live elections that are still unread, each with its administrator. */
   const unread = new Map<string, string>()
   const list = listInPasses(client)
   const [ownReads, newReads] = [new Reads(clock), new Reads(clock)]
@@ -74,8 +74,8 @@ export function createClientBoard(
   }
 
   /**
-   * Whether no peer answers now. Throws for a fork or an outdated release, because the trustee must then
-   * stop. All other errors are temporary.
+   * Whether an error means that no peer answers. Throws for a fork or an outdated release, because the
+   * trustee must then stop. All other errors are temporary.
    */
   const isAlone = (error: ClientError): boolean => {
     if (error.code === 'fork' || error.code === 'upgrade-needed')
@@ -148,7 +148,7 @@ export function createClientBoard(
     )
   }
 
-  /** Exchanges that have a result, which never changes. */
+  /** Caches the exchanges that have a result, because a result never changes. */
   const exchanges = new RecentMap<CertifiedElection>(MAX_KNOWN_EXCHANGES)
   const readExchange = async (uuid: string): Promise<CertifiedElection | undefined> => {
     const known = exchanges.get(uuid)
@@ -160,7 +160,7 @@ export function createClientBoard(
     exchanges.set(uuid, read.value)
     return read.value
   }
-  /** Whether exchanges count, which never changes. */
+  /** Caches whether each exchange counts, because that never changes. */
   const counting = new RecentMap<boolean>(MAX_KNOWN_EXCHANGES)
   const readCounting = async (election: ElectionRecord, last: number): Promise<boolean | undefined> => {
     const uuidOf = (number: number): string => exchangeUuid(election.draft.uuid, number)
@@ -176,7 +176,7 @@ export function createClientBoard(
     counting.set(uuidOf(last), isCounting)
     return isCounting
   }
-  /** What was read about the exchanges of the open batches, by their ids. */
+  /** The exchanges of the open batches and whether they count, by their ids. */
   const ofBatches = new Map<string, Pick<OpenBatch, 'exchange' | 'isCounting'>>()
   const readBatches = async (election: ElectionRecord): Promise<boolean> => {
     for (const { batch, uuid } of batchesOf(election)) {
@@ -208,8 +208,8 @@ export function createClientBoard(
     },
     checkTally,
     transaction: async (id) => {
-      // Some peers may be one block behind the peer that named the transaction. Each question goes to
-      // different peers.
+      // Some peers may be one block behind the peer that named the transaction. Each request goes to other
+      // peers.
       for (let question = 0; question < MAX_TRANSACTION_QUESTIONS; question++) {
         const read = await client.transaction(id)
         if (!read.ok) return undefined
@@ -241,7 +241,7 @@ function readsFor(
   return elections.map((one) => ({ administrator: toHex(one.administrator), read: () => read(one) }))
 }
 
-/** The open batches of an election, each with the id of its exchange. */
+/** Returns the open batches of an election, each with the id of its exchange. */
 function batchesOf(election: ElectionRecord): (Pick<OpenBatch, 'election' | 'batch'> & { uuid: string })[] {
   const { draft, tickets } = election
   return (tickets?.open ?? []).map((batch) => ({
@@ -259,12 +259,15 @@ function mayHaveDuty(phase: string): boolean {
   return phase === 'draft' || phase === 'decrypting'
 }
 
-/** Lists the elections for each pass. Of a long list, most passes read only the elections that are new. */
+/**
+ * Returns a function that lists the elections for each pass. In a long list, most passes read only new
+ * elections.
+ */
 function listInPasses(client: Pick<Client, 'elections'>): () => ReturnType<Client['elections']> {
   let [total, passes] = [0, 0]
   return async () => {
     const isWhole = total <= ELECTIONS_PIECE_MIN || passes >= WHOLE_LIST_PASSES
-    // A peer refuses a place after the last election, so the last one is read again.
+    // A peer refuses a start after the last election, so read the last one again.
     const listed = await client.elections(isWhole ? 0 : total - 1)
     passes = isWhole && listed.ok ? 0 : passes + 1
     if (listed.ok) total = listed.value.total
@@ -273,8 +276,8 @@ function listInPasses(client: Pick<Client, 'elections'>): () => ReturnType<Clien
 }
 
 /**
- * Returns at most `most` elections for each call. Their administrators take turns, and so do the elections of
- * each.
+ * Returns a function that picks at most `most` elections at each call. Administrators take turns, and so do
+ * the elections of each administrator.
  */
 function inTurn(
   most: number,

@@ -1,6 +1,6 @@
 /**
- * Reads in the administrators' lanes. Slow reads go on in the background, and a later pass uses what they
- * find.
+ * Runs reads in a separate queue for each administrator. Slow reads go on in the background, and a later pass
+ * uses their results.
  */
 import type { Clock } from '../../../node/clock.ts'
 import { Lanes } from '../../../node/trustee/lanes.ts'
@@ -27,8 +27,8 @@ export class Reads {
   }
 
   /**
-   * Starts the reads and waits a short time for them. False if no peer answers. Rejects once any read has
-   * thrown.
+   * Starts the reads, and waits a short time for them. Returns false if no peer answers. Rejects if any read
+   * has thrown.
    */
   async run(reads: readonly Read[]): Promise<boolean> {
     let isAnswered = true

@@ -58,11 +58,22 @@ export async function checkAttendanceRegister(
   const advice = 'so no list was written. Give that register'
   const isChecked =
     key !== undefined &&
-    (await withOffice('registrar', { ...network, key, timeout: 0 }, prompter, async (connection, pen) => {
-      const election = orFail(await connection.client.election(uuid))
-      const doubts = await checkRegisters(connection, election, pen, { key, register: [register] }, advice)
-      return doubts.length === 0
-    }))
+    (await withOffice(
+      'registrar',
+      { ...network, key, timeout: 0 },
+      prompter,
+      async (connection, signingKey) => {
+        const election = orFail(await connection.client.election(uuid))
+        const doubts = await checkRegisters(
+          connection,
+          election,
+          signingKey,
+          { key, register: [register] },
+          advice,
+        )
+        return doubts.length === 0
+      },
+    ))
   if (!isChecked)
     prompter.warn(
       'NOT CHECKED: whether this is the register from the time when the roll was signed. With a newer one, ' +

@@ -16,7 +16,7 @@ import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../error.ts'
 import { readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
-import type { Pen } from '../offices.ts'
+import type { SigningKey } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
 import { personKey } from './directory.ts'
 import type { Registered } from './register.ts'
@@ -44,7 +44,7 @@ export function canNote(key: string): Promise<boolean> {
  * Returns a fingerprint that stays the same if a spreadsheet program sorts the register or saves it in
  * another way.
  */
-export function fingerprintOf(register: readonly Registered[], { privateKey }: Pen): string {
+export function fingerprintOf(register: readonly Registered[], { privateKey }: SigningKey): string {
   const lines = register.map((person) => `${toHex(person.credentialOf())}\n${personKey(person)}\n`)
   const hmac = createHmac('sha256', privateKey).update('psephos/register-fingerprint\n')
   for (const line of lines.sort()) hmac.update(line)

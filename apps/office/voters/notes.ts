@@ -34,8 +34,8 @@ export function isTitle(text: string): boolean {
 }
 
 const LISTS: ReadonlySet<string> = new Set(
-  `list register roll liste verzeichnis wahlerverzeichnis lista registro elenco registre lijst luettelo lista
-  seznam список реестр 名簿 一覧 名单 名單 명부 رشیمه قائمة`
+  `list register roll liste verzeichnis wahlerverzeichnis lista registro elenco registre lijst luettelo
+  lista seznam список реестр 名簿 一覧 名单 名單 명부 رشیمه قائمة`
     .split(/\s+/)
     .map(headingKey),
 )

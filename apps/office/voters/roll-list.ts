@@ -137,7 +137,7 @@ export async function compareWithList(
   if (isOpen) await judgeParts(own, signer !== undefined, prompter)
   if (signer !== undefined && record !== undefined) {
     if (record.roll === undefined) await requireConsent(found, prompter)
-    const fingerprints = registers.map((register) => fingerprintOf(register, signer.pen))
+    const fingerprints = registers.map((register) => fingerprintOf(register, signer.signingKey))
     await fixRegisters(signer.key, record, hash, fingerprints, prompter)
     if (holders !== undefined) await noteHolders(signer, holders, comparedRolls)
   }

@@ -75,7 +75,7 @@ export async function publishRollFile(
       )
     const given = await withList(options, prompter)
     const isExchanged = await checkBeforeSigning(connection, uuid, { ...roll, file }, given, prompter)
-    const place = { client: connection.client, record, signer: { key: options.key, pen: registrar } }
+    const place = { client: connection.client, record, signer: { key: options.key, signingKey: registrar } }
     const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
     // An exchange has no votes that its result could reveal.
     const isExchange = exchangeIn(record.draft.questions) !== undefined
@@ -125,7 +125,7 @@ export async function signRollFile(
       )
     const given = await withList(options, prompter)
     const isExchanged = await checkBeforeSigning(connection, uuid, { ...roll, file }, given, prompter)
-    const place = { client: connection.client, record, signer: { key: options.key, pen: registrar } }
+    const place = { client: connection.client, record, signer: { key: options.key, signingKey: registrar } }
     const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
     const signed = await signRoll(connection, uuid, roll, registrar, options.timeout)
     return { ...signedRoll(roll, signed), compared, isExchanged }

@@ -10,7 +10,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
-import type { Pen } from '../offices.ts'
+import type { SigningKey } from '../offices.ts'
 import { send } from '../transact.ts'
 import type { RollFile } from './roll.ts'
 
@@ -28,7 +28,7 @@ const LOST: readonly string[] = ['roll-unknown', 'roll-incomplete', 'not-final-i
 export async function despiteCopies<T>(
   { client }: Pick<Connection, 'client'>,
   uuid: string,
-  { publicKey }: Pen,
+  { publicKey }: SigningKey,
   work: () => Promise<T>,
 ): Promise<T> {
   const begunByOthers = async (): Promise<number> => {
@@ -53,7 +53,7 @@ export async function publishRoll(
   connection: Pick<Connection, 'client' | 'trust'>,
   uuid: string,
   roll: RollFile,
-  registrar: Pen,
+  registrar: SigningKey,
   timeoutS: number,
   onProgress: (line: string) => void,
 ): Promise<void> {
@@ -91,7 +91,7 @@ export async function signRoll(
   connection: Pick<Connection, 'client' | 'trust'>,
   uuid: string,
   roll: RollFile,
-  { publicKey, privateKey }: Pen,
+  { publicKey, privateKey }: SigningKey,
   timeoutS: number,
 ): Promise<ElectionRecord> {
   const body = { kind: 'rollSignature', uuid, registrar: publicKey, rollHash: roll.hash } as const

@@ -21,7 +21,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
-import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
+import { type OfficeOptions, type SigningKey, withOffice } from '../offices.ts'
 import { type Prompter, slowProgress } from '../prompter.ts'
 import { oneLine } from '../text.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
@@ -142,7 +142,7 @@ const STRIKE_ADVICE =
 export async function checkRegisters(
   { client }: Pick<Connection, 'client'>,
   election: CertifiedElection,
-  registrar: Pen,
+  registrar: SigningKey,
   {
     key,
     register: files = [],
@@ -282,7 +282,7 @@ async function strikeOff(
   connection: Pick<Connection, 'client' | 'trust'>,
   before: ElectionRecord,
   { credentials, tickets, held }: Named,
-  { publicKey, privateKey }: Pen,
+  { publicKey, privateKey }: SigningKey,
   timeoutS: number,
   prompter: Prompter,
 ): Promise<Struck> {
@@ -337,7 +337,7 @@ async function sendKnown(
   connection: Pick<Connection, 'client' | 'trust'>,
   list: List,
   held: readonly ElectionRecord[],
-  privateKey: Pen['privateKey'],
+  privateKey: SigningKey['privateKey'],
 ): Promise<{ readonly taken: readonly List[]; readonly unknown: readonly Uint8Array[] }> {
   try {
     return { taken: (await sendList(connection, list, privateKey)) ? [list] : [], unknown: [] }
@@ -370,7 +370,7 @@ function exchangesFor(ticket: Uint8Array, held: readonly ElectionRecord[]): read
 async function sendList(
   connection: Pick<Connection, 'client' | 'trust'>,
   list: List,
-  privateKey: Pen['privateKey'],
+  privateKey: SigningKey['privateKey'],
 ): Promise<boolean> {
   try {
     await send(connection, [signTransaction(connection.trust.networkId, list, privateKey)])

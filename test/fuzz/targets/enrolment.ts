@@ -5,7 +5,7 @@
 
 import { readEntry } from '../../../apps/enrolment/entry.ts'
 import { parseHead } from '../../../apps/enrolment/evidence.ts'
-import { parseDeskKey } from '../../../apps/enrolment/key.ts'
+import { parseEnrolmentKey } from '../../../apps/enrolment/key.ts'
 import { parseSettings } from '../../../apps/enrolment/settings.ts'
 import { OfficeError } from '../../../apps/office/error.ts'
 import { toHex, utf8 } from '../../../core/base/index.ts'
@@ -69,12 +69,12 @@ export function enrolmentDesks(): readonly Target[] {
     ofText(
       {
         name: 'key of an enrolment desk',
-        covers: 'apps/enrolment/key.ts parseDeskKey',
+        covers: 'apps/enrolment/key.ts parseEnrolmentKey',
         samples: [
           JSON.stringify({ kind: 'psephos enrolment desk', ...PLACE, ...key, privateKey: toHex(privateKey) }),
         ],
       },
-      (text) => declared(OfficeError, () => parseDeskKey(utf8(text), 'desk.key', PLACE)),
+      (text) => declared(OfficeError, () => parseEnrolmentKey(utf8(text), 'desk.key', PLACE)),
     ),
     ofText(
       {

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { decodeJwt } from 'jose'
 import { withAcceptedRolls } from '../../../apps/enrolment/accepted.ts'
 import { Book } from '../../../apps/enrolment/book.ts'
-import { type DeskSigner, EnrolmentDesk } from '../../../apps/enrolment/desk.ts'
+import { EnrolmentDesk, type EnrolmentSigner } from '../../../apps/enrolment/desk.ts'
 import { EntryCheck } from '../../../apps/enrolment/entry.ts'
 import { RefusedEntry } from '../../../apps/enrolment/error.ts'
 import { writeEvidence } from '../../../apps/enrolment/evidence.ts'
@@ -117,7 +117,7 @@ class World {
   readonly #hasReserves: boolean
   readonly #list = new Map(Object.entries({ eve: 1, ada: 1, max: 5, ben: 5, other: 1 }))
   readonly #databases = [memoryDatabase(), memoryDatabase()]
-  readonly #signers: readonly DeskSigner[]
+  readonly #signers: readonly EnrolmentSigner[]
   readonly #tries: (Omit<Try, 'isKept'> & { readonly entry: Entry })[] = []
   readonly #ofVoters: Entry[] = []
   readonly #seen: Entry[] = []

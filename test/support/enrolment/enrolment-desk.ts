@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { freePorts } from '../../../apps/cli/ports.ts'
-import type { DeskSigner } from '../../../apps/enrolment/desk.ts'
+import type { EnrolmentSigner } from '../../../apps/enrolment/desk.ts'
 import {
   type EnrolmentDependencies,
   type EnrolmentOptions,
@@ -112,7 +112,7 @@ export function aDeskKey(
   election: string,
   registrarKey: Uint8Array,
   until: number,
-): DeskSigner {
+): EnrolmentSigner {
   const privateKey = keyOf(`desk of ${toHex(publicKeyOf(registrarKey))}`)
   const key = {
     publicKey: toHex(publicKeyOf(privateKey)),

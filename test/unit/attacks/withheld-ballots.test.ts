@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Book } from '../../../apps/enrolment/book.ts'
-import { Caster } from '../../../apps/enrolment/caster.ts'
+import { BallotSubmitter } from '../../../apps/enrolment/caster.ts'
 import { type MadeRolls, makeRolls } from '../../../apps/enrolment/roll.ts'
 import type { Entry } from '../../../client/index.ts'
 import { ok, toHex } from '../../../core/base/index.ts'
@@ -58,7 +58,7 @@ describe('a ballot for an exchange that one desk alone holds', () => {
           return ok([])
         },
       }
-      const caster: Caster = new Caster(
+      const caster: BallotSubmitter = new BallotSubmitter(
         { exchanges: [town.uuids[4]!], directory: data, withNetwork: (use) => use(client as never) },
         book,
         { info() {}, error: (text: string) => errors.push(text) } as never,

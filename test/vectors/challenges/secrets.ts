@@ -2,7 +2,7 @@
 
 import { LogInStates } from '../../../apps/enrolment/log-in-state.ts'
 import { uuidOfContents } from '../../../apps/office/drafts/exchange-drafts.ts'
-import type { Pen } from '../../../apps/office/offices.ts'
+import type { SigningKey } from '../../../apps/office/offices.ts'
 import { fingerprintOf } from '../../../apps/office/voters/fixed-registers.ts'
 import type { Registered } from '../../../apps/office/voters/register.ts'
 import { ticketsHash } from '../../../client/enrolment/receipts.ts'
@@ -132,7 +132,7 @@ export const SECRETS: Readonly<Record<string, Row>> = {
   'the fingerprint of a register': (the) => {
     const credential = the.bytes('credentials')
     const person = { name: the.text('people'), credentialOf: () => credential } as Registered
-    return fingerprintOf([person], { privateKey: the.bytes("registrar's key") } as Pen)
+    return fingerprintOf([person], { privateKey: the.bytes("registrar's key") } as SigningKey)
   },
   'the key of a keystore': async (the) => {
     const protection = { passphrase: the.text('passphrase'), scryptN: the.either('cost', 1024, 2048) }

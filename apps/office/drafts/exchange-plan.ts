@@ -1,6 +1,6 @@
 /**
- * Plans the exchanges of an election out of what its draft file says (`exchange-field.ts`): one for each
- * weight and group of voters, and the same again in reserve. See `core/election/exchange/exchange.ts`.
+ * Plans the exchanges of an election from its draft file (`exchange-field.ts`): one for each weight and
+ * group of voters, and a reserve for each. See `core/election/exchange/exchange.ts`.
  */
 
 import { EXCHANGES_MAX } from '../../../client/index.ts'

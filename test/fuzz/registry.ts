@@ -122,7 +122,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/letters/voters-page.ts readPages': 'parsePageAddress',
   'apps/cli/credential.ts readCredential': 'readSecret, parseLetterLink',
   'apps/cli/credentials/enrolment-file.ts readEnrolmentFile': 'parseEnrolmentFile',
-  'apps/cli/credentials/redirect-server.ts openWayBack': 'nothing: it opens a server',
+  'apps/cli/credentials/redirect-server.ts openRedirectServer': 'nothing: it opens a server',
   'apps/cli/browser.ts openBrowser': 'nothing: it starts a browser',
   'apps/enrolment/caster.ts readCastStates': 'nothing: what the server itself has stored',
   'apps/enrolment/lone-ballots.ts readLoneBallots': 'fromJson, and the form of a ticket in readEntry',

@@ -7,12 +7,12 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { brotliDecompressSync } from 'node:zlib'
 import { requireBuild } from '../e2e/processes.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { ROOT, SOURCE_FOLDERS } from '../support/source/source-files.ts'
 
 const BUILD = `
 import { buildPages } from './scripts/build/pages.ts'
-import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 await buildPages()`
 
 /** Copies the source to a new directory, and builds the pages there. */

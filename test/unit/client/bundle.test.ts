@@ -17,8 +17,8 @@ const LOADING =
  */
 const ROOTS = `
 import { ByteVectorType, UintNumberType } from '@chainsafe/ssz'
-import { toHex } from './base/index.ts'
-import { ByteListType, codec, ListBasicType, ListCompositeType } from './base/ssz/index.ts'
+import { toHex } from './core/base/index.ts'
+import { ByteListType, codec, ListBasicType, ListCompositeType } from './core/base/ssz/index.ts'
 const bytes = Uint8Array.from({ length: 70 }, (_, i) => i)
 globalThis.roots = [
   toHex(codec(new ByteListType(300), 1000).root(bytes)),
@@ -71,7 +71,7 @@ describe('the library for pages', () => {
 
   it('computes without the kernel until it is loaded, and with it afterwards', async () => {
     const text = `
-      import { arithmetic, decodePoint, encodePoint, GENERATOR, loadArithmetic } from './crypto/index.ts'
+      import { arithmetic, decodePoint, encodePoint, GENERATOR, loadArithmetic } from './core/crypto/index.ts'
       const decoded = () => [arithmetic(), decodePoint(encodePoint(GENERATOR)).value.equals(GENERATOR)]
       const before = decoded()
       globalThis.done = loadArithmetic().then(() => [before, decoded()])`
@@ -85,8 +85,8 @@ describe('the library for pages', () => {
 
   it('multiplies by secrets without the kernel for them until it is loaded, and with it afterwards', async () => {
     const text = `
-      import { GENERATOR, multiplySecret, ORDER } from './crypto/index.ts'
-      import { loadSecretSums, startSecretSums } from './crypto/kernel/start.ts'
+      import { GENERATOR, multiplySecret, ORDER } from './core/crypto/index.ts'
+      import { loadSecretSums, startSecretSums } from './core/crypto/kernel/start.ts'
       const isOpposite = (point) => point.equals(GENERATOR.negate())
       const before = startSecretSums() ?? isOpposite(multiplySecret(GENERATOR, ORDER - 1n))
       globalThis.done = loadSecretSums().then((sums) => [before, isOpposite(sums([[[GENERATOR, ORDER - 1n]]])[0])])`

@@ -7,11 +7,13 @@ import { join } from 'node:path'
 import { buildDesk } from './build/desk.ts'
 import { buildLibrary } from './build/library.ts'
 import { writeLicences } from './build/licences.ts'
+import { buildLocales } from './build/locales.ts'
 import { buildPages, compressPages } from './build/pages.ts'
 import { buildProgram } from './build/program.ts'
 import { ROOT } from './build/settings.ts'
 import { buildTypes } from './build/types.ts'
 
+await buildLocales()
 await rm(join(ROOT, 'dist'), { recursive: true, force: true })
 const files = await Promise.all([buildTypes(), buildProgram(), buildLibrary(), buildPages(), buildDesk()])
 await compressPages()

@@ -7,8 +7,8 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
+import { TEXTS } from '../apps/locales/compiled/vote.ts'
 import { send } from '../apps/office/transact.ts'
-import { TEXTS } from '../apps/pages/vote/texts/en.ts'
 import { letterLink } from '../client/index.ts'
 import { unwrap } from '../core/base/index.ts'
 import { createBallot, credentialSecret } from '../core/election/index.ts'
@@ -71,7 +71,7 @@ async function vote(page: Page, link: string): Promise<readonly Buffer[]> {
   await press(TEXTS.next)
   await page.getByRole('radio', { name: ANSWERS[0]! }).check()
   // Remove the notice that the election ends soon, because voters rarely see it.
-  const [notice = ''] = TEXTS.endsSoon('').split(':')
+  const [notice = ''] = TEXTS.endsSoon({ time: '' }).split(':')
   await page.getByText(notice).evaluate((element) => element.remove())
   // The page highlights the answer under the mouse, which looks like a choice.
   await page.mouse.move(0, 0)

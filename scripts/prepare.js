@@ -1,12 +1,15 @@
 /**
  * npm runs this script when it installs psephos from a git repository. `dist/` is missing then, so the script builds it. npm also runs it after each
- * installation in a checkout. There, `npm ci` builds nothing, because the commands that need `dist/` build it themselves.
+ * installation in a checkout. There, `npm ci` only compiles the translations, which the source imports. The commands that need `dist/` build it themselves.
  */
 import { execFileSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 
 const root = join(import.meta.dirname, '..')
+const run = (script) =>
+  execFileSync(process.execPath, ['--import', 'tsx/esm', script], { cwd: root, stdio: 'inherit' })
+
 if (process.env.npm_command !== 'ci' && !existsSync(join(root, 'dist'))) {
   if (!existsSync(join(root, 'node_modules/esbuild'))) {
     // https://github.com/npm/cli/issues/8440
@@ -18,5 +21,7 @@ if (process.env.npm_command !== 'ci' && !existsSync(join(root, 'dist'))) {
     )
     process.exit(1)
   }
-  execFileSync(process.execPath, ['--import', 'tsx/esm', 'scripts/build.ts'], { cwd: root, stdio: 'inherit' })
+  run('scripts/build.ts')
+} else if (existsSync(join(root, 'node_modules/@messageformat/core'))) {
+  run('scripts/build-locales.ts')
 }

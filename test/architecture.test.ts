@@ -28,6 +28,8 @@ const PRODUCT: readonly SourceFile[] = sourceFiles(SOURCE_FOLDERS)
 /** Packages that make or test psephos, and are in no program of it. */
 const TOOLS: ReadonlySet<string> = new Set([
   '@biomejs/biome',
+  '@messageformat/core',
+  '@messageformat/parser',
   '@types/mocha',
   '@types/node',
   '@types/oidc-provider',
@@ -98,11 +100,7 @@ describe('the architecture', () => {
   })
 
   it('has no file that nothing imports', () => {
-    // Pages load the texts of a language by its tag.
-    const texts = PRODUCT.map(({ path }) => path).filter((path) =>
-      /^apps\/pages\/\w+\/texts\/[a-z]+\.ts$/.test(path),
-    )
-    assert.deepEqual(checkUnused(PRODUCT, [...ENTRIES, ...texts]), [])
+    assert.deepEqual(checkUnused(PRODUCT, ENTRIES), [])
   })
 
   it('declares the packages that it imports, and no others', () => {

@@ -2,29 +2,20 @@
  * The languages of the desk: the clerk's choice, else that of the browser; and the one of texts for voters,
  * which can be another.
  */
+
+import { loadTexts, type Texts } from '../locales/compiled/desk.ts'
+import { bestLanguage, LANGUAGES } from '../locales/index.ts'
 import { type Html, html } from '../office/html.ts'
-import { bestLanguage, LANGUAGES, type Language } from '../pages/index.ts'
 import type { LetterSettings } from './folder/election.ts'
 import type { Visit } from './page.ts'
-import { TEXTS as ENGLISH, type Texts } from './texts/en.ts'
-
-/** Loads the texts of each language but English. */
-const OTHERS: Readonly<Record<Exclude<Language, 'en'>, () => Promise<{ readonly TEXTS: Texts }>>> = {
-  ar: () => import('./texts/ar.ts'),
-  de: () => import('./texts/de.ts'),
-  es: () => import('./texts/es.ts'),
-  fr: () => import('./texts/fr.ts'),
-  ja: () => import('./texts/ja.ts'),
-  ru: () => import('./texts/ru.ts'),
-}
 
 /**
  * Returns the texts in the chosen language, or in the first one of the browser's (`Accept-Language`) that the
  * desk has.
  */
-export async function textsFor(chosen: string, accepted = ''): Promise<Texts> {
+export function textsFor(chosen: string, accepted = ''): Promise<Texts> {
   const language = bestLanguage([chosen, ...accepted.split(',').map((one) => one.split(';')[0]!.trim())])
-  return language === 'en' ? ENGLISH : (await OTHERS[language]()).TEXTS
+  return loadTexts(language)
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Writes several names one after the other, with the comma of the language. */
-import type { Texts } from './texts/en.ts'
+import type { Texts } from '../locales/compiled/desk.ts'
 
 const COMMAS: Readonly<Partial<Record<Texts['tag'], string>>> = { ar: '، ', ja: '、' }
 

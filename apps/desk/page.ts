@@ -2,11 +2,12 @@
  * What a page of the desk is. `pages.ts` lists them; the server calls them, and `frame/` draws what they
  * return.
  */
+
+import type { Texts } from '../locales/compiled/desk.ts'
 import type { Html } from '../office/html.ts'
 import type { DeskFolder } from './folder/folder.ts'
 import type { Form } from './forms.ts'
 import type { NetworkCache } from './network/network-cache.ts'
-import type { Texts } from './texts/en.ts'
 import type { Work } from './work.ts'
 
 /** What a page can use. */

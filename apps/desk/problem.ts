@@ -1,6 +1,7 @@
 /** Says in words what went wrong, and what to do. */
+
+import type { Texts } from '../locales/compiled/desk.ts'
 import { type Html, html } from '../office/html.ts'
-import type { Texts } from './texts/en.ts'
 
 /** Returns the code of an error of psephos, or of the disk. Undefined for defects. */
 export function codeOf(error: unknown): string | undefined {
@@ -15,7 +16,8 @@ export function codeOf(error: unknown): string | undefined {
 /** Returns the text for an error. */
 export function problemText(texts: Texts, error: unknown): string {
   const code = codeOf(error)
-  return (code === undefined ? undefined : texts.errors[code]) ?? texts.errors.unknown
+  const known: Readonly<Record<string, string>> = texts.errors
+  return (code === undefined ? undefined : known[code]) ?? texts.errors.unknown
 }
 
 /** The text, and a closed line with the exact message. */

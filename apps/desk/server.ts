@@ -10,6 +10,7 @@ import fastify, { type FastifyReply, type FastifyRequest } from 'fastify'
 import { toHex } from '../../core/base/index.ts'
 import { systemRandom } from '../../node/random.ts'
 import { guardHttp } from '../../node/web/index.ts'
+import type { Texts } from '../locales/compiled/desk.ts'
 import { OfficeError } from '../office/error.ts'
 import { html } from '../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
@@ -26,7 +27,6 @@ import type { Answer, Page, Screen, Visit } from './page.ts'
 import { PAGES } from './pages.ts'
 import { problemHtml, problemText } from './problem.ts'
 import { cookieOf, createSession, isAllowed, isForHost, isSecret, type Session } from './session.ts'
-import type { Texts } from './texts/en.ts'
 import { Work } from './work.ts'
 
 export interface DeskOptions {
@@ -73,7 +73,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   server.setErrorHandler<Error & { readonly statusCode?: number }>(async (error, request, reply) => {
     const { statusCode = 500 } = error
     const texts = await textsOf(folder, request)
-    const story = statusCode === 413 ? texts.errors['file-too-large']! : problemText(texts, error)
+    const story = statusCode === 413 ? texts.errors['file-too-large'] : problemText(texts, error)
     await notice(reply.code(statusCode), texts, texts.problem, story)
   })
   let host = ''

@@ -1,6 +1,6 @@
 /** Writes times for people, by this machine's clock or by the clocks of a zone. */
 import { calendarTime } from '../../core/base/index.ts'
-import type { Texts } from './texts/en.ts'
+import type { Texts } from '../locales/compiled/desk.ts'
 
 const DATE = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const
 

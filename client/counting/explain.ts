@@ -23,10 +23,14 @@ export function explainCount(original: Counted, words: CountWords): readonly Cou
   const { method, outcome, answers, grades } = original
   const counted = { ...original, answers: answers.map(name), grades: grades.map(name) }
   const { valid, blank, invalid, seats, ties } = outcome
-  const ballots = [valid + blank + invalid.length, valid, blank, invalid.length] as const
-  const [all, ...kinds] = ballots.map((count) => number(count)) as [string, string, string, string]
+  const ballots = texts.ballots({
+    all: number(valid + blank + invalid.length),
+    valid: number(valid),
+    blank: number(blank),
+    invalid: number(invalid.length),
+  })
   return [
-    ...textPart(texts.method(texts.methods[method], number(seats)), texts.ballots(all, ...kinds)),
+    ...textPart(texts.method({ method: texts.methods[method], seats: number(seats) }), ballots),
     winnersPart(counted, words),
     ...tableParts(counted, words),
     ...textPart(...ties.map((tie) => tieText(tie, counted, words))),
@@ -40,7 +44,10 @@ export function explainCount(original: Counted, words: CountWords): readonly Cou
 export function methodText(question: NumbersQuestion, { texts, number }: CountWords): string | undefined {
   if (exchangeIn([question]) !== undefined) return texts.exchange
   const stated = statedMethod(question)
-  return stated && texts.method(texts.methods[stated.method], number(stated.settings.seats ?? 1))
+  return (
+    stated &&
+    texts.method({ method: texts.methods[stated.method], seats: number(stated.settings.seats ?? 1) })
+  )
 }
 
 /** Says how ties will be decided. Empty if the question is not counted by a method that is known here. */
@@ -52,7 +59,7 @@ export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords
   const order = settings.tieOrder?.map((answer) => name(question.answers.flat()[answer]!))
   const hasRounds = method === 'stv' || method === 'instant-runoff'
   const looksBack = method === 'scottish-stv' || (hasRounds && settings.looksBack === true)
-  return [order === undefined ? listed : given(all(order)), ...(looksBack ? [rounds] : [])]
+  return [order === undefined ? listed : given({ order: all(order) }), ...(looksBack ? [rounds] : [])]
 }
 
 /**
@@ -70,10 +77,10 @@ export function explainNumbers(
   // The decrypted credentials look like numbers, but these mean nothing.
   if (exchangeIn([question]) !== undefined)
     return [
-      { kind: 'text', lines: [texts.exchanged(number(ballots.length))], isResult: true },
+      { kind: 'text', lines: [texts.exchanged({ count: number(ballots.length) })], isResult: true },
       ...textPart(texts.exchange),
     ]
-  const all = texts.ballotsWithNumbers(number(ballots.length), number(blankIn(ballots)))
+  const all = texts.ballotsWithNumbers({ all: number(ballots.length), blank: number(blankIn(ballots)) })
   if (hasPaper)
     return [
       { kind: 'text', lines: [texts.onPaper], isResult: true },
@@ -99,12 +106,12 @@ function winnersPart({ answers, outcome: { winners, seats } }: Counted, words: C
   const { texts, number, all } = words
   const names = winners.map((answer) => answers[answer]!)
   const empty = seats - winners.length
-  const won = names.length === 1 ? texts.winner(names[0]!) : texts.winners(all(names))
+  const won = names.length === 1 ? texts.winner({ name: names[0]! }) : texts.winners({ names: all(names) })
   return {
     kind: 'text',
     lines: [
       names.length === 0 ? texts.nobodyWins : won,
-      ...(empty === 0 ? [] : [texts.emptySeats(number(empty))]),
+      ...(empty === 0 ? [] : [texts.emptySeats({ seats: number(empty) })]),
     ],
     isResult: true,
   }
@@ -130,8 +137,8 @@ function tieText(
 ): string {
   const namesOf = (some: readonly number[]): string => all(some.map((answer) => answers[answer]!))
   const order = settings.tieOrder === undefined ? texts.orderOfAnswers : texts.givenOrder
-  const rule = by === 'order' ? order : texts.votesInRound(number(by.round))
-  return texts.ties[about](namesOf(tied), namesOf(chosen), rule)
+  const rule = by === 'order' ? order : texts.votesInRound({ round: number(by.round) })
+  return texts.ties[about]({ tied: namesOf(tied), chosen: namesOf(chosen), rule })
 }
 
 /**
@@ -157,7 +164,7 @@ function givenNumbers(
   return {
     kind: 'table',
     caption: texts.numbersGiven,
-    head: highest > last ? [...head, texts.over(number(last))] : head,
+    head: highest > last ? [...head, texts.over({ number: number(last) })] : head,
     rows,
     texts: 1,
   }

@@ -33,24 +33,24 @@ function reasonLines(
   const beats = (one: number, other: number): boolean => pairs[one]![other]! > pairs[other]![one]!
   const others = answers.map((_, answer) => answer).filter((answer) => answer !== first)
   if (best.length === 1 && others.every((other) => beats(first, other)))
-    return [texts.beatsAll(answers[first]!)]
-  const votes = (won: number, lost: number): string => texts.toVotes(number(won), number(lost))
+    return [texts.beatsAll({ name: answers[first]! })]
+  const votes = (won: number, lost: number): string => texts.toVotes({ won: number(won), lost: number(lost) })
   const lines = best.flatMap((one) =>
     answers.flatMap((name, other) =>
       beats(other, one)
         ? [
-            texts.beaten(
-              name,
-              answers[one]!,
-              votes(pairs[other]![one]!, pairs[one]![other]!),
-              votes(...chains[one]![other]!),
-            ),
+            texts.beaten({
+              winner: name,
+              loser: answers[one]!,
+              votes: votes(pairs[other]![one]!, pairs[one]![other]!),
+              weakest: votes(...chains[one]![other]!),
+            }),
           ]
         : [],
     ),
   )
   return lines.length === 0
-    ? [texts.unbeaten(all(best.map((answer) => answers[answer]!)))]
+    ? [texts.unbeaten({ names: all(best.map((answer) => answers[answer]!)) })]
     : [texts.chainsDecide, ...lines]
 }
 
@@ -77,7 +77,7 @@ export function gradesParts(
     return { answer: answers[answer]!, counts: grades[answer]!, middle: middles[answer]! }
   })
   return [
-    ...textPart(texts.grades(list.join(', '))),
+    ...textPart(texts.grades({ grades: list.join(', ') })),
     { kind: 'table', caption: texts.gradesGiven, head, rows, texts: 3 },
     ...(valid === 0 ? [] : [{ kind: 'picture', caption: texts.gradesPicture, rows: pictures } as const]),
   ]

@@ -24,9 +24,13 @@ export function roundsParts(
   ]
   const head = [texts.answer, texts.result, ...rounds.map((_, i) => number(i + 1))]
   return [
-    ...textPart(texts.quota(number(quota))),
+    ...textPart(texts.quota({ votes: number(quota) })),
     { kind: 'table', caption: texts.rounds, head, rows, texts: 2 },
-    ...textPart(...rounds.map((round, i) => texts.round(number(i + 1), roundText(round, answers, words)))),
+    ...textPart(
+      ...rounds.map((round, i) =>
+        texts.round({ number: number(i + 1), what: roundText(round, answers, words) }),
+      ),
+    ),
   ]
 }
 
@@ -52,7 +56,7 @@ function resultOf(rounds: readonly Round[], answer: number, { texts, number }: C
   )
   if (round === -1) return rounds[0]?.votes[answer] === undefined ? texts.neverRanked : texts.notElected
   const isOut = rounds[round]!.excluded === answer
-  return isOut ? texts.outIn(number(round + 1)) : texts.electedIn(number(round + 1))
+  return isOut ? texts.outIn({ round: number(round + 1) }) : texts.electedIn({ round: number(round + 1) })
 }
 
 function roundText(
@@ -63,10 +67,10 @@ function roundText(
   const { texts, all } = words
   const namesOf = (some: readonly number[]): string => all(some.map((answer) => answers[answer]!))
   return [
-    ...(elected.length === 0 ? [] : [texts.reachesQuota(namesOf(elected))]),
-    ...(excluded === undefined ? [] : [texts.dropsOut(answers[excluded]!)]),
+    ...(elected.length === 0 ? [] : [texts.reachesQuota({ names: namesOf(elected) })]),
+    ...(excluded === undefined ? [] : [texts.dropsOut({ name: answers[excluded]! })]),
     ...(transfer === undefined ? [] : [transferText(transfer, excluded === undefined, answers, words)]),
-    ...(remaining.length === 0 ? [] : [texts.remaining(namesOf(remaining))]),
+    ...(remaining.length === 0 ? [] : [texts.remaining({ names: namesOf(remaining) })]),
   ].join(' ')
 }
 
@@ -79,12 +83,16 @@ function transferText(
   const { texts } = words
   const parts = [
     ...votes.flatMap((received, answer) =>
-      received.numerator === 0n ? [] : [texts.votesTo(votesText(received, words), answers[answer]!)],
+      received.numerator === 0n
+        ? []
+        : [texts.votesTo({ votes: votesText(received, words), name: answers[answer]! })],
     ),
-    ...(ended.numerator === 0n ? [] : [texts.votesToNobody(votesText(ended, words))]),
+    ...(ended.numerator === 0n ? [] : [texts.votesToNobody({ votes: votesText(ended, words) })]),
   ]
   if (parts.length === 0) return texts.noVoteMoves
   // Names and numbers can have commas.
   const moved = parts.join('; ')
-  return isSurplus ? texts.surplusMoves(answers[from]!, moved) : texts.votesMove(moved)
+  return isSurplus
+    ? texts.surplusMoves({ name: answers[from]!, votes: moved })
+    : texts.votesMove({ votes: moved })
 }

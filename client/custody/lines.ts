@@ -12,7 +12,7 @@ export interface CustodyLines {
 
 /** Names a trustee. A name that the network has not certified never stands without its mark. */
 export function holderText({ name, standing }: KeyHolder, words: CustodyWords = ENGLISH_CUSTODY): string {
-  return standing === 'network' ? words.name(name) : words.texts[standing](words.name(name))
+  return standing === 'network' ? words.name(name) : words.texts[standing]({ name: words.name(name) })
 }
 
 /** Says who can decrypt, who decides on the roll, and which names in the draft are only claims. */
@@ -24,19 +24,20 @@ export function custodyLines(custody: Custody, words: CustodyWords = ENGLISH_CUS
   const hasOutside = [...mandatory, ...members, ...leftOut].some(({ standing }) => standing === 'outside')
   const registrarNames = all(registrars.map(name))
   const dangers = [
-    alone.length > 0 && (alone.length === 1 ? texts.alone : texts.eachAlone)(aloneNames),
+    alone.length > 0 &&
+      (alone.length === 1 ? texts.alone({ name: aloneNames }) : texts.eachAlone({ names: aloneNames })),
     custody.outsideSuffice && texts.outsideSuffice,
   ]
   const facts = [
     alone.length === 0 && ruleText(custody, words),
     alone.length === 0 && texts.together,
-    leftOut.length > 0 && texts.leftOut(all(leftOut.map((holder) => holderText(holder, words)))),
+    leftOut.length > 0 && texts.leftOut({ names: all(leftOut.map((holder) => holderText(holder, words))) }),
     hasOutside && texts.someOutside,
     texts.revealed,
-    custody.registrarThreshold === 1 && texts.oneRegistrar(registrarNames),
-    claimedAdministrator !== undefined && texts.claimedAdministrator(name(claimedAdministrator)),
+    custody.registrarThreshold === 1 && texts.oneRegistrar({ names: registrarNames }),
+    claimedAdministrator !== undefined && texts.claimedAdministrator({ name: name(claimedAdministrator) }),
     claimedCredentialAuthority !== undefined &&
-      texts.claimedAuthority(name(claimedCredentialAuthority), registrarNames),
+      texts.claimedAuthority({ name: name(claimedCredentialAuthority), registrars: registrarNames }),
   ]
   return { dangers: dangers.filter((line) => line !== false), facts: facts.filter((line) => line !== false) }
 }
@@ -48,7 +49,7 @@ export function loneRegistrarLines(
 ): readonly string[] {
   const byLine = new Map<string, readonly string[]>()
   for (const one of electorates.filter(({ custody }) => custody.registrarThreshold === 1)) {
-    const line = texts.oneRegistrar(all(one.custody.registrars.map(name)))
+    const line = texts.oneRegistrar({ names: all(one.custody.registrars.map(name)) })
     byLine.set(line, [...(byLine.get(line) ?? []), name(one.name)])
   }
   return [...byLine].map(([line, names]) =>
@@ -60,9 +61,9 @@ function ruleText({ mandatory, members, threshold }: Custody, words: CustodyWord
   const { texts, number } = words
   const names = (holders: readonly KeyHolder[]): string =>
     words.all(holders.map((one) => holderText(one, words)))
-  if (threshold >= members.length) return texts.all(names([...mandatory, ...members]))
+  if (threshold >= members.length) return texts.all({ names: names([...mandatory, ...members]) })
   const [needed, all] = [number(threshold), number(members.length)]
   return mandatory.length === 0
-    ? texts.any(needed, all, names(members))
-    : texts.both(names(mandatory), needed, all, names(members))
+    ? texts.any({ needed, all, names: names(members) })
+    : texts.both({ mandatory: names(mandatory), needed, all, names: names(members) })
 }

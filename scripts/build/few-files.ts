@@ -32,7 +32,7 @@ export function fewFiles(first: string, next: string): Plugin {
         if (from.kind !== 'dynamic-import' || pluginData === known) return undefined
         const found = await resolve(path, { ...from, pluginData: known })
         if (browser[`./${relative(ROOT, found.path).replaceAll(sep, '/')}`] === false) return undefined
-        const isOfPage = relative(ROOT, from.importer).startsWith(`pages${sep}`)
+        const isOfPage = relative(ROOT, from.importer).startsWith(join('apps', 'pages', sep))
         if (!known.has(found.path)) known.set(found.path, isOfPage ? ofFirst : [...ofFirst!, ...ofNext!])
         return found
       })

@@ -7,6 +7,10 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
+import { buildLocales } from '../../scripts/build/locales.ts'
+
+// The source imports the compiled translations, which are not in git.
+await buildLocales()
 
 // Keeps the ballots that commands store for a user out of the home directory of the person who runs the
 // tests.

@@ -2,9 +2,9 @@
 import { type CountPart, type CountWords, explainNumbers } from '../../../client/counting/index.ts'
 import { type Figures, hasPaperBallots } from '../../../client/index.ts'
 import { isNumbers } from '../../../core/election/index.ts'
-import { countTexts } from '../../pages/index.ts'
+import { loadTexts as countTexts } from '../../locales/compiled/counting.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { namesText } from '../names.ts'
-import type { Texts } from '../texts/en.ts'
 
 /**
  * The explained counts, by the number of the question from 0. Questions whose votes are added up have none.

@@ -1,5 +1,5 @@
 /** Writes numbers and shares in the clerk's language, with the digits 0 to 9. */
-import type { Texts } from '../texts/en.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 
 /** Arabic numbers come with marks of direction, which pages refuse (`visible` in `apps/office/html.ts`). */
 const written = ({ tag }: Texts, number: number | bigint, options: Intl.NumberFormatOptions = {}): string =>

@@ -1,6 +1,7 @@
 /** The sum of the results of several groups that have voted on the same questions. */
 import { addFigures, type CertifiedPoll, recordFigures } from '../../../client/index.ts'
 import { isPollId } from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { html } from '../../office/html.ts'
 import { lacksPaperTotals } from '../../office/report/figures.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
@@ -10,7 +11,6 @@ import { votersTexts } from '../languages.ts'
 import { namesText } from '../names.ts'
 import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
-import type { Texts } from '../texts/en.ts'
 import { dateText } from '../times.ts'
 import { noticeText, resultHtml, resultTable } from './tables.ts'
 
@@ -32,9 +32,11 @@ export function gapsOf(
       some.map(({ name }) => name),
     )
   return [
-    ...(silent.length === 0 ? [] : [t.withoutGroups(names(silent))]),
+    ...(silent.length === 0 ? [] : [t.withoutGroups({ groups: names(silent) })]),
     ...(unfinished.length === 0 ? [] : [`${names(unfinished)}: ${t.noticeWithoutPaper}`]),
-    ...(otherDescriptions === undefined ? [] : [t.otherDescriptions(namesText(texts, otherDescriptions))]),
+    ...(otherDescriptions === undefined
+      ? []
+      : [t.otherDescriptions({ names: namesText(texts, otherDescriptions) })]),
   ]
 }
 

@@ -42,7 +42,9 @@ export const keptPage: Page = {
     if (query.file === 'all')
       return {
         content: zipWith(
-          texts.afterwards.putAway.readMe(record.draft.name, dateText(texts, record.draft.closesAt)),
+          texts.afterwards.putAway
+            .readMe({ election: record.draft.name, ended: dateText(texts, record.draft.closesAt) })
+            .replaceAll('\n', '\r\n'),
           files,
         ),
         type: 'application/zip',
@@ -122,7 +124,7 @@ function stillNeeded(visit: Visit, election: ElectionVisit): string {
   const record = election.reading.value?.record
   return record === undefined
     ? whyNoRecord(visit, election)
-    : texts.afterwards.putAway.stillNeeded(dateText(texts, record.draft.closesAt))
+    : texts.afterwards.putAway.stillNeeded({ until: dateText(texts, record.draft.closesAt) })
 }
 
 async function keeping(
@@ -150,7 +152,7 @@ async function keeping(
 <li><a href="keys">${t.keys}</a><br><span class="quiet">${t.keysStory}</span></li></ul>
 ${zipped.length < files.length ? html`<p class="panel">${t.tooLarge}</p>` : undefined}
 <p><a class="button" href="${linkTo('kept', { election: uuid, file: 'all' })}">${t.saveAll}</a></p>
-${form('put-away', html`${hidden('election', uuid)}${isArchived ? html`<p>${t.archivedOn(dateText(texts, after.archivedAt))}</p>` : html`<p>${t.archivedStory}</p>`}${isArchived ? button(t.notArchived, 'undo', 'plain') : button(t.archived, 'archived', 'secondary')}`)}`
+${form('put-away', html`${hidden('election', uuid)}${isArchived ? html`<p>${t.archivedOn({ time: dateText(texts, after.archivedAt) })}</p>` : html`<p>${t.archivedStory}</p>`}${isArchived ? button(t.notArchived, 'undo', 'plain') : button(t.archived, 'archived', 'secondary')}`)}`
 }
 
 async function destroying(
@@ -167,10 +169,10 @@ async function destroying(
     const name = texts.afterwards.places[id].name
     const deletedAt = after.destroyed[id]
     if (left.includes(id))
-      return html`<li><a href="${linkTo('destroy', { election: uuid, what: id })}">${name}</a><br><span class="quiet">${t.from(dayText(texts, await dayOf(id, folder, record)))}</span></li>`
+      return html`<li><a href="${linkTo('destroy', { election: uuid, what: id })}">${name}</a><br><span class="quiet">${t.from({ day: dayText(texts, await dayOf(id, folder, record)) })}</span></li>`
     return deletedAt === undefined
       ? undefined
-      : html`<li>${name}<br><span class="quiet">${t.deletedOn(dateText(texts, deletedAt))}</span></li>`
+      : html`<li>${name}<br><span class="quiet">${t.deletedOn({ time: dateText(texts, deletedAt) })}</span></li>`
   })
   return html`<p>${left.length === 0 ? t.nothingLeft : t.destroyStory}</p><ul class="rows">${await Promise.all(rows)}</ul>
 ${
@@ -219,7 +221,7 @@ async function asking(visit: Visit, election: ElectionVisit, id: PlaceId): Promi
   return {
     ...common,
     body: html`<p>${t.forGood} ${place.loss}</p>
-${now < Date.parse(day) ? html`<p class="panel">${t.early(dayText(texts, day))}</p>` : undefined}
+${now < Date.parse(day) ? html`<p class="panel">${t.early({ day: dayText(texts, day) })}</p>` : undefined}
 ${form('destroy', html`${hidden('election', uuid)}${hidden('what', id)}${actions(button(place.destroy))}`)}`,
   }
 }

@@ -66,7 +66,7 @@ async function screenOf(visit: Visit, election: ElectionVisit): Promise<Screen> 
     ...common,
     body: html`${workReport(visit, linkTo('result', { election: uuid }))}
 ${isPaperMissing ? html`<p class="panel">${whyMissing} ${totalsLink}</p>` : undefined}
-${agreed === undefined || agreed.ballots === struck ? undefined : html`<p class="panel">${texts.afterwards.totals.otherNumber(agreed.ballots, struck)}</p>`}
+${agreed === undefined || agreed.ballots === struck ? undefined : html`<p class="panel">${texts.afterwards.totals.otherNumber({ ballots: agreed.ballots, struck })}</p>`}
 ${await resultHtml(texts, figures)}
 <p><a class="button secondary" href="${linkTo('kept', { election: uuid, file: 'table' })}">${t.saveTable}</a></p>
 <h2>${t.recount}</h2>${recordHtml(visit, uuid, record, after)}
@@ -84,7 +84,7 @@ export function recordHtml({ texts }: Visit, uuid: string, record: ElectionRecor
   const recounting = (text: string, kind?: 'secondary'): Html =>
     form('result', html`${hidden('election', uuid)}${actions(button(text, 'recount', kind))}`)
   if (kept?.state !== stateOf(record))
-    return html`<p>${kept === undefined ? t.recountStory : t.recountAgain}</p>${recounting(t.recountNow(number))}`
+    return html`<p>${kept === undefined ? t.recountStory : t.recountAgain}</p>${recounting(t.recountNow({ ballots: number }))}`
   const proven = factorProofsOf(record)?.proofs.length ?? 0
   // Without factor proofs, one trustee can change rankings and grades, but not a sum.
   const isUnproven = proven < record.decryptions.length && record.draft.questions.some(isNumbers)
@@ -92,10 +92,10 @@ export function recordHtml({ texts }: Visit, uuid: string, record: ElectionRecor
     html`<p><a class="button secondary" href="${linkTo('kept', { election: uuid, file })}">${text}</a></p>`
   const links = html`<p><a class="button secondary" href="${linkTo('kept', { election: uuid, file: 'report', open: 'yes' })}" target="_blank" rel="noopener">${t.openReport}</a></p>
 ${saving('record', t.saveRecord)}${proven > 0 ? saving('proofs', t.saveProofs) : undefined}`
-  const verdict = (isUnproven ? t.isUnproven : t.isSound)(numberText(texts, kept.ballots))
+  const verdict = (isUnproven ? t.isUnproven : t.isSound)({ ballots: numberText(texts, kept.ballots) })
   if (kept.problem === undefined) return html`<p class="panel">${verdict}</p>${links}`
   return html`<section class="mistakes"><h3>${t.isNotSound}</h3><p>${t.isNotSoundStory}</p>
-<details><summary>${texts.details}</summary><p lang="en" class="exact">${kept.problem}</p></details></section>${links}${recounting(t.recountNow(number), 'secondary')}`
+<details><summary>${texts.details}</summary><p lang="en" class="exact">${kept.problem}</p></details></section>${links}${recounting(t.recountNow({ ballots: number }), 'secondary')}`
 }
 
 async function take(visit: Visit, sent: Form): Promise<Answer> {

@@ -6,12 +6,12 @@
 import { allVoters, allVotes, type Figures, wholeOf } from '../../../client/index.ts'
 import { choiceNames, isNumbers } from '../../../core/election/index.ts'
 import type { ElectionRecord, PaperTotals } from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { partsHtml } from '../../office/report/count.ts'
 import { lacksPaperTotals } from '../../office/report/figures.ts'
 import { workbook } from '../../office/spreadsheet.ts'
 import { attributesOf, facts } from '../frame/parts.ts'
-import type { Texts } from '../texts/en.ts'
 import { explained, winnerLines } from './counted.ts'
 import { numberText, shareText } from './numbers.ts'
 
@@ -197,17 +197,17 @@ export async function noticeText(
       }),
     ].join('\n'),
   )
-  const people = t.noticeTurnout(
-    numberText(texts, allVoters(figures)),
-    numberText(texts, roll?.voters ?? 0),
-    turnoutText(texts, figures),
-  )
+  const people = t.noticeTurnout({
+    voted: numberText(texts, allVoters(figures)),
+    voters: numberText(texts, roll?.voters ?? 0),
+    share: turnoutText(texts, figures),
+  })
   return [
-    t.noticeBegin(figures.name, ended),
+    t.noticeBegin({ election: figures.name, ended }),
     ...paperNotes(texts, figures),
     ...questions,
     people,
     t.noticeEnd,
-    ...(page === undefined ? [] : [t.noticeRecount(new URL('results.html', page).href)]),
+    ...(page === undefined ? [] : [t.noticeRecount({ address: new URL('results.html', page).href })]),
   ].join('\n\n')
 }

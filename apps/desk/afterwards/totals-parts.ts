@@ -62,7 +62,7 @@ ${othersAgreedHtml(texts, record, totals)}
 ${form(
   'totals',
   html`${hidden('election', uuid)}${hidden('seen', versionOf(typed))}${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(t.sign(totals.ballots), 'sign'))}`,
+${actions(button(t.sign({ ballots: totals.ballots }), 'sign'))}`,
 )}`
 }
 
@@ -85,7 +85,8 @@ function doubtText(
 ): Html {
   const t = afterwards.totals
   if (doubt.kind === 'over-roll') return html`${t.overRoll}`
-  if (doubt.kind === 'other-number') return html`${t.otherNumber(totals.ballots, doubt.struck)}`
+  if (doubt.kind === 'other-number')
+    return html`${t.otherNumber({ ballots: totals.ballots, struck: doubt.struck })}`
   return html`${foreign(record.draft.questions[doubt.question]!.question)} ${t.doubts[doubt.kind]}`
 }
 
@@ -113,7 +114,7 @@ export function standing(visit: Visit, election: ElectionVisit, { record, regist
     const places = rowsThatDiffer(record, totals, stated.totals).map(
       (row) => html`<li>${placeOf(t.blank, t.ballots, record, row)}</li>`,
     )
-    return html`<li>${t.otherTotals(name)}
+    return html`<li>${t.otherTotals({ registrar: name })}
 <ul>${places}</ul></li>`
   })
   const result = linkTo('result', { election: uuid })

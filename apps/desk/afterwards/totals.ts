@@ -149,7 +149,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     if (step !== 'sign') return { goTo }
     const passphrase = sent.exact('passphrase')
     if (!(await isPassphrase(visit.folder, 'registrar', passphrase)))
-      return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
+      return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
     await sign(visit, election, totalsOf(record.draft.questions, typed.settled)!, passphrase)
     return { goTo }
   }

@@ -4,6 +4,7 @@
  */
 import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { withoutExchange } from '../../office/drafts/exchange-field.ts'
 import {
   type ExchangePlan,
@@ -15,7 +16,6 @@ import { EXCHANGE_VOTERS_MIN } from '../../office/limits.ts'
 import type { Form } from '../forms.ts'
 import { choices } from '../frame/parts.ts'
 import type { Mistakes } from '../page.ts'
-import type { Texts } from '../texts/en.ts'
 import { zonedText } from '../times.ts'
 import { ACCESSES, accessOf, type DraftContent } from './content.ts'
 
@@ -64,21 +64,22 @@ export function accessFacts(
   const row = [t.howToEnter, html`${t.access[access].text}<br>${hint}`] as const
   if (access === 'letters') return []
   const at = (time: number): string => zonedText(texts, time, content.timeZone)
-  if (plan === undefined) return [row, [t.schedule, html`${t.enrolBefore(at(draft.opensAt))}`]]
+  if (plan === undefined) return [row, [t.schedule, html`${t.enrolBefore({ time: at(draft.opensAt) })}`]]
   const { first, reserve, sizes, safeOpensAt, safeExchangeAt, signingMs } = plan
   const few = sizes.flatMap(({ voters = EXCHANGE_VOTERS_MIN }) =>
     voters < EXCHANGE_VOTERS_MIN ? [voters] : [],
   )
   const steps = [
-    t.enrolBefore(at(first.opensAt)),
-    t.exchangeAt(at(first.opensAt), at(first.closesAt)),
-    ...(reserve === undefined ? [] : [t.reserveAt(at(reserve.opensAt))]),
-    t.listBefore(at(draft.opensAt)),
+    t.enrolBefore({ time: at(first.opensAt) }),
+    t.exchangeAt({ from: at(first.opensAt), to: at(first.closesAt) }),
+    ...(reserve === undefined ? [] : [t.reserveAt({ time: at(reserve.opensAt) })]),
+    t.listBefore({ time: at(draft.opensAt) }),
   ]
-  const warned = few.length === 0 ? row[1] : html`${row[1]}<br><strong>${t.fewAlike(few.join(', '))}</strong>`
+  const warned =
+    few.length === 0 ? row[1] : html`${row[1]}<br><strong>${t.fewAlike({ sizes: few.join(', ') })}</strong>`
   const tight = [
-    ...(safeOpensAt === undefined ? [] : [t.tightExchange(at(safeOpensAt))]),
-    ...(safeExchangeAt === undefined ? [] : [t.earlyExchange(at(safeExchangeAt))]),
+    ...(safeOpensAt === undefined ? [] : [t.tightExchange({ time: at(safeOpensAt) })]),
+    ...(safeExchangeAt === undefined ? [] : [t.earlyExchange({ time: at(safeExchangeAt) })]),
     ...(signingMs === undefined ? [] : [t.shortSigning]),
   ].map((text) => html`<p><strong>${text}</strong></p>`)
   return [

@@ -1,10 +1,10 @@
 /** The form of a draft: draws it, and reads it when it comes back. */
 import { randomUUID } from 'node:crypto'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
 import type { Form } from '../forms.ts'
 import { actions, attributesOf, button, field, form, hidden, mistakeAt } from '../frame/parts.ts'
 import type { Mistakes } from '../page.ts'
-import type { Texts } from '../texts/en.ts'
 import { accessField, exchangeFrom } from './access.ts'
 import { type DraftContent, type DraftQuestion, draftContent, isCounted, methodFor } from './content.ts'
 import { answerField, gradesField, partsOf, questionField } from './mistakes.ts'
@@ -61,15 +61,15 @@ function questionPart(
     (
       answer,
       k,
-    ) => html`<div class="row">${field({ name: answerField(i, k), label: t.answer(k + 1), value: answer }, mistakes)}
-${answers.length > 1 ? html`<button type="submit" name="does" value="remove-answer-${number}-${k + 1}" class="plain" aria-label="${t.removeAnswerOf(k + 1, number)}">${t.remove}</button>` : undefined}</div>`,
+    ) => html`<div class="row">${field({ name: answerField(i, k), label: t.answer({ number: k + 1 }), value: answer }, mistakes)}
+${answers.length > 1 ? html`<button type="submit" name="does" value="remove-answer-${number}-${k + 1}" class="plain" aria-label="${t.removeAnswerOf({ answer: k + 1, question: number })}">${t.remove}</button>` : undefined}</div>`,
   )
-  return html`<fieldset class="part"><legend><h2>${count === 1 ? t.question : t.questionOf(number)}</h2></legend>
+  return html`<fieldset class="part"><legend><h2>${count === 1 ? t.question : t.questionOf({ number })}</h2></legend>
 ${field({ name: questionField(i), label: t.questionText, value: question, lines: 2 }, mistakes)}
 ${answerRows}
 ${actions(button(t.addAnswer, `add-answer-${number}`, 'secondary'))}
 ${rulePart(texts, asked, i, mistakes)}
-${count > 1 ? button(t.removeQuestion(number), `remove-question-${number}`, 'plain') : undefined}
+${count > 1 ? button(t.removeQuestion({ number }), `remove-question-${number}`, 'plain') : undefined}
 </fieldset>`
 }
 

@@ -4,10 +4,10 @@
  */
 
 import { MAX_ELECTORATES } from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { readTime } from '../../office/reading/times.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import type { Mistakes } from '../page.ts'
-import type { Texts } from '../texts/en.ts'
 import { type DraftContent, isCounted } from './content.ts'
 import { groupNames } from './groups.ts'
 
@@ -24,16 +24,17 @@ export function mistakesOf(draft: DraftContent, now: number, texts: Texts): Mist
   for (const [i, asked] of draft.questions.entries()) {
     const { question, answers } = asked
     if (isCounted(asked) && asked.grades !== undefined && asked.grades.length < 2)
-      mistakes[gradesField(i)] = texts.draft.counted.fewGrades(i + 1)
-    if (question.trim() === '') mistakes[questionField(i)] = t.question(i + 1)
+      mistakes[gradesField(i)] = texts.draft.counted.fewGrades({ number: i + 1 })
+    if (question.trim() === '') mistakes[questionField(i)] = t.question({ number: i + 1 })
     const seen = new Map<string, number>()
     for (const [k, answer] of answers.entries()) {
       const earlier = seen.get(nameKey(answer))
-      if (answer.trim() === '') mistakes[answerField(i, k)] = t.answer(i + 1, k + 1)
-      else if (earlier !== undefined) mistakes[answerField(i, k)] = t.sameAnswer(i + 1, earlier + 1, k + 1)
+      if (answer.trim() === '') mistakes[answerField(i, k)] = t.answer({ question: i + 1, answer: k + 1 })
+      else if (earlier !== undefined)
+        mistakes[answerField(i, k)] = t.sameAnswer({ question: i + 1, first: earlier + 1, second: k + 1 })
       else seen.set(nameKey(answer), k)
     }
-    if (answers.length < 2) mistakes[questionField(i)] ??= t.answers(i + 1)
+    if (answers.length < 2) mistakes[questionField(i)] ??= t.answers({ number: i + 1 })
   }
   return { ...mistakes, ...mistakeInGroups(draft, texts), ...mistakesInTimes(draft, now, texts) }
 }
@@ -46,9 +47,10 @@ function mistakeInGroups(draft: DraftContent, texts: Texts): Mistakes {
   // The names of elections in a poll are written as "Poll: Group".
   const divided = names.find((name) => name.includes(': '))
   if (names.length < 2) return { groups: t.groups }
-  if (names.length > MAX_ELECTORATES) return { groups: t.manyGroups(names.length, MAX_ELECTORATES) }
-  if (twice !== undefined) return { groups: t.sameGroup(twice) }
-  return divided === undefined ? {} : { groups: t.colonInGroup(divided) }
+  if (names.length > MAX_ELECTORATES)
+    return { groups: t.manyGroups({ count: names.length, max: MAX_ELECTORATES }) }
+  if (twice !== undefined) return { groups: t.sameGroup({ name: twice }) }
+  return divided === undefined ? {} : { groups: t.colonInGroup({ name: divided }) }
 }
 
 function mistakesInTimes({ opensAt, closesAt, timeZone }: DraftContent, now: number, texts: Texts): Mistakes {

@@ -1,11 +1,11 @@
 /** The parts of a draft's form that most clerks leave as they are: who votes, and by which clocks. */
 
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
 import type { Form } from '../forms.ts'
 import { choices, field } from '../frame/parts.ts'
 import type { Mistakes } from '../page.ts'
-import type { Texts } from '../texts/en.ts'
 import { zoneName } from '../times.ts'
 import type { DraftContent } from './content.ts'
 import { groupNames } from './groups.ts'
@@ -42,7 +42,7 @@ export function zoneField(texts: Texts, chosen: string): Html {
     .map((zone) => [zone, placeText(zone)] as const)
     .sort(([, one], [, other]) => one.localeCompare(other))
   const name = zoneName(texts, chosen)
-  return html`<p id="clocks">${chosen === machineTimeZone() ? t.ownClocks(name) : t.otherClocks(townOf(chosen), name)}</p>
+  return html`<p id="clocks">${chosen === machineTimeZone() ? t.ownClocks({ zone: name }) : t.otherClocks({ town: townOf(chosen), zone: name })}</p>
 <details><summary>${t.changeZone}</summary><label class="field" for="zone">${t.zone}</label>
 <select id="zone" name="zone">${options.map(
     ([zone, text]) =>

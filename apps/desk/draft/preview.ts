@@ -1,8 +1,10 @@
 /** What pages show of a draft besides its form: the questions in full, and the warnings. */
+
 import { statedMethod } from '../../../core/election/any/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
+import { rangeValues } from '../../locales/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
-import type { Texts } from '../texts/en.ts'
 import type { DraftWarning } from './warnings.ts'
 
 /** Returns the questions as voters will read them. */
@@ -12,7 +14,7 @@ export function questionsHtml(texts: Texts, questions: readonly AnyQuestion[]): 
     (
       question,
       i,
-    ) => html`<section class="ballot"><h3>${questions.length > 1 ? html`<span class="place">${t.questionOf(i + 1)}</span>` : undefined}${foreign(question.question)}</h3>
+    ) => html`<section class="ballot"><h3>${questions.length > 1 ? html`<span class="place">${t.questionOf({ number: i + 1 })}</span>` : undefined}${foreign(question.question)}</h3>
 <p class="quiet">${ruleOf(texts, question)}</p>${gradesHtml(question)}${blankHtml(texts, question)}${answersHtml(question)}
 ${isNumbers(question) ? html`<p class="quiet">${t.counted.published}</p>` : undefined}</section>`,
   )}`
@@ -22,11 +24,13 @@ ${isNumbers(question) ? html`<p class="quiet">${t.counted.published}</p>` : unde
 function ruleOf(texts: Texts, question: AnyQuestion): string {
   const t = texts.draft
   if (isLists(question)) return t.counted.listsRule
-  if (!isNumbers(question)) return t.rule(question.min, question.max, question.blank)
+  if (!isNumbers(question))
+    return t.rule({ ...rangeValues(question.min, question.max), isBlankAllowed: question.blank })
   const { method, settings, grades = [] } = statedMethod(question) ?? {}
   if (grades.length > 0)
-    return `${t.counted.gradeRule(grades.join(', '))} ${t.counted.bestGrade} (${grades[0]})`
-  if (method === 'approval' || method === 'score') return t.counted.gradeRule(`0–${settings?.most ?? 1}`)
+    return `${t.counted.gradeRule({ grades: grades.join(', ') })} ${t.counted.bestGrade} (${grades[0]})`
+  if (method === 'approval' || method === 'score')
+    return t.counted.gradeRule({ grades: `0–${settings?.most ?? 1}` })
   return t.counted.rankRule
 }
 

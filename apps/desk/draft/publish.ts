@@ -2,10 +2,12 @@
  * Publishes an election: shows everything once more, wants its name typed, and says that nobody can change it
  * afterwards.
  */
+
 import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import type { DraftSurroundings } from '../../office/drafts/draft-file.ts'
 import type { ExchangePlan } from '../../office/drafts/exchange-plan.ts'
 import { foreign, html, listed } from '../../office/html.ts'
@@ -90,9 +92,9 @@ ${
         'publish',
         html`<h2>${t.forGood}</h2><p>${t.forGoodStory}</p>${hidden('election', uuid)}
 ${field({ name: 'proofreader', label: t.proofreader, hint: t.proofreaderHint, value: sent?.text('proofreader') ?? '', more: { autocomplete: 'off' } })}
-${field({ name: 'name', label: t.typeName, hint: t.typeNameHint(draft.name), value: sent?.text('name') ?? '', more: { autocomplete: 'off' } }, mistakes)}
+${field({ name: 'name', label: t.typeName, hint: t.typeNameHint({ name: draft.name }), value: sent?.text('name') ?? '', more: { autocomplete: 'off' } }, mistakes)}
 ${passphraseField(texts, 'administrator', mistakes)}
-${actions(button(groups.length === 0 ? t.publish : t.publishGroups(groups.length)))}`,
+${actions(button(groups.length === 0 ? t.publish : t.publishGroups({ count: groups.length })))}`,
       )
     : html`<p class="panel">${texts.elections.obstacles['not-administrator']}</p>`
 }`,
@@ -145,11 +147,11 @@ function factsOf(
   return facts([
     ...(groups.length === 0
       ? []
-      : [[t.groups, html`${listed(groups)}<br>${t.groupsStory(groups.length)}`] as const]),
+      : [[t.groups, html`${listed(groups)}<br>${t.groupsStory({ count: groups.length })}`] as const]),
     ...accessFacts(texts, content, draft, plan),
     [t.opens, zonedText(texts, opensAt, timeZone)],
     [t.closes, zonedText(texts, closesAt, timeZone)],
-    [t.registrars, t.registrarRule(registrarThreshold, registrars.length)],
+    [t.registrars, registrarRule(texts, registrarThreshold, registrars.length)],
   ])
 }
 
@@ -174,4 +176,10 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const place = linkTo('publish', { election: uuid })
   await work.begin(place, (person) => sendDraft(visit, election, person), sent.exact('passphrase'))
   return { goTo: work.at(place)?.state === 'done' ? tasks : place }
+}
+
+/** Says how many registrars must sign the list of voters. */
+function registrarRule(texts: Texts, needed: number, all: number): string {
+  const several = needed === all ? 'all' : 'some'
+  return texts.publish.registrarRule({ signers: all === 1 ? 'only' : several, needed, all })
 }

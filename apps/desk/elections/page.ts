@@ -37,8 +37,8 @@ export const electionsPage: Page = {
     const shown = groups.filter(([, rows]) => rows.some((one) => one !== undefined))
     return {
       title: t.title,
-      body: html`${reading.problem && html`<p class="panel">${reading.readAt ? t.asOf(timeText(texts, reading.readAt, now)) : t.ownFiles}</p>`}
-${due.map((uuid) => html`<p class="nag">${texts.attendance.reminder(titleOf(uuid))} <a href="${linkTo('attendance', { election: uuid })}">${texts.attendance.title}</a></p>`)}
+      body: html`${reading.problem && html`<p class="panel">${reading.readAt ? t.asOf({ time: timeText(texts, reading.readAt, now) }) : t.ownFiles}</p>`}
+${due.map((uuid) => html`<p class="nag">${texts.attendance.reminder({ election: titleOf(uuid) })} <a href="${linkTo('attendance', { election: uuid })}">${texts.attendance.title}</a></p>`)}
 <p><a class="button" href="new">${t.new}</a></p>
 ${shown.length === 0 && reading.problem === undefined ? html`<p>${t.none}</p>` : undefined}
 ${shown.map(([title, rows]) => html`<h2>${title}</h2><ul class="rows tasks">${rows}</ul>`)}`,
@@ -89,7 +89,7 @@ function row(
   const more =
     groups.length === 0
       ? undefined
-      : html`<details><summary>${texts.elections.groupsOf(groups.length)}</summary>${list}</details>`
+      : html`<details><summary>${texts.elections.groupsOf({ count: groups.length })}</summary>${list}</details>`
   const author = authors.get(first.uuid)
   const by = author && html`<p class="quiet">${texts.keys.offices.administrator}: ${foreign(author)}</p>`
   return rowOf(id, name, phaseText(texts, first), html`${by}${more}`)

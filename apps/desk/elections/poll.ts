@@ -3,10 +3,10 @@
  * to the tasks of each group.
  */
 import { type ElectionSummary, pollIdIn } from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { linkTo, type Screen, type Visit } from '../page.ts'
 import { tasksOf } from '../tasks/index.ts'
-import type { Texts } from '../texts/en.ts'
 import { dateText } from '../times.ts'
 import { membersOf } from './members.ts'
 import { visitElection } from './situation.ts'
@@ -69,8 +69,10 @@ export function entriesOf(
 export function phaseText(texts: Texts, { phase, opensAt, closesAt }: ElectionSummary): string {
   const t = texts.elections
   if (phase === 'abandoned') return t.abandoned
-  if (phase === 'draft' || phase === 'frozen') return t.from(dateText(texts, opensAt))
-  return phase === 'open' ? t.until(dateText(texts, closesAt)) : t.ended(dateText(texts, closesAt))
+  if (phase === 'draft' || phase === 'frozen') return t.from({ time: dateText(texts, opensAt) })
+  return phase === 'open'
+    ? t.until({ time: dateText(texts, closesAt) })
+    : t.ended({ time: dateText(texts, closesAt) })
 }
 
 /** Returns the page of a poll; undefined if the network has none with this id. */
@@ -91,7 +93,7 @@ export async function pollScreen(visit: Visit, id: string): Promise<Screen | und
   return {
     title: name,
     back: ['elections', t.title],
-    body: html`<p>${t.pollStory(groups.length)}</p><ul class="rows tasks">${rows}</ul>
+    body: html`<p>${t.pollStory({ count: groups.length })}</p><ul class="rows tasks">${rows}</ul>
 ${groups.some(({ election }) => election.phase === 'tallied') ? html`<p><a class="button" href="${linkTo('poll-result', { poll: id })}">${texts.afterwards.result.ofAll}</a></p>` : undefined}`,
   }
 }

@@ -151,7 +151,7 @@ export async function takenId(
 
 /** Says why there is no certified record to show. */
 export function whyNoRecord({ texts }: Visit, { reading }: ElectionVisit): string {
-  return reading.problem === undefined ? texts.elections.obstacles['not-published'] : texts.errors['no-peer']!
+  return reading.problem === undefined ? texts.elections.obstacles['not-published'] : texts.errors['no-peer']
 }
 
 const hashes = new Map<string, { readonly version: string; readonly hash: string }>()

@@ -84,7 +84,7 @@ function screenOf(visit: Visit, election: ElectionVisit): Screen {
   return {
     title,
     back,
-    body: html`${reading.problem && html`<p class="panel">${reading.readAt ? t.asOf(timeText(texts, reading.readAt, now)) : t.ownFiles}</p>`}
+    body: html`${reading.problem && html`<p class="panel">${reading.readAt ? t.asOf({ time: timeText(texts, reading.readAt, now) }) : t.ownFiles}</p>`}
 ${outdatedListHtml(texts, election)}
 ${next === undefined ? html`<p>${t.nothing}</p>` : html`<p><a class="button" href="${linkTo(PAGES[next.id]!, { election: uuid })}">${t.next}: ${t.tasks[next.id]}</a></p>`}
 ${mayLogIn(situation) ? html`<p>${texts.enrolment.ifLogIn} ${evidence}</p>` : undefined}
@@ -117,26 +117,27 @@ export function awaitedHtml(
   const time = until === 0 ? '' : dateText(texts, until)
   if (names.length === 0) {
     if (id === 'result') return undefined
-    if (id === 'exchange') return html`<p class="quiet">${texts.enrolment.exchangeUntil(time)}</p>`
+    if (id === 'exchange') return html`<p class="quiet">${texts.enrolment.exchangeUntil({ time })}</p>`
     const isOpen = situation.election?.record.phase === 'open'
-    return html`<p class="quiet">${isOpen ? t.until(time) : t.from(time)}</p>`
+    return html`<p class="quiet">${isOpen ? t.until({ time }) : t.from({ time })}</p>`
   }
   const messages: Partial<Record<TaskId, string>> = {
-    codes: t.codesText(name, time),
-    signatures: t.signText(name, time),
-    enrolment: t.signText(name, time),
-    exchanged: t.signText(name, time),
-    exchange: t.keyText(name, time),
-    key: t.keyText(name, time),
-    totals: texts.afterwards.totals.message(name),
+    codes: t.codesText({ election: name, until: time }),
+    signatures: t.signText({ election: name, until: time }),
+    enrolment: t.signText({ election: name, until: time }),
+    exchanged: t.signText({ election: name, until: time }),
+    exchange: t.keyText({ election: name, until: time }),
+    key: t.keyText({ election: name, until: time }),
+    totals: texts.afterwards.totals.message({ election: name }),
   }
   // Another administrator can draft an election with the same name.
-  const text = `${messages[id] ?? t.resultText(name)}\n\n${t.id}: ${uuid}`
+  const text = `${messages[id] ?? t.resultText({ election: name })}\n\n${t.id}: ${uuid}`
   const files = id === 'signatures' && situation.files.roll !== undefined ? filesHtml(texts, uuid) : undefined
-  const sentence = (some: readonly string[], count: number): Html | undefined =>
-    some.length === 0
-      ? undefined
-      : html`<p class="quiet">${t.awaits(namesText(texts, some), count, some.length, time)}</p>`
+  const sentence = (some: readonly string[], count: number): Html | undefined => {
+    if (some.length === 0) return undefined
+    const who = { names: namesText(texts, some), needed: count, isSome: count < some.length }
+    return html`<p class="quiet">${t.awaits({ ...who, until: time, hasUntil: time !== '' })}</p>`
+  }
   const apart = needed < names.length ? mandatory : 0
   return html`${sentence(names.slice(0, apart), apart)}${sentence(names.slice(apart), needed - apart)}
 <details><summary>${t.askThem}</summary>${readyText(texts, `text-${id}`, t.askThem, text)}${files}</details>`
@@ -144,7 +145,7 @@ export function awaitedHtml(
 
 function abandoned({ texts }: Visit, uuid: string, files: DeskFiles, reason?: string): Html {
   const t = texts.elections
-  return html`<p class="panel">${t.wasAbandoned}${reason === undefined ? undefined : html` ${t.reason('')}${foreign(reason)}`}</p>
+  return html`<p class="panel">${t.wasAbandoned}${reason === undefined ? undefined : html` ${t.reason({ reason: '' })}${foreign(reason)}`}</p>
 ${files.hasDraft ? form('new', html`${newId()}${hidden('from', uuid)}${button(t.again)}`) : undefined}
 ${files.voters === undefined ? undefined : html`<p><a href="${linkTo('put-away', { election: uuid })}">${t.tasks['put-away']}</a></p>`}`
 }

@@ -4,11 +4,11 @@
  */
 import { readDescription } from '../../../client/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { isShortElection } from '../../office/records/terms.ts'
 import { questionsHtml } from '../draft/preview.ts'
 import { facts } from '../frame/parts.ts'
-import type { Texts } from '../texts/en.ts'
 import { lengthText, zonedText } from '../times.ts'
 
 /** `administrator` is the certified name of the key that signed the draft. */

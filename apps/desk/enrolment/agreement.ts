@@ -90,8 +90,8 @@ export function filesHtml(
 ${isUsed ? undefined : html`<strong>${t.unused}</strong>`}
 <a href="${linkTo('evidence', { election: uuid, file: fingerprint })}">${t.saveFile}</a></li>`,
   )
-  const panel = (text: (names: string) => string, names: readonly string[]): Html | undefined =>
-    names.length === 0 ? undefined : html`<p class="panel">${text(namesText(texts, names))}</p>`
+  const panel = (text: typeof t.leftOut, names: readonly string[]): Html | undefined =>
+    names.length === 0 ? undefined : html`<p class="panel">${text({ names: namesText(texts, names) })}</p>`
   const list = html`<h2>${t.filesTitle}</h2><p>${t.filesStory}</p><ul>${rows}</ul>`
   return html`${panel(t.leftOut, leftOut.map(nameOf))}${panel(t.otherSigned, differing)}
 ${rows.length === 0 ? undefined : list}`

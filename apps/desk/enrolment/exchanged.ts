@@ -61,9 +61,12 @@ function sizesOf({ texts }: Visit, { situation }: ElectionVisit): Html {
   const lines = records.map((record) => {
     const { draft, roll, voted } = record
     const weight = Number(exchangeIn(draft.questions)!.weight)
-    const times = t.shortExchange(dateText(texts, draft.opensAt), dateText(texts, draft.closesAt))
+    const times = t.shortExchange({
+      from: dateText(texts, draft.opensAt),
+      to: dateText(texts, draft.closesAt),
+    })
     const warning = isShortExchange(record) ? html`<p class="panel">${times}</p>` : undefined
-    return html`<li>${t.exchangeSizes(weight, roll?.voters ?? 0, voted)}${warning}</li>`
+    return html`<li>${t.exchangeSizes({ weight, tickets: roll?.voters ?? 0, ballots: voted })}${warning}</li>`
   })
   const lacksBallots = records.some(({ roll, voted }) => voted < (roll?.voters ?? 0))
   return html`<ul>${lines}</ul>${lacksBallots ? html`<p class="panel">${t.notAllExchanged}</p>` : undefined}`
@@ -81,8 +84,9 @@ async function lostHtml({ texts }: Visit, { folder, situation }: ElectionVisit):
       if (stated?.weight !== weight || stated.group !== group) return []
       return roll?.voters ?? rolls.find((one) => one.election === draft.uuid)?.voters ?? []
     })
-    const enrolled = sizes.length === 0 ? '' : ` ${texts.enrolment.hadEnrolled(Math.max(...sizes))}`
-    return html`<p class="panel">${texts.enrolment.exchangeLost(Number(weight))}${enrolled}</p>`
+    const enrolled =
+      sizes.length === 0 ? '' : ` ${texts.enrolment.hadEnrolled({ enrolled: Math.max(...sizes) })}`
+    return html`<p class="panel">${texts.enrolment.exchangeLost({ weight: Number(weight) })}${enrolled}</p>`
   })
 }
 
@@ -100,7 +104,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (hasEmptyExchange(election) && sent.text('does') !== 'without') return { goTo: place }
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
-    return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
+    return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
   await work.begin(
     place,
     async (person) => {

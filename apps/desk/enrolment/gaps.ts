@@ -1,10 +1,10 @@
 /** What a registrar must know of the administrator's exchanges before signing a list. */
 import { exchangeIn } from '../../../core/election/any/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from '../../office/exchange/weights.ts'
 import { type Html, html } from '../../office/html.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../office/limits.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import type { Texts } from '../texts/en.ts'
 import { viewList } from '../voters/list.ts'
 import type { MadeRoll } from './counted.ts'
 
@@ -30,7 +30,7 @@ export async function gapsHtml(
   )
   const sizes = [...new Set(small)].sort((a, b) => a - b)
   return [
-    ...(weights.length === 0 ? [] : [t.withoutExchange(weights.join(', '))]),
-    ...(sizes.length === 0 ? [] : [t.smallGroups(sizes.join(', '))]),
+    ...(weights.length === 0 ? [] : [t.withoutExchange({ votes: weights.join(', ') })]),
+    ...(sizes.length === 0 ? [] : [t.smallGroups({ sizes: sizes.join(', ') })]),
   ].map((text) => html`<p class="panel">${text}</p>`)
 }

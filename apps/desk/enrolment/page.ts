@@ -83,7 +83,7 @@ ${counted === undefined ? undefined : countedHtml(visit, election, counted)}
 ${await otherListHtml(visit, election)}
 ${agreement?.isSigned ? html`<p class="panel">${t.signed}</p>` : undefined}
 ${counted && agreement && filesHtml(visit, election, counted, agreement)}
-${overlap?.twice.length ? html`<p class="panel">${t.twice(namesText(texts, overlap.twice))}</p>` : undefined}
+${overlap?.twice.length ? html`<p class="panel">${t.twice({ names: namesText(texts, overlap.twice) })}</p>` : undefined}
 ${overlap && (await gapsHtml(texts, election, counted?.rolls))}
 ${counted && (overlap ? signing(visit, election, counted, overlap, mistakes) : awaitedHtml(texts, election, counted))}
 ${
@@ -117,12 +117,17 @@ function countedHtml(
   if (counted.standing === 'differing') return html`<p class="panel">${texts.errors['terms-differ']}</p>`
   const until = dateText(texts, closesAt)
   const isOpen = now < closesAt
+  const asOf = t.asOf({
+    desks: namesText(texts, desks),
+    hasDesks: desks.length > 0,
+    time: timeText(texts, at, now),
+  })
   const undated = (counted.undated ?? []).map((key) => situation.nameOf(fromHex(key)!))
-  return html`<p class="lead">${t.counted(enrolled, eligible)}</p>
-<p class="quiet">${t.asOf(namesText(texts, desks), timeText(texts, at, now))} ${isOpen ? t.until(until) : t.over(until)}</p>
-${undated.length === 0 ? undefined : html`<p class="panel">${t.undated(namesText(texts, undated))}</p>`}
+  return html`<p class="lead">${t.counted({ enrolled, eligible })}</p>
+<p class="quiet">${asOf} ${isOpen ? t.until({ time: until }) : t.over({ time: until })}</p>
+${undated.length === 0 ? undefined : html`<p class="panel">${t.undated({ names: namesText(texts, undated) })}</p>`}
 ${hasMissing ? html`<p><a class="button secondary" href="${linkTo('missing', { election: uuid })}">${t.saveMissing}</a></p>` : undefined}
-${hasMissing && isOpen ? html`<details><summary>${t.remind}</summary>${readyText(texts, 'reminder', t.remind, t.reminder(name, until))}</details>` : undefined}
+${hasMissing && isOpen ? html`<details><summary>${t.remind}</summary>${readyText(texts, 'reminder', t.remind, t.reminder({ election: name, until }))}</details>` : undefined}
 ${faults.length === 0 ? undefined : html`<div class="panel"><h2>${t.faults}</h2>${faultList(faults)}</div>`}`
 }
 
@@ -171,7 +176,9 @@ function awaitedHtml(
   { awaited = [] }: Counted,
 ): Html | undefined {
   const names = awaited.map((key) => situation.nameOf(fromHex(key)!))
-  return names.length === 0 ? undefined : html`<p>${texts.enrolment.awaited(namesText(texts, names))}</p>`
+  return names.length === 0
+    ? undefined
+    : html`<p>${texts.enrolment.awaited({ names: namesText(texts, names) })}</p>`
 }
 
 function signing(
@@ -190,7 +197,7 @@ function signing(
   if (now < closesAt) return missing
   // The desks take entries for a while after the end, so earlier files can lack some.
   if (at < finalFrom(counted))
-    return html`<p class="panel">${t.bringAgain(LATE_ENTRY_MS / 60_000)}</p>${missing}`
+    return html`<p class="panel">${t.bringAgain({ minutes: LATE_ENTRY_MS / 60_000 })}</p>${missing}`
   if (rolls.length === 0) return html`${missing}<p class="panel">${t.nobody}</p>`
   const options = [
     { value: 'yes', text: t.completeYes },
@@ -201,10 +208,10 @@ function signing(
   const isLastResort = twice.length > 0 && !isStale(counted, expectedOf(election, election.journal.voters!))
   return form(
     'enrolment',
-    html`${custody}<h2>${t.signTitle}</h2><p>${t.signStory(enrolled)}</p>${hidden('election', uuid)}
+    html`${custody}<h2>${t.signTitle}</h2><p>${t.signStory({ count: enrolled })}</p>${hidden('election', uuid)}
 ${isUnknown ? html`<p class="panel">${t.groupUnknown}</p>` : undefined}
 ${missing}${isUnknown || isDoubtful(election, counted) ? choices(question, mistakes) : undefined}
-${isLastResort ? html`<p class="panel">${t.twice(namesText(texts, twice))}</p>` : undefined}
+${isLastResort ? html`<p class="panel">${t.twice({ names: namesText(texts, twice) })}</p>` : undefined}
 ${passphraseField(texts, 'registrar', mistakes)}
 ${actions(button(t.sign, 'sign'), isLastResort ? button(t.signTwice, 'twice', 'secondary') : undefined)}`,
   )
@@ -242,7 +249,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     return screenOf(visit, election, { complete: texts.enrolment.incomplete })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
-    return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
+    return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
   await work.begin(
     place,
     async (person) => {

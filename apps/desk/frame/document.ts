@@ -1,9 +1,10 @@
 /** The frame of every page: the desk's name and its rooms, what is urgent, and one heading. */
+
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
 import type { HeldOffice } from '../keys/offices.ts'
 import { languageOf } from '../languages.ts'
 import { linkTo, type Screen } from '../page.ts'
-import type { Texts } from '../texts/en.ts'
 import { timeText } from '../times.ts'
 import { languageForm } from './language.ts'
 import { button, form, mistakeSummary } from './parts.ts'
@@ -35,7 +36,7 @@ export function documentOf(screen: Screen, around: Surroundings): string {
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<title>${isWrong ? texts.errorTitle(title) : title} - ${texts.desk}</title>
+<title>${isWrong ? texts.errorTitle({ title }) : title} - ${texts.desk}</title>
 <link rel="icon" href="icon.svg">
 <link rel="stylesheet" href="style.css">
 <script type="module" src="script.js"></script>
@@ -85,6 +86,6 @@ function silenceOf({ texts, silentSince, now, place }: Surroundings): Html {
   const t = texts.network
   const isHidden = silentSince === undefined ? html` hidden` : undefined
   return html`<div role="status">
-<p class="panel" id="silence"${isHidden}>${silentSince ? t.silentSince(timeText(texts, silentSince, now)) : t.silent}</p>
+<p class="panel" id="silence"${isHidden}>${silentSince ? t.silentSince({ time: timeText(texts, silentSince, now) }) : t.silent}</p>
 <p class="panel" id="answers" hidden>${t.answersAgain} <a href="${place}">${texts.lookAgain}</a></p></div>`
 }

@@ -1,8 +1,9 @@
 /** The choice of a language: of all pages, which the desk remembers, and of a single text for voters. */
+
+import type { Texts } from '../../locales/compiled/desk.ts'
+import { LANGUAGES } from '../../locales/index.ts'
 import { type Html, html } from '../../office/html.ts'
-import { LANGUAGES } from '../../pages/index.ts'
 import { linkTo, type Page } from '../page.ts'
-import type { Texts } from '../texts/en.ts'
 import { button, form, hidden } from './parts.ts'
 
 export const languagePage: Page = {

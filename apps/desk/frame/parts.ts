@@ -1,7 +1,8 @@
 /** Parts of pages: fields, buttons, lists of mistakes. All texts are escaped. */
+
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html, type Part, typed } from '../../office/html.ts'
 import type { Mistakes } from '../page.ts'
-import type { Texts } from '../texts/en.ts'
 
 /** A field of a form. Its name is also its id. */
 export interface Field {

@@ -59,11 +59,11 @@ ${one === undefined ? html`<p>${texts.keys.none}</p><p><a class="button secondar
 async function standingOf({ texts, town }: Visit, { office, name, publicKey }: HeldOffice): Promise<Html> {
   const t = texts.keys
   const reading = await town!.offices()
-  if (reading.value === undefined) return html`<p>${t.unknownOffice(name)}</p>`
+  if (reading.value === undefined) return html`<p>${t.unknownOffice({ name })}</p>`
   const known = nameInNetwork(reading.value, office, publicKey)
-  if (known !== undefined) return html`<p>${t.inOffice(known)}</p>`
-  const message = t.messageText(town!.trust.genesis.network, t.offices[office], name)
-  return html`<p>${t.notInOffice(name)}</p>
+  if (known !== undefined) return html`<p>${t.inOffice({ name: known })}</p>`
+  const message = t.messageText({ network: town!.trust.genesis.network, office: t.offices[office], name })
+  return html`<p>${t.notInOffice({ name })}</p>
 <p><a class="button secondary" href="${linkTo('card', { office })}">${t.card}</a></p><p class="quiet">${t.cardStory}</p>
 ${readyText(texts, `message-${office}`, t.message, message)}`
 }
@@ -136,7 +136,7 @@ async function takeFile({ texts, folder, town }: Visit, office: DeskOffice, sent
       : { file: t.badFile }
   }
   const offices = await town!.offices()
-  if (offices.value === undefined) return { '': texts.errors['no-peer']! }
+  if (offices.value === undefined) return { '': texts.errors['no-peer'] }
   const name = nameInNetwork(offices.value, office, publicKeyOf(key))
   if (name === undefined) return { file: t.strangeKey }
   await storeKey(folder, { office, name }, key, { passphrase })

@@ -6,6 +6,7 @@
 import { join } from 'node:path'
 import { parsePageAddress } from '../../../client/index.ts'
 import { exists } from '../../../node/home/home.ts'
+import { LANGUAGES } from '../../locales/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
@@ -14,7 +15,6 @@ import { CONTACT_LENGTH_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import { electionJson } from '../../office/records/election-text.ts'
 import { toJson } from '../../office/text.ts'
 import { nameKey } from '../../office/voters/names.ts'
-import { LANGUAGES } from '../../pages/index.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
@@ -128,7 +128,7 @@ function batches({ texts }: Visit, { uuid, journal }: ElectionVisit): Html {
   return html`<ul class="rows">${all.map((batch) => {
     const [from, upTo] = [(batch - 1) * LETTERS_IN_FILE_MAX + 1, Math.min(batch * LETTERS_IN_FILE_MAX, count)]
     const isPrinted = journal.printed.includes(batch)
-    return html`<li class="batch"><a href="${linkTo('letters-file', { election: uuid, batch })}" target="_blank" rel="noopener">${t.batch(from, upTo)}</a>
+    return html`<li class="batch"><a href="${linkTo('letters-file', { election: uuid, batch })}" target="_blank" rel="noopener">${t.batch({ from, upTo, isSingle: from === upTo })}</a>
 ${form('letters', html`${hidden('election', uuid)}${hidden('batch', String(batch))}<span class="quiet">${isPrinted ? t.isPrinted : t.notPrinted}</span> ${button(isPrinted ? t.undo : t.printed, isPrinted ? 'undo' : 'printed', 'plain')}`)}</li>
 `
   })}</ul>`
@@ -190,7 +190,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     return screenOf(visit, election, { '': texts.changedElsewhere }, { sent })
   const genesis = (await town!.offices()).value
   if (reading.value === undefined || genesis === undefined)
-    return screenOf(visit, election, { '': texts.errors['no-peer']! }, { sent })
+    return screenOf(visit, election, { '': texts.errors['no-peer'] }, { sent })
   await replaceFile(join(folder.path, ELECTION_FILE), toJson(electionJson(reading.value, genesis)))
   await folder.journal.change((now) => ({ ...now, letters }))
   return { goTo }
@@ -214,6 +214,6 @@ async function found(visit: Visit, election: ElectionVisit, name: string): Promi
     )
     return html`<li><a href="${linkTo('letters-file', { election: election.uuid, letter })}" target="_blank" rel="noopener">${foreign(voter.name)}</a> <span class="quiet">${about.slice(0, 3).join(', ')}</span></li>`
   })
-  const list = html`<p role="status">${matches.length > FOUND_MAX ? t.foundMany(matches.length, FOUND_MAX) : t.found(matches.length)}</p><ul class="rows">${rows}</ul>`
+  const list = html`<p role="status">${matches.length > FOUND_MAX ? t.foundMany({ count: matches.length, shown: FOUND_MAX }) : t.found({ count: matches.length })}</p><ul class="rows">${rows}</ul>`
   return screenOf(visit, election, {}, { found: list })
 }

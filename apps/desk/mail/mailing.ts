@@ -144,7 +144,7 @@ async function example(
   const write = await writerOf(room, mailing, await textOf(visit, room, mailing))
   const mail = await write(first)
   const isAsked = server.user !== '' && knownPassword(folder) === undefined
-  return html`<h2>${t.specimen(first.name)}</h2>
+  return html`<h2>${t.specimen({ name: first.name })}</h2>
 <div class="sheet">${facts([
     [t.from, html`${foreign(server.name)} <bdi>${server.from}</bdi>`],
     [t.to, html`<bdi>${first.address}</bdi>`],
@@ -152,12 +152,12 @@ async function example(
   ])}<p class="lines" dir="auto">${mail.text.replaceAll(LEFT_TO_RIGHT_MARK, '')}</p></div>
 <details><summary>${t.changeText}</summary>${await writing(visit, room, mailing, mistakes)}
 ${form('mailing', html`${hiddenFields(room, mailing)}${button(t.resetText, 'reset', 'plain')}`)}</details>
-<p>${t.sendStory(Math.ceil(count / server.pace))}</p>
+<p>${t.sendStory({ minutes: Math.max(1, Math.ceil(count / server.pace)) })}</p>
 ${form(
   'mailing',
   html`${hiddenFields(room, mailing)}${hidden('seen', await seenIn(visit, room, mailing))}
 ${isAsked ? passwordField(texts, false, mistakes) : undefined}
-${actions(button(mailing === 'absent' ? t.sendAbsent : t.send(count, mailing), 'send'))}`,
+${actions(button(mailing === 'absent' ? t.sendAbsent : t.send({ count, mailing }), 'send'))}`,
 )}`
 }
 

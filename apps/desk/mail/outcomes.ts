@@ -39,8 +39,8 @@ export function outcomes(
   return html`${
     unsure.length === 0
       ? undefined
-      : html`<section class="part"><h2>${t.unsure(unsure.length)}</h2><p>${t.unsureStory}</p>${names(visit, unsure)}
-${form('mailing', html`${hiddenFields(room, mailing)}${actions(button(t.wasSent(unsure.length), 'was-sent', 'secondary'), button(t.sendAgain(unsure.length), 'send-again', 'secondary'))}`)}</section>`
+      : html`<section class="part"><h2>${t.unsure({ count: unsure.length })}</h2><p>${t.unsureStory}</p>${names(visit, unsure)}
+${form('mailing', html`${hiddenFields(room, mailing)}${actions(button(t.wasSent({ count: unsure.length }), 'was-sent', 'secondary'), button(t.sendAgain({ count: unsure.length }), 'send-again', 'secondary'))}`)}</section>`
   }
 <h2>${t.result}</h2>${facts(shown.map((what) => [t.states[what], count(what)]))}<p class="quiet">${t.resultStory}</p>
 ${later(visit, room, mailing)}${refused(visit, room, mailing)}
@@ -48,13 +48,13 @@ ${record.isDone(mailing) && (mailing === 'reminder' || mailing === 'absent') ? f
 <details${mistakes.name === undefined && sent?.text('does') !== 'find' ? undefined : html` open`}><summary>${t.one}</summary><p>${t.oneStory}</p>
 ${form('mailing', html`${hiddenFields(room, mailing)}${field({ name: 'name', label: t.name, type: 'search', value: sent?.text('name') ?? '' }, mistakes)}${actions(button(t.find, 'find', 'secondary'))}`)}
 ${sent?.text('does') === 'find' && mistakes.name === undefined ? found(visit, room, mailing, sent.text('name')) : undefined}</details>
-<details${mistakes.returned === undefined ? undefined : html` open`}><summary>${t.cameBack}</summary><p>${t.cameBackStory(room.server.from)}</p>
+<details${mistakes.returned === undefined ? undefined : html` open`}><summary>${t.cameBack}</summary><p>${t.cameBackStory({ address: room.server.from })}</p>
 ${form('mailing', html`${hiddenFields(room, mailing)}${field({ name: 'returned', label: t.cameBackText, lines: 8, value: sent?.exact('returned') ?? '' }, mistakes)}${actions(button(t.mark, 'returned', 'secondary'))}`)}</details>`
 }
 
 function names({ texts }: Visit, voters: readonly Recipient[], about?: (voter: Recipient) => string): Html {
   const rest = voters.length - NAMES_SHOWN
-  return html`<ul>${voters.slice(0, NAMES_SHOWN).map((one) => html`<li>${foreign(one.name)} <span class="quiet">${foreign(about?.(one) ?? one.address ?? '')}</span></li>`)}</ul>${rest > 0 ? html`<p>${texts.mail.more(rest)}</p>` : undefined}`
+  return html`<ul>${voters.slice(0, NAMES_SHOWN).map((one) => html`<li>${foreign(one.name)} <span class="quiet">${foreign(about?.(one) ?? one.address ?? '')}</span></li>`)}</ul>${rest > 0 ? html`<p>${texts.mail.more({ count: rest })}</p>` : undefined}`
 }
 
 /** Who needs a letter, because the codes cannot come by e-mail. */
@@ -66,7 +66,7 @@ export function needLetters(visit: Visit, room: MailRoom): Html | undefined {
     return what === 'refused' || what === 'returned' || (address === undefined && what === 'waiting')
   })
   if (voters.length === 0) return undefined
-  return html`<details><summary>${t.needLetters(voters.length)}</summary><p>${t.needLettersStory} <a href="${linkTo('letters', { election: election.uuid })}">${t.toLetters}</a></p>${names(visit, voters)}</details>`
+  return html`<details><summary>${t.needLetters({ count: voters.length })}</summary><p>${t.needLettersStory} <a href="${linkTo('letters', { election: election.uuid })}">${t.toLetters}</a></p>${names(visit, voters)}</details>`
 }
 
 /** E-mails that the server did not take now. */
@@ -77,7 +77,7 @@ function later({ texts }: Visit, room: MailRoom, mailing: Mailing): Html | undef
   })
   return reasons[0] === undefined
     ? undefined
-    : html`<p class="panel" dir="auto">${texts.mail.later(reasons.length, reasons[0])}</p>`
+    : html`<p class="panel" dir="auto">${texts.mail.later({ count: reasons.length, reason: reasons[0] })}</p>`
 }
 
 function refused(visit: Visit, room: MailRoom, mailing: Mailing): Html | undefined {
@@ -85,7 +85,7 @@ function refused(visit: Visit, room: MailRoom, mailing: Mailing): Html | undefin
   const voters = votersWith(room, mailing, 'refused')
   if (voters.length === 0) return undefined
   const reason = ({ voter }: Recipient): string => room.record.stateOf(mailing, voter).reason ?? ''
-  return html`<details><summary>${t.refused(voters.length)}</summary>${names(visit, voters, reason)}
+  return html`<details><summary>${t.refused({ count: voters.length })}</summary>${names(visit, voters, reason)}
 ${form('mailing', html`${hiddenFields(room, mailing)}${button(t.retry, 'retry', 'secondary')}`)}</details>`
 }
 
@@ -93,7 +93,7 @@ ${form('mailing', html`${hiddenFields(room, mailing)}${button(t.retry, 'retry', 
 function found({ texts }: Visit, { recipients, election }: MailRoom, mailing: Mailing, name: string): Html {
   const t = texts.mail
   const matches = recipients.filter((one) => nameKey(one.name).includes(nameKey(name)))
-  return html`<p role="status">${matches.length > FOUND_MAX ? t.foundMany(matches.length, FOUND_MAX) : t.found(matches.length)}</p>
+  return html`<p role="status">${matches.length > FOUND_MAX ? t.foundMany({ count: matches.length, shown: FOUND_MAX }) : t.found({ count: matches.length })}</p>
 <ul class="rows">${matches.slice(0, FOUND_MAX).map((one) => html`<li><a href="${linkTo('mail-voter', { election: election.uuid, mailing, voter: one.voter })}">${foreign(one.name)}</a> <span class="quiet">${foreign(one.address ?? '')} ${foreign(one.id ?? '')}</span></li>`)}</ul>`
 }
 
@@ -126,7 +126,7 @@ export async function decide(
       const name = sent.text('name')
       if (nameKey(name) === '') return { name: t.noName }
       const isKnown = room.recipients.some((one) => nameKey(one.name).includes(nameKey(name)))
-      return isKnown ? {} : { name: t.noVoter(name) }
+      return isKnown ? {} : { name: t.noVoter({ name }) }
     }
     case 'returned': {
       const addresses = addressesIn(sent.exact('returned'))

@@ -38,18 +38,18 @@ function screenOf(visit: Visit, room: MailRoom): Screen {
   const standing = (mailing: Mailing): string => {
     const { settled, voters } = record.progressOf(mailing)
     if (work.at(placeOf(room, mailing))?.state === 'running' || (voters > 0 && !record.isDone(mailing)))
-      return t.progress(settled, voters)
+      return t.progress({ settled, all: voters })
     return record.isDone(mailing) ? t.done : isInTime(room, mailing) || !isEarly(room) ? t.notSent : t.notYet
   }
   return {
     ...common,
     body: html`<p>${t.story}</p>
-${server.isTested ? html`<p><bdi>${t.through(server.host, server.from)}</bdi> <a href="${linkTo('mail-server', { election: election.uuid })}">${t.changeServer}</a></p>` : serverFirst(texts, room)}
+${server.isTested ? html`<p><bdi>${t.through({ host: server.host, from: server.from })}</bdi> <a href="${linkTo('mail-server', { election: election.uuid })}">${t.changeServer}</a></p>` : serverFirst(texts, room)}
 ${facts([
   [t.withAddress, recipients.length - without.length],
   [t.without, without.length],
 ])}
-${without.length === 0 ? undefined : html`<details><summary>${t.withoutNames}</summary><ul>${without.slice(0, NAMES_SHOWN).map(({ name, email = '' }) => html`<li>${foreign(name)} <span class="quiet">${foreign(email)}</span></li>`)}</ul>${without.length > NAMES_SHOWN ? html`<p>${t.more(without.length - NAMES_SHOWN)}</p>` : undefined}</details>`}
+${without.length === 0 ? undefined : html`<details><summary>${t.withoutNames}</summary><ul>${without.slice(0, NAMES_SHOWN).map(({ name, email = '' }) => html`<li>${foreign(name)} <span class="quiet">${foreign(email)}</span></li>`)}</ul>${without.length > NAMES_SHOWN ? html`<p>${t.more({ count: without.length - NAMES_SHOWN })}</p>` : undefined}</details>`}
 <ul class="rows tasks">${MAILINGS.map(
       (
         mailing,
@@ -89,7 +89,7 @@ function unreachedScreen({ texts }: Visit, { election, recipients, record }: Mai
     const again = linkTo('mail-voter', { election: uuid, mailing, voter })
     return [
       html`<li class="batch"><span>${foreign(name)} <span class="quiet">${foreign(id ?? '')} ${foreign(address)}<br>${t.states[state.what]}${state.reason === undefined ? undefined : html`: ${foreign(state.reason)}`}</span></span>
-${form('unreached', html`${hidden('election', uuid)}${hidden('voter', voter)}<a href="${again}" aria-label="${t.otherAddressOf(name)}">${t.otherAddress}</a> <button type="submit" class="plain" aria-label="${t.reachedName(name)}">${t.reached}</button>`)}</li>
+${form('unreached', html`${hidden('election', uuid)}${hidden('voter', voter)}<a href="${again}" aria-label="${t.otherAddressOf({ name })}">${t.otherAddress}</a> <button type="submit" class="plain" aria-label="${t.reachedName({ name })}">${t.reached}</button>`)}</li>
 `,
     ]
   })

@@ -1,10 +1,10 @@
 /** Parts that the pages of the room of e-mails share. */
 
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
 import type { Mailing } from '../../office/mail/text.ts'
 import { field, hidden } from '../frame/parts.ts'
 import { linkTo, type Mistakes } from '../page.ts'
-import type { Texts } from '../texts/en.ts'
 import type { MailRoom } from './view.ts'
 
 /** What a form says about its own mailing. */

@@ -104,7 +104,7 @@ export function progressScreen({ texts, work }: Visit, room: MailRoom, mailing: 
     title: t.sending,
     isWaiting: true,
     body: html`<p class="waiting">${t.sendingStory}</p>
-<div id="progress" data-live>${voters === 0 ? undefined : html`<p><label for="bar">${t.handedOver(settled, voters)}</label><br><progress id="bar" max="${voters}" value="${settled}"></progress></p>`}</div>
+<div id="progress" data-live>${voters === 0 ? undefined : html`<p><label for="bar">${t.handedOver({ settled, all: voters })}</label><br><progress id="bar" max="${voters}" value="${settled}"></progress></p>`}</div>
 ${form('mailing', html`${hidden('election', room.election.uuid)}${hidden('mailing', mailing)}<div class="actions">${button(t.pause, 'pause')}<a class="button secondary" href="${place}">${texts.lookAgain}</a></div>`)}`,
   }
 }

@@ -2,6 +2,8 @@
  * The settings of the office's mail server, and a test e-mail to the clerk, which must have worked before
  * anything goes to voters.
  */
+
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { OfficeError } from '../../office/error.ts'
 import { type Html, html } from '../../office/html.ts'
 import { addressIn } from '../../office/mail/addresses.ts'
@@ -14,7 +16,6 @@ import { actions, button, choices, type Field, field, form, hidden } from '../fr
 import { workingScreen, workReport } from '../frame/working.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
-import type { Texts } from '../texts/en.ts'
 import { passwordField } from './parts.ts'
 import { forgetPassword, knownPassword, rememberPassword, type ServerSettings, serverFile } from './store.ts'
 
@@ -63,7 +64,7 @@ ${actions(button(t.test, 'test'))}`,
     back: [back, texts.mail.title],
     mistakes,
     body: hasArrived
-      ? html`<p class="panel" dir="auto">${t.tested(to)}</p>${actions(html`<a class="button" href="${back}">${t.arrived}</a>`)}<details><summary>${t.change}</summary>${editing}</details>`
+      ? html`<p class="panel" dir="auto">${t.tested({ to })}</p>${actions(html`<a class="button" href="${back}">${t.arrived}</a>`)}<details><summary>${t.change}</summary>${editing}</details>`
       : html`${workReport(visit, place)}${editing}`,
   }
 }
@@ -168,7 +169,7 @@ function mistakesOf(texts: Texts, server: MailServer, to: string, password: stri
     ...(!isNumber(port, 65_535) && { port: t.port }),
     ...(!isAddress(from) && { from: t.address }),
     ...(replyTo !== '' && !isAddress(replyTo) && { replyTo: t.address }),
-    ...(!isNumber(pace, MAILS_PER_MINUTE_MAX) && { pace: t.pace(MAILS_PER_MINUTE_MAX) }),
+    ...(!isNumber(pace, MAILS_PER_MINUTE_MAX) && { pace: t.pace({ most: MAILS_PER_MINUTE_MAX }) }),
     ...(user !== '' && password === '' && { password: t.password }),
     ...(!isAddress(to) && { to: t.address }),
   }

@@ -99,13 +99,18 @@ export async function textOf(visit: Visit, room: MailRoom, mailing: Mailing): Pr
   const { timeZone } = await election.folder.draft.read()
   const texts = await votersTexts(visit, election.journal.letters)
   const time = (ms = 0): string => zonedText(texts, ms, timeZone)
-  return texts.mail.ready[mailing]({
+  const [safePage, safeContact] = [withoutFields(page), withoutFields(contact)]
+  const facts = {
     election: quotedName(election.name),
     opens: time(draft?.opensAt),
     closes: time(draft?.closesAt),
-    page: withoutFields(page),
-    contact: withoutFields(contact),
-  })
+    page: safePage,
+    hasPage: safePage !== '',
+    contact: safeContact,
+    hasContact: safeContact !== '',
+  }
+  const { subject, text } = texts.mail.ready[mailing]
+  return { subject: subject(facts), text: text(facts) }
 }
 
 /** Whether codes can go into links, because people vote at a web address. */

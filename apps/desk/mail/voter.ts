@@ -69,7 +69,7 @@ ${
           html`${hiddenFields(room, mailing)}${hidden('voter', voter)}
 ${field({ name: 'address', label: t.address, hint: t.addressHint, value: typed, more }, mistakes)}
 ${server.user !== '' && knownPassword(folder) === undefined ? passwordField(texts, false, mistakes) : undefined}
-${actions(button(t.sendTo(name)))}`,
+${actions(button(t.sendTo({ name })))}`,
         )
 }`,
   }

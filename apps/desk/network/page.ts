@@ -52,7 +52,7 @@ async function chosen({ texts, town, folder, now }: Visit): Promise<Screen> {
   }
   return {
     title: t.title,
-    body: html`${reading.value && reading.problem === undefined ? html`<p>${t.reachable(timeText(texts, reading.value.time, now))}</p>` : undefined}
+    body: html`${reading.value && reading.problem === undefined ? html`<p>${t.reachable({ time: timeText(texts, reading.value.time, now) })}</p>` : undefined}
 ${risks}
 ${facts([
   [t.name, trust.genesis.network],
@@ -86,16 +86,17 @@ async function take(visit: Visit, form: Form): Promise<Answer> {
     ...(typed === '' && { id: t.noId }),
   }
   if (Object.keys(empty).length > 0) return wrong(empty)
-  if (!/^[0-9a-f]{64}$/.test(typed)) return wrong({ id: t.idLength(typed.length) })
+  if (!/^[0-9a-f]{64}$/.test(typed)) return wrong({ id: t.idLength({ count: typed.length }) })
   const found = await find(file?.bytes, address)
-  if ('code' in found) return wrong({ address: t.siteErrors[found.code] ?? texts.errors.unknown })
+  const siteErrors: Readonly<Record<string, string>> = t.siteErrors
+  if ('code' in found) return wrong({ address: siteErrors[found.code] ?? texts.errors.unknown })
   const place = file === undefined ? 'address' : 'genesis'
   if (!parseGenesis(found.genesis).ok) return wrong({ [place]: t.genesisInvalid })
   const id = toHex(networkIdOf(found.genesis))
   const group = Array.from({ length: 16 }, (_, i) => 4 * i).findIndex(
     (at) => id.slice(at, at + 4) !== typed.slice(at, at + 4),
   )
-  if (group !== -1) return wrong({ id: t.otherNetwork(group + 1) })
+  if (group !== -1) return wrong({ id: t.otherNetwork({ group: group + 1 }) })
   const { genesis, ...settings } = found
   await folder.setNetwork(genesis, settings)
   return { goTo: 'keys' }

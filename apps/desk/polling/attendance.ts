@@ -3,12 +3,12 @@
  * can make it, with a reason and a date of its destruction. The desk reminds of this date.
  */
 
+import { LANGUAGES } from '../../locales/index.ts'
 import { foreign, type Html, html, pageHead } from '../../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { readList } from '../../office/reading/read.ts'
 import { BASE_STYLE } from '../../office/report/style.ts'
 import { writeAttendance } from '../../office/voters/attendance.ts'
-import { LANGUAGES } from '../../pages/index.ts'
 import { contestDay } from '../afterwards/journal.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
@@ -71,7 +71,7 @@ async function printed({ texts }: Visit, { name, folder }: ElectionVisit, list: 
   const { reason, until } = await attendanceFile(folder).read()
   const width = heading?.cells.length ?? 0
   return html`${pageHead({ language: texts.tag, direction: LANGUAGES[texts.tag].direction, title: t.title, style: PRINT_STYLE })}
-<body><main><h1>${t.title}: ${foreign(name)}</h1><p>${t.reason}: ${foreign(reason)}</p><p><strong>${t.deleteOn(dayText(texts, until))}</strong></p>
+<body><main><h1>${t.title}: ${foreign(name)}</h1><p>${t.reason}: ${foreign(reason)}</p><p><strong>${t.deleteOn({ day: dayText(texts, until) })}</strong></p>
 <table><thead><tr>${heading?.cells.map((cell) => html`<th scope="col">${cell}</th>`)}</tr></thead>
 <tbody>${rows.map(
     ({ cells }) =>
@@ -103,7 +103,8 @@ async function screenOf(
   if (record === undefined || !CLOSED.includes(record.phase))
     return { ...common, body: html`<p class="panel">${t.notYet}</p>` }
   const { deletedAt } = await attendanceFile(folder).read()
-  const gone = deletedAt === undefined ? undefined : html`<p>${t.deletedOn(dateText(texts, deletedAt))}</p>`
+  const gone =
+    deletedAt === undefined ? undefined : html`<p>${t.deletedOn({ time: dateText(texts, deletedAt) })}</p>`
   if (!isRegistrar(situation) || (await registerOf(election)) === undefined)
     return { ...common, body: html`${gone}<p class="panel">${t.noRegister}</p>` }
   return {
@@ -160,7 +161,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     ...(reason === '' && { reason: t.noReason }),
     ...((!/^\d{4}-\d\d-\d\d$/.test(until) || !(Date.parse(until) > now)) && { until: t.noDay }),
     ...(!(await isPassphrase(desk, 'registrar', sent.exact('passphrase'))) && {
-      passphrase: texts.errors['passphrase-wrong']!,
+      passphrase: texts.errors['passphrase-wrong'],
     }),
   } as Mistakes
   if (Object.keys(mistakes).length > 0) return screenOf(visit, election, mistakes, sent)

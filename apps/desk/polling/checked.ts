@@ -4,11 +4,11 @@
  * registrar's file proves nothing, because the maker of the credentials can make codes for all of them.
  */
 import { toHex } from '../../../core/base/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import type { Person } from '../../office/voters/directory.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { readPaperCode } from '../../office/voters/paper-codes.ts'
-import type { Texts } from '../texts/en.ts'
 import type { KnownVoter } from './search.ts'
 
 /** Returns the voters whose names are only the word of another registrar. */
@@ -64,7 +64,7 @@ export function checkLines(
         voters.push(
           ownerOfCode(known ? [known] : [], credential) ?? {
             ...line,
-            name: texts.paperCodes.voter(credential.slice(0, 8)),
+            name: texts.paperCodes.voter({ code: credential.slice(0, 8) }),
           },
         )
       else contradicting.push(name)

@@ -67,11 +67,11 @@ export async function lateHtml(
     return html`${heading}<p>${t.allDone}</p>`
   }
   if (twice === undefined)
-    return html`${heading}<p class="panel">${t.late(late.length)}</p>
+    return html`${heading}<p class="panel">${t.late({ count: late.length })}</p>
 ${form('paper', html`${hidden('election', uuid)}${actions(button(t.lookTwice, 'twice'))}`)}`
   if (twice.length === 0) return html`${heading}<p>${t.noneTwice}</p>`
   const unchecked = new Set(uncheckedAmong(twice, await paperPeopleOf(election)))
-  return html`${heading}<p class="panel">${t.twice(twice.length)}</p>
+  return html`${heading}<p class="panel">${t.twice({ count: twice.length })}</p>
 <ul>${twice.map((voter) => html`<li>${nameHtml(visit.texts, voter, unchecked.has(voter))}</li>`)}</ul>
 <ol>${t.twiceSteps.map((one) => html`<li>${one}</li>`)}</ol>`
 }

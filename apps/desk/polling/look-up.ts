@@ -53,7 +53,10 @@ export async function takeHelp(visit: Visit, election: ElectionVisit, sent: Form
   const others = absentHtml(visit, absent, name)
   if (found.length === 0 && others !== undefined) return { found: others }
   if (found.length === 0) return { found: html`<h3>${t.nobody}</h3>${sayHtml(visit, t.sayNobody)}` }
-  const count = found.length > FOUND_MAX ? t.foundMany(found.length, FOUND_MAX) : t.found(found.length)
+  const count =
+    found.length > FOUND_MAX
+      ? t.foundMany({ count: found.length, shown: FOUND_MAX })
+      : t.found({ count: found.length })
   return {
     found: html`<p role="status">${count}</p>
 ${form(
@@ -81,7 +84,9 @@ export function absentHtml(
     .slice(0, FOUND_MAX)
     .map(({ name, about }) => html`<li>${foreign(name)} <span class="quiet">${foreign(about)}</span></li>`)
   const more =
-    found.length > FOUND_MAX ? html`<p>${texts.voting.foundMany(found.length, FOUND_MAX)}</p>` : undefined
+    found.length > FOUND_MAX
+      ? html`<p>${texts.voting.foundMany({ count: found.length, shown: FOUND_MAX })}</p>`
+      : undefined
   return html`<p class="panel" role="status">${texts.paper.absentStory}</p>${more}<ul class="rows">${rows}</ul>`
 }
 

@@ -1,6 +1,7 @@
 /** Voters on paper whom several registrars must name: a file for the others, and taking over such a file. */
 import { csvLine, equalBytes, fromHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, undecidedStrikes } from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html, listed } from '../../office/html.ts'
 import { readHolders } from '../../office/voters/credentials-file.ts'
 import { CREDENTIAL_BYTES } from '../../office/voters/register.ts'
@@ -12,7 +13,6 @@ import { namesText } from '../names.ts'
 import type { NetworkCache } from '../network/network-cache.ts'
 import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
-import type { Texts } from '../texts/en.ts'
 import { dateText } from '../times.ts'
 import { checkLines, NAMES_SHOWN } from './checked.ts'
 import { digestOf, type PaperFile, paperFileOf, sourcesIn, ticked } from './paper-file.ts'
@@ -50,9 +50,9 @@ export function othersHtml(
   const t = texts.paper
   const others = draft.registrars.filter((key) => !equalBytes(key, situation.registrar!))
   const names = namesText(texts, others.map(situation.nameOf))
-  return html`<h2>${t.others}</h2><p>${t.othersStory(count, draft.registrarThreshold - 1, names)}</p>
+  return html`<h2>${t.others}</h2><p>${t.othersStory({ count, needed: draft.registrarThreshold - 1, names })}</p>
 <p><a class="button" href="${linkTo('paper-file', { election: uuid })}">${t.saveFile}</a></p><p>${t.fileStory}</p>
-${readyText(texts, 'ask', t.askThem, t.askText(name, dateText(texts, draft.closesAt)))}`
+${readyText(texts, 'ask', t.askThem, t.askText({ election: name, until: dateText(texts, draft.closesAt) }))}`
 }
 
 /** The form that takes over a file. */
@@ -79,7 +79,7 @@ export function sourcesHtml({ texts }: Visit, uuid: string, file: PaperFile): Ht
     const first = listed(names.length > NAMES_SHOWN ? [...names.slice(0, NAMES_SHOWN), '…'] : names)
     const fields = html`${hidden('election', uuid)}${hidden('source', source)}${untick}`
     return html`<li><strong>${sourceHtml(texts, sources, source)}</strong><br>
-${t.waiting(names.length)}<br><span class="quiet">${first}</span>
+${t.waiting({ count: names.length })}<br><span class="quiet">${first}</span>
 ${form('paper', fields)}</li>`
   })
   return html`<h2>${t.takenFiles}</h2><ul class="rows">${rows}</ul>`
@@ -88,7 +88,7 @@ ${form('paper', fields)}</li>`
 /** Names a file by its place among `sources`, because its hash means nothing to a clerk. */
 export function sourceHtml({ paper }: Texts, sources: readonly string[], source: string): Html {
   const name = source.replace(/ ?\([0-9a-f ]+\)$/, '')
-  return html`${paper.takenFile(sources.indexOf(source) + 1)}: ${foreign(name)}`
+  return html`${paper.takenFile({ number: sources.indexOf(source) + 1 })}: ${foreign(name)}`
 }
 
 /**
@@ -112,12 +112,12 @@ export async function takeOver(
   )
   for (const { credential } of voters) {
     const kind = kinds.get(credential) ?? (await kindOf(town!, election, fromHex(credential)!))
-    if (kind === undefined) return { file: texts.errors['no-peer']! }
+    if (kind === undefined) return { file: texts.errors['no-peer'] }
     if (kind === 'unknown') return { file: t.otherElection }
     kinds.set(credential, kind)
   }
   const { voters: checked, contradicting } = checkLines(texts, uuid, voters, people, absent)
-  if (contradicting.length > 0) return { file: t.contradicts(namesText(texts, contradicting)) }
+  if (contradicting.length > 0) return { file: t.contradicts({ names: namesText(texts, contradicting) }) }
   const source = sourceOf(file.name, voters)
   const imported = checked.map((voter) => {
     const isTicket = voter.code === undefined && kinds.get(voter.credential) === 'ticket'

@@ -68,7 +68,7 @@ async function screenOf(
     back: [back, visit.texts.paper.title],
     mistakes,
     body: html`${last && html`<p class="panel" role="status">${t.taken} ${foreign(last.name)}</p>`}
-${weight && html`<p class="panel" role="status">${t.weight(weight)}</p>`}
+${weight && html`<p class="panel" role="status">${t.weight({ votes: weight })}</p>`}
 <p>${t.story}</p>
 <p class="panel">${t.oneDesk}</p>
 ${form(
@@ -99,14 +99,14 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if ('fault' in read) return refuse({ code: t.wrong })
   // Anybody can make a code for a credential that is on no roll.
   const { value, problem } = await visit.town!.voter(uuid, read.credential)
-  if (value === undefined || problem !== undefined) return refuse({ code: visit.texts.errors['no-peer']! })
+  if (value === undefined || problem !== undefined) return refuse({ code: visit.texts.errors['no-peer'] })
   if (!value.isOnRoll) return refuse({ code: t.notOnRoll })
   if (value.isStruckOff) return refuse({ code: t.again })
   const credential = toHex(read.credential)
   const known = ownerOfCode((await paperPeopleOf(election)) ?? [], credential)
   // A code may have any amount of white space, which could make the file for the other registrars unreadable.
   const code = sent.text('code').replace(/\s+/g, '')
-  const voter = known ?? { name: t.voter(credential.slice(0, 8)), about: station, credential, code }
+  const voter = known ?? { name: t.voter({ code: credential.slice(0, 8) }), about: station, credential, code }
   const hasTickets = situation.election!.record.tickets !== undefined
   let fault: string | undefined
   // The checks are part of the change, because another window can take the same voter at the same moment.

@@ -46,7 +46,7 @@ function doubtText({ paper: t }: Visit['texts'], { name, doubt }: Matches['uncle
     absent: t.absentPerson,
     note: t.likeHeading,
   }
-  return texts[doubt](name)
+  return texts[doubt]({ name })
 }
 
 /** The form that brings a list. */
@@ -93,7 +93,7 @@ export async function previewScreen(
       : [[t.unclear, some(unclear.map((one) => html`${doubtText(texts, one)}`))] as const]),
   ])}
 ${unclear.length === 0 ? undefined : html`<p class="panel">${t.unclearStory}</p>`}
-${form('paper', html`${hidden('election', uuid)}${hidden('seen', versionOf(offered))}${actions(button(added.length === 0 ? texts.continue : t.take(added.length), 'take'))}`)}`
+${form('paper', html`${hidden('election', uuid)}${hidden('seen', versionOf(offered))}${actions(button(added.length === 0 ? texts.continue : t.take({ count: added.length }), 'take'))}`)}`
   return {
     title: t.listTitle,
     back: [linkTo('election', { election: uuid }), texts.draft.toTasks],

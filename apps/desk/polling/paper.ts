@@ -84,7 +84,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, outcome: Outcome 
   const record = reading.value?.record
   const obstacle =
     record === undefined
-      ? texts.errors['no-peer']!
+      ? texts.errors['no-peer']
       : record.phase === 'draft' || record.phase === 'abandoned'
         ? texts.elections.obstacles['not-ready']
         : isRegistrar(situation)
@@ -103,7 +103,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, outcome: Outcome 
   const undecided = undecidedStrikes(record)
   return {
     ...common,
-    body: html`${reading.problem && html`<p class="panel">${texts.elections.asOf(timeText(texts, reading.readAt!, now))}</p>`}
+    body: html`${reading.problem && html`<p class="panel">${texts.elections.asOf({ time: timeText(texts, reading.readAt!, now) })}</p>`}
 <p>${t.story}</p>${rankingsHtml(texts, record)}
 ${facts([
   [t.until, dateText(texts, closesAt)],
@@ -111,8 +111,8 @@ ${facts([
     ? [[t.left, html`<span${attributesOf({ 'data-until': closesAt })}>${leftText(left)}</span>`] as const]
     : []),
 ])}
-<p class="quiet">${t.margin(MARGIN_MINUTES)}</p>
-${file.sent.length < undecided ? html`<p class="panel">${t.youAreAwaited(undecided)}</p>` : undefined}
+<p class="quiet">${t.margin({ minutes: MARGIN_MINUTES })}</p>
+${file.sent.length < undecided ? html`<p class="panel">${t.youAreAwaited({ count: undecided })}</p>` : undefined}
 ${await otherListHtml(visit, election)}
 ${
   people === undefined
@@ -154,7 +154,7 @@ function unclearHtml({ texts }: Visit, uuid: string, { unclear }: PaperFile): Ht
 ${form(
   'paper#tick',
   html`${hidden('election', uuid)}${hidden('name', bareName(name))}${hidden('unclear', name)}
-${namedButton(t.find, t.lookFor(name), 'find')} ${namedButton(t.dropShort, t.drop(name), 'drop')}`,
+${namedButton(t.find, t.lookFor({ name }), 'find')} ${namedButton(t.dropShort, t.drop({ name }), 'drop')}`,
 )}</li>`,
   )}</ul>`
 }
@@ -181,18 +181,18 @@ function waitingHtml(
   const latest = waiting.slice(-LATEST).toReversed()
   const unchecked = uncheckedAmong(latest, people)
   const rows = latest.map((voter) => {
-    const untick = namedButton(t.untick, t.untickName(voter.name), 'untick')
+    const untick = namedButton(t.untick, t.untickName({ name: voter.name }), 'untick')
     const fields = html`${hidden('election', uuid)}${hidden('voter', tickOf(voter))}${untick}`
     return html`<li class="batch"><span>${nameHtml(texts, voter, unchecked.includes(voter))}</span>
 ${form('paper', fields)}</li>`
   })
-  const onlyLatest = waiting.length > LATEST ? html`<p>${t.latest(LATEST)}</p>` : undefined
+  const onlyLatest = waiting.length > LATEST ? html`<p>${t.latest({ count: LATEST })}</p>` : undefined
   const list = html`<p>${t.notStruck}</p>
-<p><a class="button" href="${linkTo('strike', { election: uuid })}">${t.goOn(waiting.length)}</a></p>
+<p><a class="button" href="${linkTo('strike', { election: uuid })}">${t.goOn({ count: waiting.length })}</a></p>
 ${onlyLatest}
 <ul class="rows">${rows}</ul>`
-  return html`<section id="waiting" tabindex="-1"><h2>${waiting.length === 0 ? t.nobodyWaiting : t.waiting(waiting.length)}</h2>
-${sent.length === 0 ? undefined : html`<p>${t.struck(sent.length)}</p>`}
+  return html`<section id="waiting" tabindex="-1"><h2>${waiting.length === 0 ? t.nobodyWaiting : t.waiting({ count: waiting.length })}</h2>
+${sent.length === 0 ? undefined : html`<p>${t.struck({ count: sent.length })}</p>`}
 ${waiting.length === 0 ? undefined : list}</section>`
 }
 
@@ -269,7 +269,9 @@ async function find(
     return html`<li>${foreign(voter.name)} <span class="quiet">${foreign(voter.about)}</span> ${mark}</li>`
   })
   const count =
-    found.length > FOUND_MAX ? texts.voting.foundMany(found.length, FOUND_MAX) : t.found(found.length)
+    found.length > FOUND_MAX
+      ? texts.voting.foundMany({ count: found.length, shown: FOUND_MAX })
+      : t.found({ count: found.length })
   return {
     found: html`<p role="status">${count}</p>
 ${form('paper', html`${hidden('election', uuid)}${hidden('unclear', sent.text('unclear'))}<ul class="rows">${rows}</ul>`)}

@@ -6,6 +6,7 @@
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { isNumbers } from '../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
 import { requireAllStruck, strikePaperVoters } from '../../office/voters/strike.ts'
 import { shown } from '../elections/shown.ts'
@@ -17,7 +18,6 @@ import { workReport } from '../frame/working.ts'
 import { isPassphrase, keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
-import type { Texts } from '../texts/en.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
 import { digestOf, paperFileOf, struckOff, waitingIn } from './paper-file.ts'
 import { paperPeopleOf } from './people.ts'
@@ -41,7 +41,7 @@ async function checking(visit: Visit, election: ElectionVisit, mistakes: Mistake
   const state = html`${hidden('election', uuid)}${hidden('seen', digestOf(waiting))}`
   const trust = unchecked.size === 0 ? undefined : trustHtml(texts, mistakes)
   const fields = html`${state}${trust}${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(t.strike(waiting.length)))}`
+${actions(button(t.strike({ count: waiting.length })))}`
   return {
     title: t.strikeTitle,
     back: [back, t.title],
@@ -49,7 +49,7 @@ ${actions(button(t.strike(waiting.length)))}`
     body: html`${workReport(visit, linkTo('strike', { election: uuid }))}
 <p>${t.strikeStory}</p>
 <ol>${waiting.map((voter) => html`<li>${nameHtml(texts, voter, unchecked.has(voter))}</li>`)}</ol>
-${unclear.length === 0 ? undefined : html`<p class="panel">${t.unclearLeft(unclear.length)}</p>`}
+${unclear.length === 0 ? undefined : html`<p class="panel">${t.unclearLeft({ count: unclear.length })}</p>`}
 ${rankingsHtml(texts, situation.election!.record)}
 <p class="panel">${t.forGood}</p>
 ${form('strike', fields)}`,
@@ -102,7 +102,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     return checking(visit, election, { trust: texts.paper.noAnswer })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
-    return checking(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
+    return checking(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
   const options = { ...town!.options, key: keyPath(desk, 'registrar'), timeout: FINALITY_TIMEOUT_S }
   const voters = waiting.map(({ name, credential, code }) => ({
     name,

@@ -43,7 +43,7 @@ async function screenOf(
     mistakes: help.mistakes ?? {},
   }
   const { value } = reading
-  if (value === undefined) return { ...common, body: html`<p class="panel">${texts.errors['no-peer']!}</p>` }
+  if (value === undefined) return { ...common, body: html`<p class="panel">${texts.errors['no-peer']}</p>` }
   const { phase } = value.record
   if (phase === 'draft' || phase === 'abandoned')
     return { ...common, body: html`<p class="panel">${texts.elections.obstacles['not-ready']}</p>` }
@@ -52,7 +52,7 @@ async function screenOf(
   return {
     ...common,
     ...(isOver && { title: texts.paper.lateTitle }),
-    body: html`${reading.problem && html`<p class="panel">${texts.elections.asOf(timeText(texts, reading.readAt!, now))}</p>`}
+    body: html`${reading.problem && html`<p class="panel">${texts.elections.asOf({ time: timeText(texts, reading.readAt!, now) })}</p>`}
 ${await turnoutHtml(visit, election, value)}
 ${isOver ? undefined : await helpHtml(visit, election, help)}
 ${mayList || situation.files.attendance !== undefined ? html`<p><a href="${linkTo('attendance', { election: uuid })}">${texts.attendance.title}</a></p>` : undefined}`,
@@ -74,12 +74,12 @@ async function turnoutHtml(
   const [page = ''] = (await folder.settings.read()).page
   const isComing = record.phase === 'frozen'
   const own = await votersTexts(visit, journal.letters)
-  const ends = dateText(own, closesAt)
+  const news = { election: name, until: dateText(own, closesAt), page, hasPage: page !== '' }
   const text = isComing
-    ? own.voting.newsBefore(name, dateText(own, opensAt), ends, page)
+    ? own.voting.newsBefore({ ...news, from: dateText(own, opensAt) })
     : CLOSED.includes(record.phase)
-      ? own.voting.newsAfter(name, turnoutText(own, figures))
-      : own.voting.news(name, turnoutText(own, figures), dateText(own, time), ends, page)
+      ? own.voting.newsAfter({ election: name, share: turnoutText(own, figures) })
+      : own.voting.news({ ...news, share: turnoutText(own, figures), time: dateText(own, time) })
   return html`${facts([
     ...(isComing
       ? [[t.begins, dateText(texts, opensAt)] as const]

@@ -1,11 +1,11 @@
 /** A draft as its voters will see it. What is still missing has a name that says so. */
 import { methodOf, shownQuestion } from '../../../client/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { readTime } from '../../office/reading/times.ts'
 import type { TrialElection, TrialQuestion } from '../../pages/index.ts'
 import { accessOf, type DraftContent, finishedQuestions } from '../draft/content.ts'
 import { groupNames } from '../draft/groups.ts'
-import type { Texts } from '../texts/en.ts'
 
 /** The false voting code of every trial. It has the form of a real one, because people should type it. */
 export const TRIAL_CODE = 'TRiAL-7nKw4p-Hx9Qd-m3VbYe'
@@ -31,8 +31,10 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
         questions: [
           {
             ...one,
-            question: one.question || texts.draft.questionOf(i + 1),
-            answers: distinct(one.answers.map((answer, k) => answer || texts.draft.answer(k + 1))),
+            question: one.question || texts.draft.questionOf({ number: i + 1 }),
+            answers: distinct(
+              one.answers.map((answer, k) => answer || texts.draft.answer({ number: k + 1 })),
+            ),
           },
         ],
       }).map(trialQuestion),

@@ -3,12 +3,12 @@
  * frame.
  */
 import { pollIdIn } from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
 import type { TrialFile } from '../../pages/index.ts'
 import { ElectionFolder, electionsIn } from '../folder/election.ts'
 import { languageOf } from '../languages.ts'
 import { linkTo, type Page, type Visit } from '../page.ts'
-import type { Texts } from '../texts/en.ts'
 import { TRIAL_CODE, trialElection } from './draft.ts'
 
 /** The folder of the page, relative to the other pages of the desk. */

@@ -1,9 +1,10 @@
 /** Lets the clerk choose how a list is read: sheet, columns, spelling and hidden rows. */
+
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
 import type { VoterOptions } from '../../office/voters/voter-list.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, choices, form, hidden } from '../frame/parts.ts'
-import type { Texts } from '../texts/en.ts'
 import type { ListView } from './list.ts'
 
 /** Characters of a cell that a choice shows. */

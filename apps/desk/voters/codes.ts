@@ -75,11 +75,11 @@ ${files}<p><a class="button" href="${back[0]}">${texts.continue}</a></p>`,
     title: t.title,
     back,
     mistakes,
-    body: html`${report}<p>${t.story(count)}</p><p>${t.secret}</p>${election.custody}
+    body: html`${report}<p>${t.story({ count })}</p><p>${t.secret}</p>${election.custody}
 ${form(
   'codes',
   html`${hidden('election', uuid)}${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(situation.files.roll === undefined || areOutdated(election) ? t.make(count) : t.goOn))}`,
+${actions(button(situation.files.roll === undefined || areOutdated(election) ? t.make({ count }) : t.goOn))}`,
 )}`,
   }
 }
@@ -95,7 +95,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (!isToDo(situation)) return { goTo: place }
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
-    return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
+    return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
   await work.begin(
     place,
     async (person) => {

@@ -80,13 +80,13 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
       body: html`<p>${t.listFirst}</p><p><a class="button" href="${voters}">${texts.elections.tasks.voters}</a></p>`,
     }
   const publisher = rolls.map((one) => situation.nameOf(one.publisher)).join(' / ')
-  const twoLists = html`<p class="panel">${t.twoLists(publisher)}</p>`
+  const twoLists = html`<p class="panel">${t.twoLists({ publisher })}</p>`
   const withdraws = html`<p class="panel">${t.withdraws}</p>`
   const ownCodes = html`<p><a href="${linkTo('codes', { election: uuid })}">${t.ownCodes}</a></p>`
   return {
     ...common,
     body: html`${workReport(visit, place)}${differencesHtml(visit, place)}
-<p>${comparing === 'sign' ? t.story(publisher, journal.voters.voters) : t.keepStory}</p>
+<p>${comparing === 'sign' ? t.story({ publisher, count: journal.voters.voters }) : t.keepStory}</p>
 ${situation.files.roll === undefined || comparing === 'keep' ? undefined : twoLists}
 ${hasSignedForeign(situation) ? withdraws : undefined}
 ${election.custody}
@@ -144,7 +144,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (register === undefined) return screenOf(visit, election, { register: texts.compare.noRegister })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
-    return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
+    return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
   const unproven = sent.text('trust') === 'yes' ? 'trust' : 'refuse'
   await work.begin(
     place,

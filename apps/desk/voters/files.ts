@@ -1,7 +1,8 @@
 /** The links to what a registrar gives to the other registrars: the roll and its register. */
+
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
 import { linkTo } from '../page.ts'
-import type { Texts } from '../texts/en.ts'
 
 /** Offers the two files that the other registrars need. */
 export function filesHtml({ codes: t }: Texts, uuid: string): Html {

@@ -1,4 +1,6 @@
 /** Tells a clerk that an earlier list of voters was accepted, which people that affects, and what to do. */
+
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import type { Voter } from '../../office/voters/voter-list.ts'
@@ -6,7 +8,6 @@ import type { ElectionVisit } from '../elections/situation.ts'
 import { facts } from '../frame/parts.ts'
 import { namesText } from '../names.ts'
 import { linkTo } from '../page.ts'
-import type { Texts } from '../texts/en.ts'
 import { differencesOf, viewList } from './list.ts'
 
 /** Maximum number of names that are shown of each kind of difference. */

@@ -67,7 +67,7 @@ ${form('voters', html`${hidden('election', uuid)}${button(t.other, 'discard', 'p
     title: t.title,
     back,
     mistakes,
-    body: html`${report}<p class="lead">${t.taken(voters.voters)}</p>
+    body: html`${report}<p class="lead">${t.taken({ count: voters.voters })}</p>
 ${list.ok ? await outdatedPeopleHtml(texts, election, list.value.voters) : undefined}
 ${list.ok ? firstRows(visit, list.value) : undefined}
 ${
@@ -104,7 +104,8 @@ export function refused({ texts }: Visit, { list }: ListView): Html {
   const exact = html`<p lang="en" dir="ltr">${list.error.detail}.</p>`
   const fault = 'fault' in list.error ? list.error.fault : undefined
   if (fault === undefined) return html`<div class="panel"><p>${wrong}</p>${exact}</div>`
-  return html`<div class="panel"><p>${wrong}</p><p>${faults[fault.kind](fault.lines.join(', '), fault.name)}</p>
+  const lines = fault.lines.join(', ')
+  return html`<div class="panel"><p>${wrong}</p><p>${faults[fault.kind]({ line: lines, lines, name: fault.name })}</p>
 <details><summary>${texts.details}</summary>${exact}</details></div>`
 }
 
@@ -143,7 +144,9 @@ function understood(
       : [
           [
             t.leftOut,
-            leftOut.slice(0, NAMES_SHOWN).map(({ line, text }) => html`${t.line(line)} ${foreign(text)}<br>`),
+            leftOut
+              .slice(0, NAMES_SHOWN)
+              .map(({ line, text }) => html`${t.line({ number: line })} ${foreign(text)}<br>`),
           ] as const,
         ]),
     ...(differences === undefined
@@ -155,9 +158,9 @@ function understood(
         ]),
   ])}
 ${firstRows(visit, list)}
-${foreignNames.length === 0 ? undefined : html`<p class="panel">${t.spelling(namesText(texts, foreignNames))}</p>`}
+${foreignNames.length === 0 ? undefined : html`<p class="panel">${t.spelling({ names: namesText(texts, foreignNames) })}</p>`}
 ${warning === undefined ? undefined : html`<p class="panel" lang="en">${warning}.</p>`}
-${left.length === 0 ? undefined : html`<p class="panel">${texts.enrolment.noExchange(left.join(', '))}</p>`}
+${left.length === 0 ? undefined : html`<p class="panel">${texts.enrolment.noExchange({ votes: left.join(', ') })}</p>`}
 ${form(
   'voters',
   html`${hidden('election', election.uuid)}${hidden('seen', versionOf(election.journal.offered))}
@@ -172,10 +175,10 @@ function replacesRoll(situation: Situation): boolean {
 
 /** The button that takes the list. If the list replaces a roll, it needs the registrar's key. */
 function taking({ texts }: Visit, election: ElectionVisit, count: number, mistakes: Mistakes): Html {
-  if (!replacesRoll(election.situation)) return actions(button(texts.voters.take(count), 'take'))
+  if (!replacesRoll(election.situation)) return actions(button(texts.voters.take({ count }), 'take'))
   return html`<p class="panel">${texts.codes.replaces}</p>${election.custody}
 ${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(texts.codes.make(count), 'take'))}`
+${actions(button(texts.codes.make({ count }), 'take'))}`
 }
 
 /** The first and the last voters, in the columns that the desk has understood. */
@@ -250,7 +253,7 @@ async function taken(visit: Visit, election: ElectionVisit, sent: Form): Promise
   }
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(visit.folder, 'registrar', passphrase)))
-    return screenOf(visit, election, { passphrase: visit.texts.errors['passphrase-wrong']! })
+    return screenOf(visit, election, { passphrase: visit.texts.errors['passphrase-wrong'] })
   // If the replacement fails, the clerk needs the new list to compare another registrar's roll.
   await useList(folder, voters)
   await visit.work.begin(goTo, (person) => replaceRoll(visit, election, voters, person), passphrase)

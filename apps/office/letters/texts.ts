@@ -1,19 +1,29 @@
 /** The default letters in the languages of the voters' page, whose words they use. */
-import { LETTERS as ARABIC } from './texts/ar.ts'
-import { LETTERS as GERMAN } from './texts/de.ts'
-import { LETTERS as ENGLISH, type LetterTexts } from './texts/en.ts'
-import { LETTERS as SPANISH } from './texts/es.ts'
-import { LETTERS as FRENCH } from './texts/fr.ts'
-import { LETTERS as JAPANESE } from './texts/ja.ts'
-import { LETTERS as RUSSIAN } from './texts/ru.ts'
+import { ALL_TEXTS } from '../../locales/compiled/letters.ts'
+import { FIELDS, type Field } from './fields.ts'
+
+/**
+ * The templates of a language. `psephos credentials template` prints them, so that a city can change them.
+ */
+export interface LetterTexts {
+  /** The letter for any place to vote. */
+  readonly plain: string
+  /** The letter whose QR code opens a voters' page (`--page`). */
+  readonly withPage: string
+  /** The letter for an exchange. */
+  readonly exchange: string
+}
+
+/** Each field stands for itself, because a template keeps its fields until a letter is printed. */
+const UNFILLED = Object.fromEntries(Object.keys(FIELDS).map((field) => [field, `{${field}}`])) as Record<
+  Field,
+  string
+>
 
 /** By primary language subtag (BCP 47). */
-export const LETTER_TEXTS: Readonly<Record<string, LetterTexts>> = {
-  ar: ARABIC,
-  de: GERMAN,
-  en: ENGLISH,
-  es: SPANISH,
-  fr: FRENCH,
-  ja: JAPANESE,
-  ru: RUSSIAN,
-}
+export const LETTER_TEXTS: Readonly<Record<string, LetterTexts>> = Object.fromEntries(
+  Object.entries(ALL_TEXTS).map(([language, { plain, withPage, exchange }]) => [
+    language,
+    { plain: plain(UNFILLED), withPage: withPage(UNFILLED), exchange: exchange(UNFILLED) },
+  ]),
+)

@@ -4,8 +4,8 @@
  * function, so that a change of language draws it again and loses no choice.
  */
 import type { Site } from '../../../client/site.ts'
+import { LANGUAGES, type Language } from '../../locales/index.ts'
 import { type Child, element, present } from './element.ts'
-import { LANGUAGES, type Language } from './languages.ts'
 import { commonTexts } from './translation.ts'
 
 /** What one screen shows. */

@@ -3,8 +3,8 @@
  * office that helps.
  */
 import type { PsephosErrorCode } from '../../../client/pages.ts'
+import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
 import { element } from './element.ts'
-import type { CommonTexts } from './texts/en.ts'
 
 /** An error of the page itself, with the code that says what to do. */
 export class PageError extends Error {

@@ -3,9 +3,17 @@
  * somebody wants them. The choice is in the address (`?lang=de`), so that a reload keeps it, a link can make
  * it, and the device stores nothing.
  */
-import { bestLanguage, type Language, type Translations } from './languages.ts'
+
+import {
+  type Texts as CommonTexts,
+  TEXTS as ENGLISH,
+  loadTexts as loadCommonTexts,
+} from '../../locales/compiled/pages.ts'
+import { bestLanguage, type Language } from '../../locales/index.ts'
 import { speak } from './original.ts'
-import { type CommonTexts, TEXTS as ENGLISH } from './texts/en.ts'
+
+/** Loads the texts of a part in one language. */
+type Load<T> = (language: Language) => Promise<T>
 
 /** The texts of a page, in one language at a time. */
 export interface Translation<T> {
@@ -20,7 +28,7 @@ export interface Translation<T> {
   /**
    * Adds the texts of a part of the page that is loaded later. From now on, they change with the language.
    */
-  add<U>(english: U, others: Translations<U>): Promise<() => U>
+  add<U>(english: U, load: Load<U>): Promise<() => U>
 }
 
 /** Texts in the languages that were needed so far. */
@@ -30,37 +38,28 @@ interface Table<T> {
   in(language: Language): T
 }
 
-function tableOf<T>(english: T, others: Translations<T>): Table<T> {
+function tableOf<T>(english: T, load: Load<T>): Table<T> {
   const known = new Map<Language, T>([['en', english]])
   return {
     load: async (language) => {
-      if (language !== 'en' && !known.has(language)) known.set(language, (await others[language]()).TEXTS)
+      if (!known.has(language)) known.set(language, await load(language))
     },
     in: (language) => known.get(language) ?? english,
   }
 }
 
-const COMMON: Translations<CommonTexts> = {
-  ar: () => import('./texts/ar.ts'),
-  de: () => import('./texts/de.ts'),
-  es: () => import('./texts/es.ts'),
-  fr: () => import('./texts/fr.ts'),
-  ja: () => import('./texts/ja.ts'),
-  ru: () => import('./texts/ru.ts'),
-}
-
 /** The texts that all pages share. */
-const common = tableOf(ENGLISH, COMMON)
+const common = tableOf(ENGLISH, loadCommonTexts)
 
 /** Returns the texts that all pages share: in English as long as the others are not loaded. */
 export function commonTexts(language: Language): CommonTexts {
   return common.in(language)
 }
 
-/** Begins with the language of the address or of the browser. `others` are the page's own texts. */
-export async function openTranslation<T>(english: T, others: Translations<T>): Promise<Translation<T>> {
+/** Begins with the language of the address or of the browser. `load` loads the page's own texts. */
+export async function openTranslation<T>(english: T, load: Load<T>): Promise<Translation<T>> {
   let language: Language = 'en'
-  const own = tableOf(english, others)
+  const own = tableOf(english, load)
   const tables: { load(language: Language): Promise<void> }[] = [common, own]
   const change = async (next: Language): Promise<void> => {
     await Promise.all(tables.map((table) => table.load(next)))
@@ -81,8 +80,8 @@ export async function openTranslation<T>(english: T, others: Translations<T>): P
       address.searchParams.set('lang', next)
       history.replaceState(history.state, '', address)
     },
-    add: async (more, translations) => {
-      const table = tableOf(more, translations)
+    add: async (more, loadMore) => {
+      const table = tableOf(more, loadMore)
       tables.push(table)
       await table.load(language).catch(() => undefined)
       return () => table.in(language)

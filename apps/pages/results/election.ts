@@ -26,6 +26,7 @@ import {
   missingDecryptions,
   placeOfOwner,
 } from '../../../core/ledger/index.ts'
+import { rangeValues } from '../../locales/index.ts'
 import { type Child, element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import { countOf } from './counting/place.ts'
@@ -63,7 +64,7 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
         ? element('p', {}, element('strong', {}, standing))
         : element('p', {}, element('strong', {}, texts.exchange)),
       exchange && element('p', {}, element('a', { href: `#${exchange.election}` }, texts.toElection)),
-      reason !== undefined && element('p', {}, texts.reason(reason)),
+      reason !== undefined && element('p', {}, texts.reason({ reason })),
       section(texts.awaited, ...awaitedOf(words, view)),
       figures.result && section(texts.result, ...resultTables(words, figures), shareNote(words, figures)),
       actionsOf(words, read.record, exchange !== undefined),
@@ -86,7 +87,11 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
       ),
       section(texts.key, ...keyHolders(words, view)),
       section(texts.committee, ...committee(words, read, genesis)),
-      element('p', { class: 'quiet' }, texts.certified(format.number(read.height), format.time(read.time))),
+      element(
+        'p',
+        { class: 'quiet' },
+        texts.certified({ height: format.number(read.height), time: format.time(read.time) }),
+      ),
       ways(words, draft.uuid),
     ],
   }
@@ -133,31 +138,37 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
     const places = awaitedPlaces(ceremony)
     const isTimed = places.some((place) => place >= ceremony.mandatory.length)
     const until = isTimed ? ceremony.deadline : draft.opensAt
-    if (places.length > 0) lines.push(texts.awaitsKey(format.all(names(places)), format.time(until)))
+    if (places.length > 0)
+      lines.push(texts.awaitsKey({ names: format.all(names(places)), until: format.time(until) }))
     const registrars = registrarNames(draft.registrars, genesis)
     if (roll === undefined)
-      lines.push(texts.awaitsRoll(format.number(draft.registrarThreshold), format.all(registrars)))
+      lines.push(
+        texts.awaitsRoll({ needed: format.number(draft.registrarThreshold), names: format.all(registrars) }),
+      )
   }
   const { turn = 0, deadline = 0 } = record.mixing ?? {}
   if (turn !== 0) {
     const name = format.all(names([placeOfOwner(draft, ceremony, turn)]))
-    lines.push(texts.awaitsShuffle(name, format.time(deadline)))
+    lines.push(texts.awaitsShuffle({ name, until: format.time(deadline) }))
   } else if (phase === 'decrypting') {
     const { mandatory, members, needed } = missingDecryptions(record, ceremony)
-    if (mandatory.length > 0) lines.push(texts.awaitsMandatory(format.all(names(mandatory))))
-    if (members.length > 0) lines.push(texts.awaitsMembers(format.number(needed), format.all(names(members))))
+    if (mandatory.length > 0) lines.push(texts.awaitsMandatory({ names: format.all(names(mandatory)) }))
+    if (members.length > 0)
+      lines.push(texts.awaitsMembers({ needed: format.number(needed), names: format.all(names(members)) }))
   }
   for (const { step, mandatory, members, needed } of ticketSteps(read)) {
     const line = [
       texts.awaitsTickets[step],
-      ...(mandatory.length > 0 ? [texts.needsAll(format.all(names(mandatory)))] : []),
-      ...(members.length > 0 ? [texts.needsSome(format.number(needed), format.all(names(members)))] : []),
+      ...(mandatory.length > 0 ? [texts.needsAll({ names: format.all(names(mandatory)) })] : []),
+      ...(members.length > 0
+        ? [texts.needsSome({ needed: format.number(needed), names: format.all(names(members)) })]
+        : []),
     ].join(' ')
     if (!lines.includes(line)) lines.push(line)
   }
   const isOver = phase === 'decrypting' || phase === 'tallied'
   if (isOver && (paper?.struck ?? 0) > 0 && agreedTotals(record) === undefined)
-    lines.push(texts.awaitsPaper(format.number(draft.registrarThreshold)))
+    lines.push(texts.awaitsPaper({ needed: format.number(draft.registrarThreshold) }))
   return lines.length === 0 ? [] : [element('ul', {}, ...lines.map((line) => element('li', {}, line)))]
 }
 
@@ -169,7 +180,14 @@ export function questionsSection(words: Words, questions: readonly AnyQuestion[]
     return countOf(words, first)
   const ruleOf = (question: AnyQuestion): Child => {
     if (isNumbers(question)) return countOf(words, question)
-    return !isLists(question) && element('p', {}, texts.rule(question.min, question.max, question.blank))
+    return (
+      !isLists(question) &&
+      element(
+        'p',
+        {},
+        texts.rule({ ...rangeValues(question.min, question.max), isBlankAllowed: question.blank }),
+      )
+    )
   }
   const parts = questions.flatMap((question) => [
     element('h3', {}, foreign(question.question)),
@@ -216,7 +234,11 @@ function committee(
     const hasSigned = signers.some((signer) => equalBytes(signer, key))
     return [foreign(names[i] ?? ''), hasSigned ? texts.hasSigned : texts.hasNotSigned]
   })
-  const rule = texts.committeeRule(format.number(draft.registrarThreshold), format.number(names.length))
+  const rule = texts.committeeRule({
+    needed: format.number(draft.registrarThreshold),
+    all: format.number(names.length),
+    isAll: draft.registrarThreshold === names.length,
+  })
   return [element('p', {}, rule), table([texts.registrar, texts.signature], rows)]
 }
 

@@ -1,6 +1,6 @@
 /** Writes times, numbers and names in the language of the page, for people. */
 import { calendarTime } from '../../../core/base/index.ts'
-import { type Language, localeOf } from '../parts/languages.ts'
+import { type Language, localeOf } from '../../locales/index.ts'
 import { writeTime } from '../parts/times.ts'
 
 /** The formats of one language. */

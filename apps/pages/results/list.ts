@@ -148,13 +148,13 @@ function itemOf({ texts, format }: Words, entry: Entry): HTMLElement {
   const { id, name, group, first, electorates, exchanges } = entry
   const { opensAt, closesAt } = first
   const times: Readonly<Record<Group, string | undefined>> = {
-    coming: texts.votingFrom(format.time(opensAt)),
-    open: texts.votingUntil(format.time(closesAt)),
-    counting: texts.votingEnded(format.time(closesAt)),
-    tallied: texts.votingEnded(format.time(closesAt)),
+    coming: texts.votingFrom({ time: format.time(opensAt) }),
+    open: texts.votingUntil({ time: format.time(closesAt) }),
+    counting: texts.votingEnded({ time: format.time(closesAt) }),
+    tallied: texts.votingEnded({ time: format.time(closesAt) }),
     abandoned: undefined,
   }
-  const several = electorates > 1 && ` (${texts.electorates(format.number(electorates))})`
+  const several = electorates > 1 && ` (${texts.electorates({ count: format.number(electorates) })})`
   const time = times[group]
   return element(
     'li',

@@ -6,7 +6,9 @@
 
 import { CUSTODY_TEXTS } from '../../../client/custody/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
-import { CUSTODY_OTHERS, custodyWords } from '../parts/custody/languages.ts'
+import { loadTexts as loadCustodyTexts } from '../../locales/compiled/custody.ts'
+import { loadTexts, TEXTS } from '../../locales/compiled/results.ts'
+import { custodyWords } from '../parts/custody-words.ts'
 import { button, element } from '../parts/element.ts'
 import { createFrame, type Screen } from '../parts/frame.ts'
 import { connectEarly, loadSite } from '../parts/opening.ts'
@@ -14,8 +16,6 @@ import { errorDetails, errorText, PageError } from '../parts/problem.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
 import { createFormat } from './format.ts'
 import type { Network } from './network.ts'
-import { TEXTS, type Texts } from './texts/en.ts'
-import { OTHERS } from './texts/others.ts'
 import type { Words } from './words.ts'
 
 /** How often a page asks again, so that new figures and results appear by themselves. */
@@ -23,10 +23,10 @@ const REFRESH_MS = 20_000
 
 const [site, translation] = await Promise.all([
   loadSite().catch(() => undefined),
-  openTranslation<Texts>(TEXTS, OTHERS),
+  openTranslation(TEXTS, loadTexts),
 ])
 if (site !== undefined) connectEarly(site)
-const custodyTexts = await translation.add(CUSTODY_TEXTS, CUSTODY_OTHERS)
+const custodyTexts = await translation.add(CUSTODY_TEXTS, loadCustodyTexts)
 const words = (): Words => {
   const language = translation.language()
   return {

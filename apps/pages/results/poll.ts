@@ -30,7 +30,10 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
       element('a', { href: `#${draft.uuid}` }, foreign(name)),
       texts.phases[phase],
       isKnown
-        ? texts.numberOf(format.number(allVoters(recordFigures(read.record))), format.number(roll.voters))
+        ? texts.numberOf({
+            number: format.number(allVoters(recordFigures(read.record))),
+            all: format.number(roll.voters),
+          })
         : '',
     ]
   })
@@ -40,19 +43,20 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
     body: [
       record.draft.description !== '' &&
         element('p', { class: 'description' }, foreign(readDescription(record.draft.description).text)),
-      element('p', {}, texts.pollStory(format.number(electorates.length))),
+      element('p', {}, texts.pollStory({ count: format.number(electorates.length) })),
       otherDescriptions &&
         element(
           'p',
           { class: 'panel' },
-          element('strong', {}, texts.otherDescriptions(format.all(otherDescriptions))),
+          element('strong', {}, texts.otherDescriptions({ names: format.all(otherDescriptions) })),
         ),
       ...loneRegistrarLines(custodies, words.custody).map((line) => element('p', {}, line)),
       sum === undefined
         ? element('p', {}, element('strong', {}, texts.noSumYet))
         : section(
             isComplete ? texts.pollResult : texts.partialResult,
-            !isComplete && element('p', {}, texts.withoutSome(format.all(missing.map((one) => one.name)))),
+            !isComplete &&
+              element('p', {}, texts.withoutSome({ names: format.all(missing.map((one) => one.name)) })),
             ...resultTables(words, sum),
             shareNote(words, sum),
             turnoutTable(words, sum, true),

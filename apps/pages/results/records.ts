@@ -6,6 +6,7 @@ import { holderText } from '../../../client/custody/index.ts'
 import { type Act, actsForPeople, custodyOf, type ElectionRecords } from '../../../client/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
+import { actText } from './act-text.ts'
 import { section, table, type Words, ways } from './words.ts'
 
 /** Draws the acts of an election. */
@@ -30,7 +31,7 @@ export function recordsScreen(words: Words, { read, genesis, acts, blocks, days 
   const custody = custodyOf(read, genesis)
   const outside = [...custody.mandatory, ...custody.members].filter(({ standing }) => standing === 'outside')
   return {
-    title: records.titleOf(name),
+    title: records.titleOf({ election: name }),
     body: [
       element('p', {}, records.story),
       outside.length > 0 &&
@@ -65,13 +66,13 @@ export function recordsScreen(words: Words, { read, genesis, acts, blocks, days 
 
 /** When an act happened. Of some acts, only the block before or after them is known. */
 function timeText({ texts: { records } }: Words, { bound }: Act, time: string): string {
-  if (bound === undefined) return records.at(time)
-  return bound === 'latest' ? records.atLatest(time) : records.atEarliest(time)
+  if (bound === undefined) return records.at({ time })
+  return bound === 'latest' ? records.atLatest({ time }) : records.atEarliest({ time })
 }
 
-function sentence({ texts: { records } }: Words, act: Act): HTMLElement {
+function sentence({ texts }: Words, act: Act): HTMLElement {
   const { by } = act
-  if (by === undefined) return element('span', {}, records.act(act), '.')
-  const office = ` (${records.offices[by.office]}) `
-  return element('span', {}, element('b', {}, foreign(by.name)), office, records.act(act), '.')
+  if (by === undefined) return element('span', {}, actText(texts, act), '.')
+  const office = ` (${texts.records.offices[by.office]}) `
+  return element('span', {}, element('b', {}, foreign(by.name)), office, actText(texts, act), '.')
 }

@@ -143,7 +143,7 @@ export function turnoutTable(
   const withShare = (voters: number): string =>
     voters === 0
       ? texts.nobody
-      : texts.numberAndShare(format.number(voters), format.share(voters, roll.voters))
+      : texts.numberAndShare({ number: format.number(voters), share: format.share(voters, roll.voters) })
   const struck = paper?.struck ?? 0
   const rows: (readonly [string, Child])[] = [[texts.voters, format.number(roll.voters)]]
   if (isOpened)

@@ -2,11 +2,11 @@
  * Trials of drafts whose voters log in. When the vote begins, these voters have a key on their device. In a
  * trial, the false voting code takes its place.
  */
+
+import type { Texts } from '../../locales/compiled/vote.ts'
+import { loadTexts, TEXTS } from '../../locales/compiled/vote-enrolment.ts'
 import type { Translation } from '../parts/translation.ts'
 import type { Enrolments } from '../vote/enrolment/part.ts'
-import { TEXTS } from '../vote/enrolment/texts/en.ts'
-import { OTHERS } from '../vote/enrolment/texts/others.ts'
-import type { Texts } from '../vote/texts/en.ts'
 import type { TrialFile } from './file.ts'
 
 /** Stands in for the part of the voters' page that keeps keys. `file` returns the drafts as they are now. */
@@ -16,7 +16,7 @@ export function trialKeys(file: () => TrialFile, addTexts: Translation<Texts>['a
     open: async ({ uuid }) => {
       const { elections, code } = file()
       if (elections.find((one) => one.uuid === uuid)?.hasKeys !== true) return undefined
-      const texts = await addTexts(TEXTS, OTHERS)
+      const texts = await addTexts(TEXTS, loadTexts)
       return {
         start: () => undefined,
         end: () => undefined,

@@ -3,13 +3,13 @@
  * `apps/pages/vote/`, with a stand-in for the client. In a window it is the trial run. In a frame beside the
  * form of a draft it is the preview, which follows what the clerk writes.
  */
+
+import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { createFrame } from '../parts/frame.ts'
 import { PageError } from '../parts/problem.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
 import { createVisit, readElection } from '../vote/flow.ts'
 import { openOwnBallots } from '../vote/receipts.ts'
-import { TEXTS, type Texts } from '../vote/texts/en.ts'
-import { OTHERS } from '../vote/texts/others.ts'
 import type { PreviewNews, TrialFile } from './file.ts'
 import { trialKeys } from './key.ts'
 import { createTrialVoter } from './voter.ts'
@@ -32,7 +32,7 @@ if (isPreview) leaveFocusToForm()
 
 let file = await readDrafts().catch(() => undefined)
 const drafts = (): TrialFile => file ?? { elections: [], code: '' }
-const translation = await openTranslation<Texts>(TEXTS, OTHERS)
+const translation = await openTranslation(TEXTS, loadTexts)
 const { language, texts } = translation
 const ownBallots = isPreview
   ? openOwnBallots(() => {

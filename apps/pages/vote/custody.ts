@@ -3,13 +3,14 @@
  */
 import { CUSTODY_TEXTS, custodyLines } from '../../../client/custody/index.ts'
 import type { Custody } from '../../../client/pages.ts'
-import { CUSTODY_OTHERS, custodyWords } from '../parts/custody/languages.ts'
+import { loadTexts as loadCustodyTexts } from '../../locales/compiled/custody.ts'
+import { custodyWords } from '../parts/custody-words.ts'
 import { type Child, element } from '../parts/element.ts'
 import type { Visit } from './visit.ts'
 
 /** Loads the texts, and returns what draws them in the current language. */
 export async function prepareCustody(visit: Visit, custody: Custody): Promise<() => readonly Child[]> {
-  const texts = await visit.addTexts(CUSTODY_TEXTS, CUSTODY_OTHERS)
+  const texts = await visit.addTexts(CUSTODY_TEXTS, loadCustodyTexts)
   return () => {
     const { dangers, facts } = custodyLines(custody, custodyWords(visit.language(), texts()))
     const paragraphs = (lines: readonly string[]): readonly Child[] =>

@@ -1,4 +1,6 @@
 /** The voters' page: starts here. It draws the first screen at once, and loads the client beside it. */
+
+import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { askEarly } from '../parts/early.ts'
 import { createFrame } from '../parts/frame.ts'
 import { clientOptions, laterPart, loadSite } from '../parts/opening.ts'
@@ -8,8 +10,6 @@ import { hasExchange, isFromLogIn, needsEnrolment } from './enrolment/needed.ts'
 import { createVisit } from './flow.ts'
 import { namedElection } from './named-election.ts'
 import { openOwnBallots } from './receipts.ts'
-import { TEXTS, type Texts } from './texts/en.ts'
-import { OTHERS } from './texts/others.ts'
 import type { Visit, VotersClient } from './visit.ts'
 
 /**
@@ -43,7 +43,7 @@ const loadingSite = loadSite()
 const asking = loadingSite.then((loaded) => askEarly(loaded, named)).catch(() => undefined)
 const [site, translation] = await Promise.all([
   loadingSite.catch(() => undefined),
-  openTranslation<Texts>(TEXTS, OTHERS),
+  openTranslation(TEXTS, loadTexts),
 ])
 const { language, texts } = translation
 // A browser takes long to write its first time, and now it only waits for the client.

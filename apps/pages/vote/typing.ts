@@ -2,6 +2,7 @@
  * Finds typing errors in a voting code before the network is asked, so that the page can name them in its
  * language. `parseCredential` of `core/election/` decides what is a code; a test compares the two.
  */
+import type { Texts } from '../../locales/compiled/vote.ts'
 
 /** What cannot be in any voting code. `group` counts from 1, as the letter prints the code. */
 export type Slip =
@@ -35,4 +36,11 @@ export function slipIn(text: string): Slip | undefined {
 
 function groupOf(place: number): number {
   return GROUP_STARTS.filter((start) => start <= place).length
+}
+
+/** Says what is wrong with a typed code, and how to correct it. */
+export function slipText({ slip: texts }: Texts, slip: Slip): string {
+  if (slip.kind === 'empty') return texts.empty
+  if (slip.kind === 'character') return texts.character(slip)
+  return texts.length({ expected: CODE_LENGTH, typed: slip.typed })
 }

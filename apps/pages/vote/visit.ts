@@ -3,16 +3,16 @@
  * is in memory alone, so it is gone when the page is closed.
  */
 import type { Election, ListedElection, PreparedBallot, Voter } from '../../../client/pages.ts'
+import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
+import type { Texts } from '../../locales/compiled/vote.ts'
+import type { Language } from '../../locales/index.ts'
 import type { Child } from '../parts/element.ts'
 import type { Frame } from '../parts/frame.ts'
-import type { Language } from '../parts/languages.ts'
-import type { CommonTexts } from '../parts/texts/en.ts'
 import type { Translation } from '../parts/translation.ts'
 import type { Choice } from './choices.ts'
 import type { Enrolment, Enrolments, View } from './enrolment/part.ts'
 import type { Kinds, MethodOf } from './kinds/kind.ts'
 import type { OwnBallot, OwnBallots } from './receipts.ts'
-import type { Texts } from './texts/en.ts'
 
 /** A screen to which the browser's Back button can return. */
 export type Step =

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import axe from 'axe-core'
 import type { Page } from 'playwright-core'
-import { LANGUAGES } from '../../../apps/pages/parts/languages.ts'
+import { LANGUAGES } from '../../../apps/locales/index.ts'
 import { htmlFaults } from '../../support/desk/html.ts'
 import { kindsIn } from '../../support/desk/kept-pages.ts'
 

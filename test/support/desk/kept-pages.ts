@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { LANGUAGES } from '../../../apps/pages/index.ts'
+import { LANGUAGES } from '../../../apps/locales/index.ts'
 import { tagsOf } from './html.ts'
 
 const DIRECTORY = process.env.PSEPHOS_KEEP_PAGES

@@ -24,21 +24,22 @@ export const ALLOWED_IMPORTS: Readonly<Record<SourceFolder, readonly SourceFolde
   network: ['core/base', 'core/crypto'],
   client: [...CORE, 'consensus', 'storage', 'network'],
   node: BELOW_NODE,
-  'apps/pages': [...CORE, 'storage', 'network', 'client'],
-  'apps/office': [...BELOW_NODE, 'node'],
+  'apps/locales': [],
+  'apps/pages': [...CORE, 'storage', 'network', 'client', 'apps/locales'],
+  'apps/office': [...BELOW_NODE, 'node', 'apps/locales'],
   'apps/enrolment': [...BELOW_NODE, 'node', 'apps/office'],
-  'apps/desk': [...BELOW_NODE, 'node', 'apps/pages', 'apps/office', 'apps/enrolment'],
+  'apps/desk': [...BELOW_NODE, 'node', 'apps/locales', 'apps/pages', 'apps/office', 'apps/enrolment'],
   'apps/cli': [...BELOW_NODE, 'node', 'apps/office', 'apps/enrolment', 'apps/desk'],
 }
 
 /** Folders whose single files an app may import, so that a command loads no more than it needs. */
-const OPEN_FOLDERS: readonly SourceFolder[] = ['node', 'apps/office', 'apps/enrolment']
+const OPEN_FOLDERS: readonly SourceFolder[] = ['node', 'apps/locales', 'apps/office', 'apps/enrolment']
 
 /** Folders whose functions depend only on their arguments, so that every validator computes the same. */
 export const PURE_FOLDERS: readonly SourceFolder[] = [...CORE, 'consensus']
 
 /** Folders that also run in a browser. */
-const PORTABLE_FOLDERS: readonly SourceFolder[] = [...PURE_FOLDERS, 'client', 'apps/pages']
+const PORTABLE_FOLDERS: readonly SourceFolder[] = [...PURE_FOLDERS, 'client', 'apps/locales', 'apps/pages']
 
 /**
  * The file with a folder's exports for web pages only. Only the client's entry for web pages and the pages

@@ -17,6 +17,7 @@ export const SOURCE_FOLDERS = [
   'network',
   'client',
   'node',
+  'apps/locales',
   'apps/pages',
   'apps/office',
   'apps/enrolment',
@@ -37,9 +38,9 @@ export function aSourceFile(path: string, text: string): SourceFile {
   return { path, ...sourceText(text) }
 }
 
-/** Whether a file is AssemblyScript, which looks like TypeScript. */
+/** Whether a file is AssemblyScript, which looks like TypeScript, or a compiled translation. */
 function isCompiledApart(path: string): boolean {
-  return path.startsWith('core/crypto/kernel/assembly/')
+  return /^(?:core\/crypto\/kernel\/assembly|apps\/locales\/compiled|client\/compiled)\//.test(path)
 }
 
 /** Files that this process has read. */

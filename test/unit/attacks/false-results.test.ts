@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { noticeText } from '../../../apps/desk/afterwards/tables.ts'
-import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { recordFigures } from '../../../client/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { custodySection } from '../../../apps/desk/elections/custody.ts'
 import { termsSection } from '../../../apps/desk/elections/terms.ts'
-import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { showTerms } from '../../../apps/office/records/terms.ts'
 import { exchangeQuestion } from '../../../core/election/any/index.ts'
 import { checkTransaction } from '../../../core/ledger/index.ts'

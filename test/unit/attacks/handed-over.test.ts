@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { checkLines } from '../../../apps/desk/polling/checked.ts'
-import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
   compareCredentials,

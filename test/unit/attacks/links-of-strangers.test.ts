@@ -1,5 +1,6 @@
 /** A stranger sends a voter a link to the genuine page, with an exchange and a code of its own choice. */
 import assert from 'node:assert/strict'
+import { TEXTS } from '../../../apps/locales/compiled/vote.ts'
 import { codeOf, PageError } from '../../../apps/pages/parts/problem.ts'
 import { writeTime } from '../../../apps/pages/parts/times.ts'
 import { prepareLetter, reserveOpening } from '../../../apps/pages/vote/enrolment/letters.ts'
@@ -7,7 +8,6 @@ import { hasExchange } from '../../../apps/pages/vote/enrolment/needed.ts'
 import { mistakeOf } from '../../../apps/pages/vote/enrolment/screens/letter.ts'
 import type { State } from '../../../apps/pages/vote/enrolment/state.ts'
 import { startScreen } from '../../../apps/pages/vote/screens/start.ts'
-import { TEXTS } from '../../../apps/pages/vote/texts/en.ts'
 import type { Visit } from '../../../apps/pages/vote/visit.ts'
 
 type Exchange = Parameters<typeof reserveOpening>[0][number]
@@ -85,7 +85,7 @@ describe("a stranger's link to the voters' page", () => {
     const exchanges = [anExchange('abandoned'), anExchange('open'), anExchange('frozen', LATER)]
     const state = aState(['not-open', 'unknown-credential'], exchanges)
     const said = await mistakeOf(state, await prepareLetter(state, 'code').catch((error: unknown) => error))
-    assert.equal(said(), `${TEXTS.notExchangeable} ${TEXTS.ifSameLater(writeTime('en', LATER))}`)
+    assert.equal(said(), `${TEXTS.notExchangeable} ${TEXTS.ifSameLater({ time: writeTime('en', LATER) })}`)
   })
 
   it('gets no date for a reserve that is not needed, or whose time has come', () => {

@@ -1,10 +1,10 @@
 /** One registrar's desks lie to the voters' page about what they are for, and until when. */
 import { strict as assert } from 'node:assert'
+import { TEXTS } from '../../../apps/locales/compiled/vote-enrolment.ts'
 import { type Key, openKeys } from '../../../apps/pages/vote/enrolment/keys.ts'
 import { askDesks, handIn, leave } from '../../../apps/pages/vote/enrolment/log-in.ts'
 import { startOf } from '../../../apps/pages/vote/enrolment/screens/start.ts'
 import { isEnrolled, keyOf, type State } from '../../../apps/pages/vote/enrolment/state.ts'
-import { TEXTS } from '../../../apps/pages/vote/enrolment/texts/en.ts'
 import { type DeskNotice, doubtsIn, type HandedIn } from '../../../client/index.ts'
 
 const election = 'election'

@@ -1,7 +1,7 @@
 /** Trustees let their turns to shuffle pass, so that the roll of an election comes too late. */
 import { strict as assert } from 'node:assert'
 import { accessFacts } from '../../../apps/desk/draft/access.ts'
-import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { exchangeWarnings } from '../../../apps/office/drafts/exchange-drafts.ts'
 import type { ExchangeFields } from '../../../apps/office/drafts/exchange-field.ts'
 import * as plans from '../../../apps/office/drafts/exchange-plan.ts'

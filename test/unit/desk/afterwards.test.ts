@@ -14,8 +14,8 @@ import {
   takeNumbers,
   totalsOf,
 } from '../../../apps/desk/afterwards/typed.ts'
-import { TEXTS as DEUTSCH } from '../../../apps/desk/texts/de.ts'
-import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { TEXTS as DEUTSCH } from '../../../apps/locales/compiled/desk/de.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { readList } from '../../../apps/office/reading/read.ts'
 import { resultRows } from '../../../client/counting/result-rows.ts'
 import { recordFigures } from '../../../client/index.ts'

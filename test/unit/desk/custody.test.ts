@@ -3,9 +3,10 @@
 import { strict as assert } from 'node:assert'
 import { custodySection } from '../../../apps/desk/elections/custody.ts'
 import type { Visit } from '../../../apps/desk/page.ts'
-import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { loadTexts as custodyTexts } from '../../../apps/locales/compiled/custody.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { custodyHtml } from '../../../apps/office/report/custody.ts'
-import { custodyTexts, custodyWords } from '../../../apps/pages/index.ts'
+import { custodyWords } from '../../../apps/pages/index.ts'
 import { certifiedGenesis, custodyOf } from '../../../client/index.ts'
 import { aDraft, aGenesis, aTrustee } from '../../support/ledger/ledger-builders.ts'
 

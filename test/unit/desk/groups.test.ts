@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import type { DraftContent } from '../../../apps/desk/draft/content.ts'
 import { mistakesOf } from '../../../apps/desk/draft/mistakes.ts'
 import { entriesOf } from '../../../apps/desk/elections/poll.ts'
-import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import type { ElectionSummary } from '../../../core/ledger/index.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
@@ -20,11 +20,11 @@ describe('several groups of voters', () => {
     assert.equal(mistakeIn(undefined), undefined)
     assert.equal(mistakeIn(['Athens', { name: 'Piraeus' }]), undefined)
     assert.equal(mistakeIn(['Athens']), t.groups)
-    assert.equal(mistakeIn(['Athens', 'athens']), t.sameGroup('athens'))
-    assert.equal(mistakeIn(['Athens', 'Piraeus: east']), t.colonInGroup('Piraeus: east'))
+    assert.equal(mistakeIn(['Athens', 'athens']), t.sameGroup({ name: 'athens' }))
+    assert.equal(mistakeIn(['Athens', 'Piraeus: east']), t.colonInGroup({ name: 'Piraeus: east' }))
     const names = (count: number): string[] => Array.from({ length: count }, (_, i) => `Group ${i}`)
     assert.equal(mistakeIn(names(256)), undefined)
-    assert.equal(mistakeIn(names(257)), t.manyGroups(257, 256))
+    assert.equal(mistakeIn(names(257)), t.manyGroups({ count: 257, max: 256 }))
   })
 
   it('are written in the form, which keeps their order and the version of the draft', () =>

@@ -1,64 +1,13 @@
-/** The languages of the desk: each has every text, and the pages use the chosen one. */
+/** The pages of the desk use the chosen language. */
 import { strict as assert } from 'node:assert'
 import { textsFor, votersTexts } from '../../../apps/desk/languages.ts'
-import { TEXTS as ENGLISH, type Texts } from '../../../apps/desk/texts/en.ts'
 import { dateText, dayText } from '../../../apps/desk/times.ts'
-import { visible } from '../../../apps/office/html.ts'
-import { LANGUAGES } from '../../../apps/pages/index.ts'
+import { TEXTS as ENGLISH, type Texts } from '../../../apps/locales/compiled/desk.ts'
+import { LANGUAGES } from '../../../apps/locales/index.ts'
 import { ask, atADesk } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
 
-const FACTS = { election: 'ELECTION', opens: 'OPENS', closes: 'CLOSES', page: 'PAGE', contact: 'CONTACT' }
-
-/**
- * An argument that is a number, a name and the facts of an e-mail, because texts do not say which one they
- * take.
- */
-const argument = (number: number): unknown => Object.assign(Object(String(number)), FACTS)
-
-/**
- * Numbers that need the general form of a word in all languages, and those that often have a form of their
- * own.
- */
-const COUNTS = [
-  [125, 126, 127, 128, 129],
-  [1, 2, 1, 2, 1],
-]
-
-/** Returns every text by its path, such as `voters.take`. Functions are called. */
-function textsIn(
-  value: unknown,
-  path: string,
-  counts: readonly number[],
-): readonly (readonly [string, string])[] {
-  if (typeof value === 'string') return [[path, value]]
-  if (typeof value === 'function') return textsIn(value(...counts.map(argument)), path, counts)
-  return Object.entries(value as object).flatMap(([name, part]) => textsIn(part, `${path}.${name}`, counts))
-}
-
-/** The names and numbers that a text has from its arguments. */
-const argumentsIn = (text: string): readonly string[] =>
-  [...new Set(text.match(/\b12[5-9]\b|\b(?:ELECTION|OPENS|CLOSES|PAGE|CONTACT)\b|\{\w+\}/g))].sort()
-
 describe('the languages of the desk', () => {
-  for (const [tag, { name }] of Object.entries(LANGUAGES))
-    it(`have every text, with its names and numbers: ${name}`, async () => {
-      const texts = await textsFor(tag)
-      assert.equal(texts.tag, tag)
-      for (const counts of COUNTS) {
-        const own = new Map(textsIn(texts, tag, counts))
-        for (const [path, english] of textsIn(ENGLISH, tag, counts)) {
-          const text = own.get(path) ?? ''
-          assert.ok(english === '' || text.trim() !== '', `${path} has no text`)
-          assert.doesNotMatch(text, /undefined|NaN|\[object|=>/, path)
-          const shown = visible(text.replaceAll('\r\n', '\n'))
-          assert.ok(!shown.includes('\ufffd'), `${path} has a character that pages do not show: ${shown}`)
-          if (counts === COUNTS[0])
-            assert.deepEqual(argumentsIn(text), argumentsIn(english), `${path}: ${text}`)
-        }
-      }
-    })
-
   it('change on every page when the clerk chooses one, and lead back to the page', () =>
     atADesk(async ({ browser }) => {
       for (const [language, { direction }] of Object.entries(LANGUAGES)) {

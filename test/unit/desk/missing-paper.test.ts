@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { gapsOf } from '../../../apps/desk/afterwards/poll-result.ts'
 import { tasksOf } from '../../../apps/desk/tasks/index.ts'
-import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import type { Electorate } from '../../../client/index.ts'
 import { type ElectionRecord, electionCeremony } from '../../../core/ledger/index.ts'
 import {

@@ -4,7 +4,7 @@
 import { strict as assert } from 'node:assert'
 import { awaitedHtml } from '../../../apps/desk/elections/tasks-page.ts'
 import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/tasks/index.ts'
-import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { electionCeremony } from '../../../core/ledger/index.ts'
 import {

@@ -7,7 +7,7 @@ describe('the observers’ pages', () => {
     const { files } = await loadedFirst('apps/pages/results/observing.ts')
     assert.ok(files.includes('apps/pages/results/counting/place.ts'))
     assert.deepEqual(
-      files.filter((path) => /^(?:election|client)\/counting\/|results\/counting\/texts/.test(path)),
+      files.filter((path) => /^(?:core\/election|client)\/counting\/|\/compiled\/counting\b/.test(path)),
       [],
     )
   })

@@ -9,8 +9,8 @@ import {
   tieRules,
 } from '../../../../client/counting/index.ts'
 import { exchangeIn, type NumbersQuestion } from '../../../../core/election/any/index.ts'
+import { localeOf } from '../../../locales/index.ts'
 import { type Attributes, element, inOrder } from '../../parts/element.ts'
-import { localeOf } from '../../parts/languages.ts'
 import { translationOf } from '../../parts/original.ts'
 import type { Words } from '../words.ts'
 

@@ -27,9 +27,9 @@ export function countOf(
   hasPaper?: boolean,
 ): HTMLElement {
   const place = element('div', {}, element('p', { class: 'waiting' }, words.texts.counting))
-  Promise.all([import('./elements.ts'), import('./languages.ts')])
-    .then(async ([{ countElements }, { countTexts }]) => {
-      const texts = await countTexts(words.language)
+  Promise.all([import('./elements.ts'), import('../../../locales/compiled/counting.ts')])
+    .then(async ([{ countElements }, { loadTexts }]) => {
+      const texts = await loadTexts(words.language)
       place.replaceChildren(...countElements({ words, texts, question, ballots, hasPaper }))
     })
     .catch((cause: unknown) => {

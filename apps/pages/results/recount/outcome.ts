@@ -38,7 +38,7 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
   const { name, ballots, counted, election } = report
   const leftOut = record?.paper?.leftOut ?? 0
   return {
-    title: name === '' ? recount.title : recount.titleOf(name),
+    title: name === '' ? recount.title : recount.titleOf({ election: name }),
     body: [
       verdictOf(words, outcome),
       ...limitsOf(words, report),
@@ -47,10 +47,15 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
         pairs([
           [recount.checked, format.number(ballots)],
           [recount.counting, format.number(counted)],
-          [recount.duration, recount.seconds(format.number(Math.ceil(seconds)))],
+          [recount.duration, recount.seconds({ seconds: format.number(Math.ceil(seconds)) })],
         ]),
       leftOut > 0 &&
-        element('p', {}, recount.leftOut(format.number(leftOut), leftOut), isWhole && ` ${recount.noOther}`),
+        element(
+          'p',
+          {},
+          recount.leftOut({ ballots: format.number(leftOut), count: leftOut }),
+          isWhole && ` ${recount.noOther}`,
+        ),
       checksOf(words, report),
       download !== undefined &&
         element('p', {}, element('a', { href: download.bel, download: `${election}.bel` }, recount.save)),
@@ -99,7 +104,7 @@ function limitsOf(
   if (!ok || unproven === undefined) return []
   return [
     element('p', {}, recount.unproven),
-    irregular !== undefined && element('p', {}, recount.irregular(format.number(irregular))),
+    irregular !== undefined && element('p', {}, recount.irregular({ count: format.number(irregular) })),
   ]
 }
 

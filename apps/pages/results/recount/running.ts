@@ -2,10 +2,10 @@
  * The screen of a running recount. Its parts change in place, so that the button for stopping it stays where
  * it is.
  */
-import { PLAIN_WORDS } from '../../../../client/index.ts'
+
+import type { Texts } from '../../../locales/compiled/results.ts'
 import { button, element } from '../../parts/element.ts'
 import type { Frame, Screen } from '../../parts/frame.ts'
-import type { Texts } from '../texts/en.ts'
 import type { Words } from '../words.ts'
 import type { Arrived } from './load.ts'
 import type { Progress } from './recount.ts'
@@ -92,13 +92,21 @@ function describe(
     const { entries, all, bytes, isBusy } = state
     if (isBusy) return { text: recount.loading, detail: recount.busy }
     if (all === 0) return { text: recount.loading, detail: '' }
-    const detail = recount.loaded(format.number(entries), format.number(all), format.size(bytes))
+    const detail = recount.loaded({
+      entries: format.number(entries),
+      all: format.number(all),
+      size: format.size(bytes),
+    })
     return { text: recount.loading, detail, part: entries / all }
   }
   const { stage, done, ballots } = state
   const text = recount.stages[stage]
   if (stage !== 'ballots' || ballots === 0) return { text, detail: '' }
-  return { text, detail: recount.counted(format.number(done), format.number(ballots)), part: done / ballots }
+  return {
+    text,
+    detail: recount.counted({ ballots: format.number(done), all: format.number(ballots) }),
+    part: done / ballots,
+  }
 }
 
 function checkList({ texts: { recount } }: Words, stage: Progress['stage']): readonly HTMLElement[] {
@@ -108,5 +116,6 @@ function checkList({ texts: { recount } }: Words, stage: Progress['stage']): rea
 
 /** What a check establishes, in the language of the page. */
 export function checkWords({ words }: Texts['recount'], id: string): string {
-  return words[id] ?? PLAIN_WORDS[id] ?? id
+  const known: Readonly<Record<string, string>> = words
+  return known[id] ?? id
 }

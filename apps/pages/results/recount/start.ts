@@ -8,7 +8,7 @@ import type { RecountOptions } from './recount.ts'
 
 /** The heading of a recount. */
 export function titleOf({ texts: { recount } }: Words, record: ElectionRecord | undefined): string {
-  return record === undefined ? recount.title : recount.titleOf(record.draft.name)
+  return record === undefined ? recount.title : recount.titleOf({ election: record.draft.name })
 }
 
 /** The files that can come with an archive. */
@@ -60,7 +60,11 @@ export function startScreen(
         element(
           'p',
           {},
-          recount.size(format.number(record.ballots), record.ballots, format.size(archiveBytes(record))),
+          recount.size({
+            ballots: format.number(record.ballots),
+            count: record.ballots,
+            size: format.size(archiveBytes(record)),
+          }),
         ),
       record !== undefined &&
         element(

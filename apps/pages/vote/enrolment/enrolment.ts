@@ -4,6 +4,7 @@
  * has a key for it (`needed.ts`). Voters then vote with the key as others do with the code of their letter.
  */
 import type { Election } from '../../../../client/pages.ts'
+import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
 import type { Visit } from '../visit.ts'
 import { type Key, type Keys, openKeys } from './keys.ts'
 import { lookAtLetters, statusOf } from './letters.ts'
@@ -16,8 +17,6 @@ import { paperScreen } from './screens/paper.ts'
 import { endOf, startOf } from './screens/start.ts'
 import { votingOf } from './screens/voting.ts'
 import { type Arrival, clientOf, isEnrolled, keyOf, news, type State } from './state.ts'
-import { TEXTS } from './texts/en.ts'
-import { OTHERS } from './texts/others.ts'
 
 let arrival: Arrival | undefined
 
@@ -45,7 +44,7 @@ export async function openEnrolment(
   surroundings: Surroundings,
 ): Promise<Enrolment> {
   const keys: Keys = openKeys()
-  const texts = await visit.addTexts(TEXTS, OTHERS)
+  const texts = await visit.addTexts(TEXTS, loadTexts)
   const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms))
   const state: State = {
     ...surroundings,

@@ -9,10 +9,10 @@ import type {
   PreparedLogIn,
   VoterStatus,
 } from '../../../../client/pages.ts'
+import type { Texts } from '../../../locales/compiled/vote-enrolment.ts'
 import type { NetworkClient } from '../network.ts'
 import type { Visit } from '../visit.ts'
 import type { Key, Keys } from './keys.ts'
-import type { Texts } from './texts/en.ts'
 
 /** Whether voters can enrol now, as far as the page knows. */
 export type Desks =

@@ -1,10 +1,10 @@
 /** Grades: each answer with all grades as radio buttons, the best one first. */
 import type { Question } from '../../../../client/pages.ts'
+import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { element, foreign } from '../../parts/element.ts'
 import type { Choice } from '../choices.ts'
 import type { Asking, Kind, MethodOf } from './kind.ts'
 import { idOf } from './place.ts'
-import type { Texts } from './texts/en.ts'
 
 /** Asks for grades. */
 export function gradesKind(texts: () => Texts, methodOf: MethodOf): Kind {

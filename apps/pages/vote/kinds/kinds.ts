@@ -6,18 +6,17 @@ import type { Question } from '../../../../client/pages.ts'
 // The page's first script shares a file with the client. The build would split it if this part used only some
 // of it.
 import '../../parts/problem.ts'
+import { loadTexts, TEXTS } from '../../../locales/compiled/vote-kinds.ts'
 import type { Translation } from '../../parts/translation.ts'
 import { gradesKind } from './grades.ts'
 import type { Kind, Kinds, MethodOf } from './kind.ts'
 import { listsKind } from './lists.ts'
 import { approvalKind, pointsKind } from './points.ts'
 import { rankingKind } from './ranking.ts'
-import { TEXTS } from './texts/en.ts'
-import { OTHERS } from './texts/others.ts'
 
 /** Loads the texts of all kinds in the language of the page. */
 export async function openKinds(addTexts: Translation<unknown>['add'], methodOf: MethodOf): Promise<Kinds> {
-  const texts = await addTexts(TEXTS, OTHERS)
+  const texts = await addTexts(TEXTS, loadTexts)
   const kinds = {
     lists: listsKind(texts),
     ranking: rankingKind(texts),

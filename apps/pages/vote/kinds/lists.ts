@@ -1,9 +1,9 @@
 /** Lists: the voter chooses one, then at least one of its candidates, who appear below it. */
 import type { Question } from '../../../../client/pages.ts'
+import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { button, element, foreign } from '../../parts/element.ts'
 import type { Asking, Kind } from './kind.ts'
 import { idOf, staying } from './place.ts'
-import type { Texts } from './texts/en.ts'
 
 /** The places of a list and of its candidates among the answers. */
 interface List {

@@ -1,10 +1,10 @@
 /** Points for each answer; with at most one point, boxes to tick (approval). */
 import type { Question } from '../../../../client/pages.ts'
+import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { element, foreign } from '../../parts/element.ts'
 import { giveGrade, graded, gradeList, gradeNumbers, gradeOf, showGrades } from './grades.ts'
 import type { Asking, Kind, MethodOf } from './kind.ts'
 import { idOf } from './place.ts'
-import type { Texts } from './texts/en.ts'
 
 /** With more points than this, a list to choose from takes the place of radio buttons. */
 const RADIOS_MAX = 10
@@ -13,7 +13,7 @@ const RADIOS_MAX = 10
 export function pointsKind(texts: () => Texts, methodOf: MethodOf): Kind {
   const mostOf = (question: Question): number => methodOf(question)?.most ?? 0
   return {
-    hint: (question) => texts().points(mostOf(question)),
+    hint: (question) => texts().points({ most: mostOf(question) }),
     controls: (asking) => {
       const most = mostOf(asking.question)
       const points = Array.from({ length: most + 1 }, (_, i) => most - i)

@@ -4,10 +4,10 @@
  * buttons, or by dragging a number.
  */
 import type { Question } from '../../../../client/pages.ts'
+import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { button, element, foreign } from '../../parts/element.ts'
 import type { Asking, Kind } from './kind.ts'
 import { idOf, spoken, staying } from './place.ts'
-import type { Texts } from './texts/en.ts'
 
 /** While a number is dragged along the edge of the window, the page scrolls by one row in this time. */
 const SCROLL_MS = 150
@@ -34,7 +34,7 @@ export function rankingKind(texts: () => Texts): Kind {
         'div',
         {},
         element('ol', {}, ...choice.answers.map((place) => element('li', {}, foreign(answers[place]!)))),
-        others > 0 && element('p', { class: 'quiet' }, texts().unranked(others)),
+        others > 0 && element('p', { class: 'quiet' }, texts().unranked({ count: others })),
       )
     },
     numbers: ({ answers }, choice) => answers.map((_, place) => choice.answers.indexOf(place) + 1),
@@ -68,7 +68,7 @@ function row(asking: Asking, answer: string, place: number, texts: Texts): HTMLE
 /** Says where an answer is now. */
 function news({ answers }: Question, order: readonly number[], place: number, texts: Texts): string {
   const rank = order.indexOf(place) + 1
-  return `${spoken(answers[place]!)}: ${rank === 0 ? texts.takenOut : texts.ranked(rank, order.length)}`
+  return `${spoken(answers[place]!)}: ${rank === 0 ? texts.takenOut : texts.ranked({ place: rank, all: order.length })}`
 }
 
 /**

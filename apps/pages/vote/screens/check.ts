@@ -26,7 +26,7 @@ export function checkScreen(visit: Visit): Screen {
     title: texts.checkChoices,
     body: [
       endsSoon(visit),
-      skipped > 0 && element('p', {}, texts.skipped(skipped)),
+      skipped > 0 && element('p', {}, texts.skipped({ count: skipped })),
       choicesOf(visit, (place) => changeButton(visit, place)),
       memory.standing === 'voted' && element('p', {}, texts.replaces),
       element('p', {}, visit.kinds?.secrecy(questions) ?? texts.secret),

@@ -2,7 +2,7 @@
 import { type Attributes, button, type Child, element, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
-import { CODE_LENGTH, slipIn } from '../typing.ts'
+import { slipIn, slipText } from '../typing.ts'
 import { electionOf, emptyMemory, forgetBallot, type Visit } from '../visit.ts'
 import { askCustody } from './custody.ts'
 
@@ -90,7 +90,7 @@ export function codeScreen(visit: Visit, mistake?: () => string): Screen {
   return mistake === undefined
     ? { title: code, body: [fields] }
     : {
-        title: common().errorTitle(code),
+        title: common().errorTitle({ title: code }),
         body: [mistakeSummary(mistakes, [{ text: mistake(), field: FIELD }]), fields],
         focus: MISTAKES,
       }
@@ -106,7 +106,7 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
   const { memory, texts, common, frame } = visit
   const refuse = (mistake: () => string): void => frame.show(() => codeScreen(visit, mistake))
   const slip = slipIn(typed)
-  if (slip !== undefined) return refuse(() => texts().slip(slip, CODE_LENGTH))
+  if (slip !== undefined) return refuse(() => slipText(texts(), slip))
   document.getElementById('progress')?.removeAttribute('hidden')
   frame.say(texts().checkingCode)
   const { step } = visit

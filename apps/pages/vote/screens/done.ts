@@ -52,7 +52,8 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
       element('p', { class: 'printed' }, texts.check, ': ', element('span', { dir: 'ltr' }, pageAddress())),
       element('div', { class: 'actions' }, save, print),
       canChange && element('h2', {}, texts.later),
-      canChange && element('p', {}, hasKey ? texts.againUntilEnd : texts.changeUntil(time(closesAt))),
+      canChange &&
+        element('p', {}, hasKey ? texts.againUntilEnd : texts.changeUntil({ time: time(closesAt) })),
       canChange && element('p', {}, texts.againIsSeen),
       canChange && element('p', {}, texts.resultAfter),
       element(

@@ -10,5 +10,9 @@ const SOON_MS = 30 * 60_000
 export function endsSoon(visit: Visit): HTMLElement | undefined {
   const { closesAt } = electionOf(visit)
   if (closesAt - Date.now() > SOON_MS) return undefined
-  return element('p', { class: 'panel' }, visit.texts().endsSoon(writeTime(visit.language(), closesAt)))
+  return element(
+    'p',
+    { class: 'panel' },
+    visit.texts().endsSoon({ time: writeTime(visit.language(), closesAt) }),
+  )
 }

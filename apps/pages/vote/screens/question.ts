@@ -2,7 +2,9 @@
  * One question: radio buttons where one answer is allowed, else boxes to tick. `kinds/` has the answers of
  * questions that are no ordinary choice.
  */
+
 import type { Question } from '../../../../client/pages.ts'
+import { rangeValues } from '../../../locales/index.ts'
 import { button, element, foreign, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { MISTAKES, mistakeSummary } from '../../parts/problem.ts'
@@ -32,7 +34,7 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
   const heading = element(
     'h1',
     {},
-    element('span', { class: 'place' }, texts.place(step.place + 1, questions.length)),
+    element('span', { class: 'place' }, texts.place({ place: step.place + 1, all: questions.length })),
     ' ',
     foreign(question.question),
   )
@@ -44,7 +46,7 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
     'fieldset',
     { 'aria-describedby': wrong === undefined ? 'range' : 'range mistake' },
     element('legend', {}, heading),
-    element('p', { id: 'range', class: 'hint' }, kind?.hint(question) ?? texts.range(min, max)),
+    element('p', { id: 'range', class: 'hint' }, kind?.hint(question) ?? texts.range(rangeValues(min, max))),
     wrong !== undefined && element('p', { id: 'mistake', class: 'mistake' }, wrong),
     ...(kind?.controls?.(asking) ?? answers.map((answer, place) => row(visit, step, place, foreign(answer)))),
     ...(blank
@@ -64,10 +66,10 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
     ),
   )
   show(visit, step, fields)
-  const title = `${question.question} – ${texts.place(step.place + 1, questions.length)}`
+  const title = `${question.question} – ${texts.place({ place: step.place + 1, all: questions.length })}`
   if (mistake === undefined || wrong === undefined) return { title, body: [endsSoon(visit), fields] }
   const summary = mistakeSummary(texts.mistakes, [{ text: wrong, field: mistake.field }])
-  return { title: visit.common().errorTitle(title), body: [summary, fields], focus: MISTAKES }
+  return { title: visit.common().errorTitle({ title }), body: [summary, fields], focus: MISTAKES }
 }
 
 function row(visit: Visit, step: QuestionStep, place: number, text: HTMLElement): HTMLElement {
@@ -148,7 +150,7 @@ function show(visit: Visit, step: QuestionStep, root: ParentNode): void {
 
 function countText(visit: Visit, { max }: Question, { answers }: Choice): string {
   const texts = visit.texts()
-  return answers.length === max ? texts.allChosen(max) : texts.chosen(answers.length, max)
+  return answers.length === max ? texts.allChosen({ max }) : texts.chosen({ count: answers.length, max })
 }
 
 function takeBack(visit: Visit, step: QuestionStep): void {
@@ -168,7 +170,8 @@ function next(visit: Visit, step: QuestionStep): void {
     const mistake = (): ReturnType<NonNullable<Kind['mistake']>> | undefined =>
       visit.kinds?.of(question)?.mistake?.(question, choice)
     const say: Say = (texts) =>
-      mistake()?.text ?? (excess.kind === 'too-few' ? texts.tooFew(min) : texts.tooMany(max, excess.chosen))
+      mistake()?.text ??
+      (excess.kind === 'too-few' ? texts.tooFew({ min }) : texts.tooMany({ max, chosen: excess.chosen }))
     visit.frame.show(() => questionScreen(visit, step, { say, field: mistake()?.field ?? idOf(0) }))
     return
   }

@@ -7,7 +7,7 @@ import { button, type Child, element, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
 import { searchVotes } from '../search.ts'
-import { CODE_LENGTH, slipIn } from '../typing.ts'
+import { slipIn, slipText } from '../typing.ts'
 import type { Say, Visit } from '../visit.ts'
 import { codeField, codeLabel } from './code.ts'
 
@@ -79,7 +79,8 @@ export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
       ...codeField(visit, codeLabel(visit, { class: 'field' }), hint, mistakeAt('code')),
     ),
   ]
-  const title = wrong === undefined ? texts.checkBallot : visit.common().errorTitle(texts.checkBallot)
+  const title =
+    wrong === undefined ? texts.checkBallot : visit.common().errorTitle({ title: texts.checkBallot })
   return { title, body, focus: wrong && MISTAKES }
 }
 
@@ -106,7 +107,7 @@ async function checkReceipt(visit: Visit, text: string): Promise<void> {
 async function checkCode(visit: Visit, credential: string): Promise<void> {
   const refuse = (say: Say): void => visit.frame.show(() => receiptScreen(visit, { field: 'code', say }))
   const slip = slipIn(credential)
-  if (slip !== undefined) return refuse((texts) => texts.slip(slip, CODE_LENGTH))
+  if (slip !== undefined) return refuse((texts) => slipText(texts, slip))
   const { step } = visit
   try {
     const found = await searchVotes(visit, async (voter, election) => {

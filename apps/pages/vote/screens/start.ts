@@ -84,7 +84,7 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
     case 'frozen':
       return [
         lead(texts.notOpenYet),
-        element('p', {}, texts.opensAt(time(opensAt))),
+        element('p', {}, texts.opensAt({ time: time(opensAt) })),
         element('p', {}, texts.keepLetter),
       ]
     case 'open':
@@ -96,11 +96,15 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
         reason !== undefined && element('p', {}, texts.reason, ' ', foreign(reason)),
       ]
     case 'tallied':
-      return [lead(texts.ended), element('p', {}, texts.endedAt(time(closesAt))), more(texts.toResult)]
+      return [
+        lead(texts.ended),
+        element('p', {}, texts.endedAt({ time: time(closesAt) })),
+        more(texts.toResult),
+      ]
     default:
       return [
         lead(texts.ended),
-        element('p', {}, texts.endedAt(time(closesAt))),
+        element('p', {}, texts.endedAt({ time: time(closesAt) })),
         element('p', {}, texts.resultLater),
         more(texts.toTurnout),
       ]
@@ -132,7 +136,7 @@ function openState(visit: Visit, until: string): readonly Child[] {
         ownBallot(visit)?.arrived === undefined && element('p', {}, element('strong', {}, texts.notYet)),
         element('p', {}, texts.interrupted),
       ),
-    element('p', { class: 'lead' }, texts.until(until)),
+    element('p', { class: 'lead' }, texts.until({ time: until })),
     element('p', {}, need),
     element('p', {}, texts.againUntilEnd),
     code !== undefined &&

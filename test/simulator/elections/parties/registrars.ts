@@ -4,7 +4,7 @@
  */
 
 import { checkLines } from '../../../../apps/desk/polling/checked.ts'
-import { TEXTS } from '../../../../apps/desk/texts/en.ts'
+import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { OfficeError } from '../../../../apps/office/error.ts'
 import { writeExchangedRoll } from '../../../../apps/office/exchange/roll.ts'
 import type { RollFile } from '../../../../apps/office/voters/roll.ts'

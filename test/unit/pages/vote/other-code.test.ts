@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
+import { TEXTS } from '../../../../apps/locales/compiled/vote-enrolment.ts'
 import type { Key } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import { readyText } from '../../../../apps/pages/vote/enrolment/screens/voting.ts'
 import type { State } from '../../../../apps/pages/vote/enrolment/state.ts'
-import { TEXTS } from '../../../../apps/pages/vote/enrolment/texts/en.ts'
 import { admit } from '../../../../apps/pages/vote/screens/code.ts'
 import { emptyMemory, type Visit } from '../../../../apps/pages/vote/visit.ts'
 

@@ -38,7 +38,8 @@ export function keyScreen(state: State, key: Key): Screen {
     body: [
       element('h1', {}, title),
       enrolledAs(state, key),
-      isBefore && element('p', { class: 'lead unprinted' }, help(writeTime(visit.language(), opensAt))),
+      isBefore &&
+        element('p', { class: 'lead unprinted' }, help({ time: writeTime(visit.language(), opensAt) })),
       isBefore && element('p', { class: 'unprinted' }, texts.lookLater),
       element('p', { class: 'unprinted' }, key.hidesWhoVotes ? texts.hidden : texts.seen),
       ...usedLetter(state, key),
@@ -105,7 +106,7 @@ export function usedLetter({ visit, texts }: State, { letter }: Key): readonly C
   const paragraph = (text: string): HTMLElement => element('p', { class: 'unprinted' }, text)
   return [
     wasExchanged && earlier.length === 0 && paragraph(texts().letterBefore),
-    Date.now() < closesAt && paragraph(texts().letterDone(writeTime(visit.language(), closesAt))),
+    Date.now() < closesAt && paragraph(texts().letterDone({ time: writeTime(visit.language(), closesAt) })),
   ]
 }
 
@@ -116,7 +117,7 @@ function printed({ visit, election, texts }: State, key: Key, link: string): HTM
     'div',
     { class: 'printed' },
     element('p', { class: 'lead' }, foreign(election.name)),
-    element('p', {}, visit.texts().opensAt(writeTime(visit.language(), election.opensAt))),
+    element('p', {}, visit.texts().opensAt({ time: writeTime(visit.language(), election.opensAt) })),
     element('p', {}, paperHelp),
     qrCode(link, texts().key),
     element('p', {}, address, ': ', element('span', { dir: 'ltr' }, location.origin + location.pathname)),

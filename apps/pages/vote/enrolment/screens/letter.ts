@@ -5,7 +5,7 @@ import { codeOf, errorDetails, errorText, MISTAKES, mistakeSummary } from '../..
 import { writeTime } from '../../../parts/times.ts'
 import { codeField, codeLabel } from '../../screens/code.ts'
 import { custodyPlace } from '../../screens/custody.ts'
-import { CODE_LENGTH, slipIn } from '../../typing.ts'
+import { slipIn, slipText } from '../../typing.ts'
 import { emptyMemory } from '../../visit.ts'
 import { exchangeLetter, lookAtLetters, prepareLetter, reserveOpening } from '../letters.ts'
 import { clientOf, news, type State } from '../state.ts'
@@ -39,13 +39,13 @@ export function lettersOf(state: State): readonly Child[] {
       return [lead(texts.letterVoid)]
     case 'early':
       return [
-        lead(texts.letterFrom(time(letters.opensAt))),
+        lead(texts.letterFrom({ time: time(letters.opensAt) })),
         paragraph(visit.texts().keepLetter),
         paragraph(texts.letterWhy),
       ]
     case 'open':
       return [
-        lead(texts.letterUntil(time(letters.closesAt))),
+        lead(texts.letterUntil({ time: time(letters.closesAt) })),
         paragraph(texts.letterWhy),
         element(
           'div',
@@ -64,7 +64,7 @@ export function letterScreen(state: State, mistake?: () => string): Screen {
   const { code, codeHint, codeFromLink, mistakes, back } = visit.texts()
   const wrong = mistake?.()
   return {
-    title: wrong === undefined ? code : visit.common().errorTitle(code),
+    title: wrong === undefined ? code : visit.common().errorTitle({ title: code }),
     focus: wrong && MISTAKES,
     body: [
       wrong !== undefined && mistakeSummary(mistakes, [{ text: wrong, field: FIELD }]),
@@ -93,7 +93,7 @@ async function exchange(state: State): Promise<void> {
   const { frame, memory, step } = visit
   const refuse = (mistake: () => string): void => frame.show(() => letterScreen(state, mistake))
   const slip = slipIn(memory.typed)
-  if (slip !== undefined) return refuse(() => visit.texts().slip(slip, CODE_LENGTH))
+  if (slip !== undefined) return refuse(() => slipText(visit.texts(), slip))
   frame.show(() => underWay(state))
   try {
     const prepared = await prepareLetter(state, memory.typed)
@@ -126,7 +126,8 @@ export async function mistakeOf({ visit, election }: State, error: unknown): Pro
   const later = reserveOpening(await (await clientOf(visit)).exchanges(election.uuid))
   return () => {
     const { notExchangeable, ifSameCall, ifSameLater } = visit.texts()
-    const advice = later === undefined ? ifSameCall : ifSameLater(writeTime(visit.language(), later))
+    const advice =
+      later === undefined ? ifSameCall : ifSameLater({ time: writeTime(visit.language(), later) })
     return `${notExchangeable} ${advice}`
   }
 }

@@ -42,7 +42,7 @@ export function paperScreen(state: State, key: Key, mistake?: () => string): Scr
       refuse(() => errorText(error, visit.common()))
     }
   }
-  const title = wrong === undefined ? texts.paper : visit.common().errorTitle(texts.paper)
+  const title = wrong === undefined ? texts.paper : visit.common().errorTitle({ title: texts.paper })
   return {
     title,
     focus: wrong && MISTAKES,

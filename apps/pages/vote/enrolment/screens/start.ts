@@ -113,7 +113,7 @@ function ofDesks(state: State): readonly Child[] | undefined {
     case 'asking':
       return [
         lead(common.notOpenYet),
-        paragraph(common.opensAt(time(state.election.opensAt))),
+        paragraph(common.opensAt({ time: time(state.election.opensAt) })),
         element('p', { class: 'waiting' }, texts.asking),
       ]
     case 'away':
@@ -124,7 +124,7 @@ function ofDesks(state: State): readonly Child[] | undefined {
       ]
     case 'there': {
       const { opensAt, closesAt } = desks.notice
-      if (Date.now() < opensAt) return [lead(texts.opensAt(time(opensAt))), paragraph(texts.why)]
+      if (Date.now() < opensAt) return [lead(texts.opensAt({ time: time(opensAt) })), paragraph(texts.why)]
       return isOpen(desks.notice) ? logIn(state, desks, time(closesAt)) : [lead(texts.over), ...over(state)]
     }
   }
@@ -158,7 +158,7 @@ function logIn(
         element('h2', {}, texts.unfinished),
         paragraph(texts.unfinishedHelp),
       ),
-    lead(texts.until(until)),
+    lead(texts.until({ time: until })),
     paragraph(texts.why),
     paragraph(hides ? texts.hidden : texts.seen),
     custodyPlace(visit),
@@ -189,7 +189,7 @@ function withoutKey(state: State): readonly Child[] | undefined {
   // The desks may have closed for good.
   const isForLogIns = desks.kind !== 'none' && exchange === undefined
   const { letterOver, letterOverHelp } = state.texts()
-  const opening = visit.texts().opensAt(writeTime(visit.language(), election.opensAt))
+  const opening = visit.texts().opensAt({ time: writeTime(visit.language(), election.opensAt) })
   return isForLogIns
     ? [lead(opening), ...over(state)]
     : [lead(letterOver), paragraph(letterOverHelp), paragraph(opening)]
@@ -217,7 +217,7 @@ function enrolled(state: State, key: Key): readonly Child[] {
   ]
   return [
     lead(texts.somebodyEnrolled),
-    paragraph(texts.ifYou(writeTime(visit.language(), election.opensAt))),
+    paragraph(texts.ifYou({ time: writeTime(visit.language(), election.opensAt) })),
     paragraph(texts.lookLater),
     paragraph(key.hidesWhoVotes ? texts.hidden : texts.seen),
     ...usedLetter(state, key),
@@ -246,7 +246,7 @@ function showKey(state: State): HTMLElement {
 function onRoll(state: State, key: Key): readonly Child[] {
   const { visit, election, status, failure } = state
   const texts = state.texts()
-  const opening = paragraph(visit.texts().opensAt(writeTime(visit.language(), election.opensAt)))
+  const opening = paragraph(visit.texts().opensAt({ time: writeTime(visit.language(), election.opensAt) }))
   if (status === undefined)
     return failure === undefined
       ? [opening, element('p', { class: 'waiting' }, texts.lookingUp)]

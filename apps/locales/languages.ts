@@ -1,0 +1,34 @@
+/** The languages of psephos. To add one, add a line here and a folder of messages beside `en/`. */
+
+/** The languages by their tags (BCP 47), each with its own name for itself. */
+export const LANGUAGES = {
+  ar: { name: 'العربية', direction: 'rtl' },
+  de: { name: 'Deutsch', direction: 'ltr' },
+  en: { name: 'English', direction: 'ltr' },
+  es: { name: 'Español', direction: 'ltr' },
+  fr: { name: 'Français', direction: 'ltr' },
+  ja: { name: '日本語', direction: 'ltr' },
+  ru: { name: 'Русский', direction: 'ltr' },
+} as const
+
+/** The tag of a language that has messages. */
+export type Language = keyof typeof LANGUAGES
+
+/** Returns the first of the wanted languages that has messages, else English. */
+export function bestLanguage(wanted: readonly string[]): Language {
+  const found = wanted
+    .map((tag) => tag.toLowerCase().split('-')[0] ?? '')
+    .find((tag) => Object.hasOwn(LANGUAGES, tag))
+  return (found as Language | undefined) ?? 'en'
+}
+
+/**
+ * Returns the locale for dates and numbers: the reader's own country for the language, if the browser names
+ * one.
+ */
+export function localeOf(language: Language, wanted: readonly string[] = navigator.languages): string {
+  return (
+    wanted.find((tag) => tag.toLowerCase().startsWith(`${language}-`)) ??
+    (language === 'en' ? 'en-GB' : language)
+  )
+}

@@ -1,0 +1,7 @@
+/** Compiles the translations, or lists their mistakes. `npm run build:locales`. */
+import { buildLocales } from './build/locales.ts'
+
+await buildLocales().catch((error: Error) => {
+  console.error(error.message)
+  process.exit(1)
+})

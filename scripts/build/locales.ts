@@ -1,0 +1,175 @@
+/**
+ * Compiles the messages of `apps/locales/LANGUAGE/` into modules in `apps/locales/compiled/`, which git
+ * ignores. A part is a file `PART.json`, or a folder `PART/` of such files. `compiled/PART.ts` exports the
+ * type `Texts`, the English `TEXTS`, and `loadTexts(language)`.
+ */
+import { createHash } from 'node:crypto'
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { dirname, join, sep } from 'node:path'
+import { LANGUAGES } from '../../apps/locales/index.ts'
+import type { Compiled } from './messages.ts'
+import { ROOT } from './settings.ts'
+
+const SOURCE = 'apps/locales'
+const TARGET = `${SOURCE}/compiled`
+/** Contains a hash of the inputs of the last compilation. */
+const STAMP = `${TARGET}/inputs.txt`
+
+/**
+ * The client may import no app, so the type and the English texts of its parts are written into its folder.
+ */
+const CLIENT_TARGET = 'client/compiled'
+const CLIENT_PARTS = ['counting', 'custody']
+
+/** Parts whose users cannot wait for an import. They export all languages as `ALL_TEXTS`. */
+const EAGER_PARTS = ['letters']
+
+const HEAD = '// Compiled from apps/locales/ by `npm run build:locales`. Do not edit.\n// @ts-nocheck\n'
+
+/**
+ * Compiles all parts, unless nothing has changed. Throws an error that lists the mistakes in the messages.
+ */
+export async function buildLocales(
+  root: string = ROOT,
+  languages: readonly string[] = Object.keys(LANGUAGES),
+): Promise<void> {
+  const names = fileNames(root, languages)
+  const paths = languages.flatMap((language) => names.map((name) => `${SOURCE}/${language}/${name}`))
+  const texts = new Map(paths.map((path) => [path, readFileSync(join(root, path), 'utf8')]))
+  const hash = createHash('sha256')
+  for (const [path, text] of texts) hash.update(path).update(text)
+  for (const name of ['locales.ts', 'messages.ts']) hash.update(readFileSync(join(import.meta.dirname, name)))
+  const stamp = hash.digest('hex')
+  if (contentOf(join(root, STAMP)) === stamp && existsSync(join(root, CLIENT_TARGET))) return
+
+  // Every test process checks the stamp, so the compiler is only loaded when it is needed.
+  const { compileMessages } = await import('./messages.ts')
+  const modules = new Map<string, string>()
+  const problems: string[] = []
+  for (const part of new Set(names.map(partOf))) {
+    const filesIn = (language: string) =>
+      names
+        .filter((name) => partOf(name) === part)
+        .map((name) => `${SOURCE}/${language}/${name}`)
+        .map((path) => ({ path, json: parseJson(path, texts.get(path)!) }))
+    try {
+      const compiled = compileMessages(Object.fromEntries(languages.map((one) => [one, filesIn(one)])))
+      for (const [path, code] of modulesOf(part, compiled)) modules.set(path, HEAD + code)
+    } catch (error) {
+      problems.push((error as Error).message)
+    }
+  }
+  if (problems.length > 0) throw new Error(problems.join('\n'))
+  writeModules(root, modules.set(STAMP, stamp))
+}
+
+/** Returns the names of the English files. Throws if another language has other files, or is not listed. */
+function fileNames(root: string, languages: readonly string[]): readonly string[] {
+  const namesIn = (language: string) => filesBelow(join(root, SOURCE, language), /\.json$/)
+  const english = namesIn('en')
+  const problems = languages.flatMap((language) => {
+    const own = namesIn(language)
+    const missing = english.filter((name) => !own.includes(name))
+    const extra = own.filter((name) => !english.includes(name))
+    return [
+      ...missing.map((name) => `${SOURCE}/${language}/${name}: the file is missing`),
+      ...extra.map((name) => `${SOURCE}/${language}/${name}: English does not have this file`),
+    ]
+  })
+  for (const folder of readdirSync(join(root, SOURCE)))
+    if (!languages.includes(folder) && namesIn(folder).length > 0)
+      problems.push(`${SOURCE}/${folder}: add this language to ${SOURCE}/languages.ts`)
+  if (problems.length > 0) throw new Error(problems.join('\n'))
+  return english
+}
+
+/** Returns the modules of a part by their paths. */
+function modulesOf(part: string, { type, code }: Compiled): ReadonlyMap<string, string> {
+  const modules = new Map<string, string>()
+  const others = Object.keys(code).filter((language) => language !== 'en')
+  const isOfClient = CLIENT_PARTS.includes(part)
+  const english = isOfClient ? `../../../${CLIENT_TARGET}/${part}.ts` : `./${part}/en.ts`
+  modules.set(join(TARGET, english).replaceAll(sep, '/'), `export interface Texts ${type}\n${code.en}`)
+  for (const language of others)
+    modules.set(
+      `${TARGET}/${part}/${language}.ts`,
+      `import type { Texts } from '../${part}.ts'\n${code[language]}`,
+    )
+
+  const lines = [
+    "import type { Language } from '../languages.ts'",
+    `import { TEXTS, type Texts } from '${english}'`,
+    'export { TEXTS, type Texts }',
+  ]
+  if (EAGER_PARTS.includes(part)) {
+    lines.push(
+      ...others.map((language) => `import { TEXTS as $${language} } from './${part}/${language}.ts'`),
+      'export const ALL_TEXTS: Readonly<Record<Language, Texts>> = {',
+      ...Object.keys(code)
+        .sort()
+        .map((language) => `${language}: ${language === 'en' ? 'TEXTS' : `$${language}`},`),
+      '}',
+    )
+  } else {
+    lines.push(
+      'const OTHERS = {',
+      ...others.map((language) => `${language}: () => import('./${part}/${language}.ts'),`),
+      '}',
+      'export async function loadTexts(language: Language): Promise<Texts> {',
+      "return language === 'en' ? TEXTS : (await OTHERS[language]()).TEXTS",
+      '}',
+    )
+  }
+  return modules.set(`${TARGET}/${part}.ts`, `${lines.join('\n')}\n`)
+}
+
+/**
+ * Replaces changed files atomically, because several test processes may start at once. Deletes stale ones.
+ */
+function writeModules(root: string, modules: ReadonlyMap<string, string>): void {
+  for (const folder of [TARGET, CLIENT_TARGET])
+    for (const name of filesBelow(join(root, folder), /\.ts$/))
+      if (!modules.has(`${folder}/${name}`)) rmSync(join(root, folder, name), { force: true })
+  for (const [path, text] of modules) {
+    const file = join(root, path)
+    if (contentOf(file) === text) continue
+    mkdirSync(dirname(file), { recursive: true })
+    writeFileSync(`${file}.${process.pid}`, text)
+    renameSync(`${file}.${process.pid}`, file)
+  }
+}
+
+function parseJson(path: string, text: string): unknown {
+  try {
+    // Some editors on Windows begin a file with a byte order mark.
+    return JSON.parse(text.replace(/^\ufeff/, ''))
+  } catch (cause) {
+    throw new Error(`${path}: ${(cause as Error).message}`, { cause })
+  }
+}
+
+function partOf(name: string): string {
+  return name.split(/[/.]/)[0]!
+}
+
+/** Returns the sorted relative paths that match `pattern`; none if the folder does not exist. */
+function filesBelow(folder: string, pattern: RegExp): readonly string[] {
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return []
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => pattern.test(name))
+    .map((name) => name.replaceAll(sep, '/'))
+    .sort()
+}
+
+function contentOf(file: string): string | undefined {
+  return existsSync(file) ? readFileSync(file, 'utf8') : undefined
+}

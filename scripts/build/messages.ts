@@ -1,0 +1,233 @@
+/**
+ * Checks ICU messages against the English ones, and compiles them into TypeScript that needs no library.
+ * A message without placeholders becomes a string. Any other becomes a function of one object of values.
+ */
+import core from '@messageformat/core'
+import { parse, type Token } from '@messageformat/parser'
+
+/** The content of a file of messages. Its path is used in complaints. */
+export interface MessageFile {
+  readonly path: string
+  readonly json: unknown
+}
+
+/** The type of a set of messages, and its code by language. */
+export interface Compiled {
+  readonly type: string
+  readonly code: Readonly<Record<string, string>>
+}
+
+/** The ways in which a message can use a value. */
+type Use = 'shown' | 'number' | 'boolean' | 'choice'
+type Uses = Map<string, Set<Use>>
+
+/** The value at one key in one language. */
+interface Entry {
+  readonly language: string
+  readonly path: string
+  readonly value: unknown
+}
+
+/** Records what is wrong with an entry. */
+type Complain = (entry: Entry, key: string, problem: string) => void
+
+const NOTE = '@'
+
+/**
+ * Compiles one part from its files by language, which must include `en`. The top-level keys of a language's
+ * files are merged. Throws an error that lists each mistake with its file and key.
+ */
+export function compileMessages(files: Readonly<Record<string, readonly MessageFile[]>>): Compiled {
+  const problems: string[] = []
+  const complain: Complain = ({ path }, key, problem) => problems.push(`${path}: ${key}: ${problem}`)
+  const languages = ['en', ...Object.keys(files).filter((language) => language !== 'en')]
+  const owners = new Map([['tag', 'the build']])
+  const groups = files.en!.map(({ path, json }, index) => {
+    for (const key of keysOf(json)) {
+      if (owners.has(key)) problems.push(`${path}: ${key}: ${owners.get(key)} defines this key, too`)
+      owners.set(key, path)
+    }
+    const entries = languages.map((language) => {
+      const file = files[language]![index]!
+      return { language, path: file.path, value: file.json }
+    })
+    return compileMembers(entries, '', complain)
+  })
+  if (problems.length > 0) throw new Error(problems.join('\n'))
+  const code = languages.map((language) => {
+    const members = groups.map((group) => group.code[language]).join('')
+    return [
+      language,
+      `${runtimeOf(language)}\nexport const TEXTS: Texts = {\ntag: '${language}',\n${members}}\n`,
+    ]
+  })
+  const tags = languages.map((language) => `'${language}'`).join(' | ')
+  return {
+    type: `{\nreadonly tag: ${tags}\n${groups.map(({ type }) => type).join('')}}`,
+    code: Object.fromEntries(code),
+  }
+}
+
+/** Compiles a message, a list or a group. The first entry is the English one. */
+function compileEntry(entries: readonly Entry[], key: string, complain: Complain): Compiled {
+  const kind = kindOf(entries[0]!.value)
+  if (kind === undefined) {
+    complain(entries[0]!, key, 'this is not a message, a list or a group')
+    return { type: 'never', code: {} }
+  }
+  const alike = entries.filter((entry) => {
+    if (entry.value === undefined) complain(entry, key, 'the key is missing')
+    else if (kindOf(entry.value) !== kind) complain(entry, key, `this must be a ${kind}, as in English`)
+    else return true
+    return false
+  })
+  if (kind === 'message') return compileMessage(alike, key, complain)
+  const { type, code } = compileMembers(alike, key, complain)
+  const [open, close] = kind === 'list' ? '[]' : '{}'
+  return {
+    type: kind === 'list' ? `readonly [${type}]` : `{\n${type}}`,
+    code: Object.fromEntries(alike.map(({ language }) => [language, `${open}\n${code[language]}${close}`])),
+  }
+}
+
+/** Compiles the members of a list or a group, without the brackets. */
+function compileMembers(entries: readonly Entry[], parent: string, complain: Complain): Compiled {
+  const english = entries[0]!.value
+  const names = keysOf(english)
+  const keyOf = (name: string): string => (parent === '' ? name : `${parent}.${name}`)
+  for (const entry of entries)
+    for (const name of keysOf(entry.value).filter((one) => !names.includes(one)))
+      complain(entry, keyOf(name), 'English does not have this key')
+  for (const note of Object.keys(english as object).filter((name) => name.startsWith(NOTE)))
+    if (note !== NOTE && !names.includes(note.slice(1)))
+      complain(entries[0]!, keyOf(note), 'the note belongs to no key')
+
+  let type = ''
+  const code: Record<string, string> = Object.fromEntries(entries.map(({ language }) => [language, '']))
+  for (const name of names) {
+    const members = entries.map((entry) => ({ ...entry, value: memberOf(entry.value, name) }))
+    const member = compileEntry(members, keyOf(name), complain)
+    const label = Array.isArray(english) ? '' : `${JSON.stringify(name)}: `
+    const note = memberOf(english, `${NOTE}${name}`)
+    if (typeof note === 'string') type += `/** ${note.replaceAll('*/', '* /')} */\n`
+    type += `${label && `readonly ${label}`}${member.type},\n`
+    for (const { language } of entries) code[language] += `${label}${member.code[language]},\n`
+  }
+  return { type, code }
+}
+
+function compileMessage(entries: readonly Entry[], key: string, complain: Complain): Compiled {
+  const code: Record<string, string> = {}
+  let english: Uses | undefined
+  /** Values that any language treats as numbers. English may only show a count that Russian declines. */
+  const numbers = new Set<string>()
+  for (const entry of entries) {
+    try {
+      const source = sourceOf(entry.value)!
+      if (source.trim() === '') throw new Error('the message is empty')
+      const uses = usesIn(parse(source))
+      english ??= uses
+      checkUses(uses, english)
+      for (const [name, ways] of uses) if (ways.has('number')) numbers.add(name)
+      const message = formatOf(entry.language).compile(source)
+      code[entry.language] =
+        uses.size === 0 && english.size === 0 ? JSON.stringify(message()) : joined(message)
+    } catch (error) {
+      complain(entry, key, (error as Error).message.split('\n')[0]!)
+      if (english === undefined) break
+    }
+  }
+  const values = [...(english ?? [])].map(([name, ways]) => {
+    const type = numbers.has(name) ? 'number' : ways.has('boolean') ? 'boolean' : 'string | number'
+    return `readonly ${name}: ${type}`
+  })
+  return { type: values.length === 0 ? 'string' : `(values: { ${values.join('; ')} }) => string`, code }
+}
+
+/** Throws if a translation has a value that English lacks, or never shows a value that English shows. */
+function checkUses(uses: Uses, english: Uses): void {
+  for (const name of uses.keys())
+    if (!english.has(name)) throw new Error(`English does not have the placeholder {${name}}`)
+  for (const [name, ways] of english)
+    if (ways.has('shown') && !uses.get(name)?.has('shown'))
+      throw new Error(`the placeholder {${name}} is missing`)
+}
+
+/** Collects how a message uses each value. `count` names the value that `#` stands for. */
+function usesIn(tokens: readonly Token[], uses: Uses = new Map(), count = ''): Uses {
+  const add = (name: string, use: Use): void => {
+    if (!/^[a-z]\w*$/i.test(name)) throw new Error(`{${name}} is not a valid name for a placeholder`)
+    uses.set(name, (uses.get(name) ?? new Set<Use>()).add(use))
+  }
+  for (const token of tokens) {
+    if (token.type === 'content') continue
+    if (token.type === 'octothorpe') add(count, 'shown')
+    else if (token.type === 'argument') add(token.arg, 'shown')
+    else if (token.type === 'function' && token.key === 'number' && token.param === undefined) {
+      add(token.arg, 'shown')
+      add(token.arg, 'number')
+    } else if (token.type === 'plural' || token.type === 'select') {
+      const isPlural = token.type === 'plural'
+      const isBoolean = token.cases.some(({ key }) => key === 'true' || key === 'false')
+      add(token.arg, isPlural ? 'number' : isBoolean ? 'boolean' : 'choice')
+      if (!token.cases.some(({ key }) => key === 'other'))
+        throw new Error(`{${token.arg}} has no case "other"`)
+      for (const one of token.cases) usesIn(one.tokens, uses, isPlural ? token.arg : count)
+    } else throw new Error(`{${token.arg}} may only be a plural, a select or a plain number`)
+  }
+  return uses
+}
+
+/** Returns the code of a message. messageformat joins with `+`, which would add two adjacent numbers. */
+function joined(message: unknown): string {
+  const textOrFirstValue = /"(?:[^"\\]|\\.)*"|(?<=(?:=>|:) )d[.[]/g
+  return String(message).replace(textOrFirstValue, (found) =>
+    found.startsWith('"') ? found : `"" + ${found}`,
+  )
+}
+
+/** The package exports the class itself, but its types declare it as a member named `default`. */
+const MessageFormat = core as unknown as typeof core.default
+type MessageFormat = InstanceType<typeof MessageFormat<'string'>>
+
+const formats = new Map<string, MessageFormat>()
+
+function formatOf(language: string): MessageFormat {
+  if (!formats.has(language)) formats.set(language, new MessageFormat(language))
+  return formats.get(language)!
+}
+
+/**
+ * Returns the functions that compiled messages call. Each module has its own copy, because a shared one would
+ * be one more file for a page to load. The bundler drops those that a module does not use.
+ */
+function runtimeOf(language: string): string {
+  return `let rules
+const ${formatOf(language).plurals[0]!.id} = (count) => (rules ??= new Intl.PluralRules('${language}')).select(count)
+const plural = (count, offset, formOf, cases) => cases[count] ?? cases[formOf(count - offset)] ?? cases.other
+const select = (value, cases) => (Object.hasOwn(cases, value) ? cases[value] : cases.other)
+const number = (language, count, offset) => (count - offset).toLocaleString(language)`
+}
+
+/** Returns the text of a message, which is a string or `{ "lines": [...] }`; undefined for anything else. */
+function sourceOf(value: unknown): string | undefined {
+  if (typeof value === 'string') return value
+  const lines = memberOf(value, 'lines')
+  const isText = Array.isArray(lines) && lines.every((line) => typeof line === 'string')
+  return isText && keysOf(value).length === 1 ? lines.join('\n') : undefined
+}
+
+function kindOf(value: unknown): 'message' | 'list' | 'group' | undefined {
+  if (sourceOf(value) !== undefined) return 'message'
+  if (Array.isArray(value)) return 'list'
+  return typeof value === 'object' && value !== null ? 'group' : undefined
+}
+
+/** Returns the keys of a list or a group, without those of notes. */
+function keysOf(value: unknown): readonly string[] {
+  return Object.keys(value ?? {}).filter((key) => !key.startsWith(NOTE))
+}
+
+function memberOf(value: unknown, key: string): unknown {
+  return Object.hasOwn(value ?? {}, key) ? (value as Record<string, unknown>)[key] : undefined
+}

@@ -53,7 +53,8 @@ describe('the texts', () => {
             assert.notEqual(text.trim(), '', path)
             assert.doesNotMatch(text, /undefined|NaN|\[object|=>/, path)
             // The desk replaces invisible characters. The pages need some of them for Arabic.
-            if (part === 'desk') assert.ok(!visible(text).includes('\ufffd'), `${path} has a character that pages do not show`)
+            if (part === 'desk')
+              assert.ok(!visible(text).includes('\ufffd'), `${path} has a character that pages do not show`)
           }
         }
       }

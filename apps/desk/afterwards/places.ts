@@ -1,7 +1,7 @@
 /**
  * What must be destroyed after an election. Each room of the desk that stores something about voters has a
- * line in {@link PLACES}, and a text of the same name in `apps/desk/texts/en/afterwards.ts`, which says what
- * is lost with it.
+ * line in {@link PLACES}, and a text of the same name in `apps/locales/en/desk/afterwards.json`, which says
+ * what is lost with it.
  */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'

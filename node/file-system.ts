@@ -1,10 +1,12 @@
 /**
- * Places finished files and directories under their final names, on every platform and file system that
+ * Writes files and directories so that they survive a power cut, on every platform and file system that
  * clerks use. Windows cannot sync a directory, and sometimes refuses to replace a file or an empty directory.
- * FAT and some network drives have no hard links.
+ * FAT and some network drives have no hard links. Only a validator's own records use another writer
+ * (`storage/files.ts`).
  */
-import { constants, copyFile, link, mkdir, mkdtemp, open, readdir, rename, rm, rmdir } from 'node:fs/promises'
-import { dirname, resolve } from 'node:path'
+import { randomUUID } from 'node:crypto'
+import { constants, copyFile, link, mkdir, mkdtemp, open, readdir, rename, rm, rmdir, unlink } from 'node:fs/promises'
+import { dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { NodeError } from './error.ts'
 
@@ -22,6 +24,9 @@ export interface FileSystem {
 /** Error codes of file systems without hard links. Node.js reports Windows' error as `EISDIR`. */
 const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EISDIR']
 
+/** Error codes of directories that cannot be synced: on some network drives, or without permission to read. */
+const NO_DIRECTORY_SYNC = ['EINVAL', 'ENOTSUP', 'EOPNOTSUPP', 'EACCES']
+
 const SYSTEM: FileSystem = {
   platform: process.platform,
   copyFile: (from, to) => copyFile(from, to, constants.COPYFILE_EXCL),
@@ -31,12 +36,100 @@ const SYSTEM: FileSystem = {
   sync,
 }
 
-/**
- * How often, and after which pause, a rename is tried again on Windows when another program, usually a virus
- * scanner, has the file open.
- */
+/** Maximum attempts at a rename on Windows, where a virus scanner often has the file open. */
 const RENAME_ATTEMPTS = 20
 const RENAME_WAIT_MS = 100
+
+/** Matches the names of temporary files. One remains if the process is killed while it writes. */
+export const DRAFT_NAME: RegExp = /^\.[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
+
+/** A file that is being written. */
+export interface Draft {
+  readonly path: string
+  write(piece: Uint8Array | string): Promise<void>
+  /** Discards all pieces that were written so far. */
+  restart(): Promise<void>
+}
+
+export interface WriteOptions {
+  readonly mode: number
+  /** Gives the complete draft its name. By default it replaces an existing file. */
+  readonly place?: (draft: string, path: string) => Promise<void>
+  /** Throws the caller's own error for an error of the system. */
+  readonly failed?: (error: unknown) => never
+}
+
+/** Writes a file under a temporary name, and gives it its name only when it is complete and durable. */
+export async function writeAtomically<T>(
+  path: string,
+  options: WriteOptions,
+  write: (draft: Draft) => Promise<T>,
+): Promise<T> {
+  const { place = placeOver, failed } = options
+  const draft = join(dirname(path), `.${randomUUID()}`)
+  const value = await writeAndSync(draft, options, write)
+  try {
+    await place(draft, path).catch(failed)
+  } finally {
+    await unlink(draft).catch(() => {})
+  }
+  await syncDirectory(dirname(path)).catch(failed)
+  return value
+}
+
+/** Writes a new file durably under its final name. Fails with `EEXIST` if the name is taken. */
+export async function writeInPlace(
+  path: string,
+  options: Omit<WriteOptions, 'place'>,
+  write: (draft: Draft) => Promise<void>,
+): Promise<void> {
+  await writeAndSync(path, options, write)
+  await syncDirectory(dirname(path)).catch(options.failed)
+}
+
+/** Creates, fills and syncs a file. Deletes it if a step fails. */
+async function writeAndSync<T>(
+  path: string,
+  { mode, failed }: WriteOptions,
+  write: (draft: Draft) => Promise<T>,
+): Promise<T> {
+  const file = await open(path, 'ax', mode).catch(failed)
+  try {
+    const value = await write({
+      path,
+      write: (piece) => file.appendFile(piece).catch(failed),
+      restart: () => file.truncate(0).catch(failed),
+    })
+    await file.sync().catch(failed)
+    await file.close()
+    return value
+  } catch (error) {
+    await file.close().catch(() => {})
+    await unlink(path).catch(() => {})
+    throw error
+  }
+}
+
+/** Creates a file atomically and durably. Fails with `home-exists` if the name is taken. */
+export async function createFile(path: string, content: Uint8Array, mode: number): Promise<void> {
+  try {
+    await writeAtomically(path, { mode, place: placeNew }, (draft) => draft.write(content))
+  } catch (error) {
+    if (!hasCode(error, 'EEXIST')) throw error
+    throw new NodeError('home-exists', `${path} exists already; it is not overwritten`, error)
+  }
+}
+
+/** Creates or replaces a file durably. At any time the old or the new file exists completely. */
+export async function replaceFile(path: string, content: Uint8Array, mode: number): Promise<void> {
+  await writeAtomically(path, { mode }, (draft) => draft.write(content))
+}
+
+/** Renames a file or directory durably. Replaces a file at `to`. */
+export async function moveDurably(from: string, to: string): Promise<void> {
+  await placeOver(from, to)
+  for (const directory of new Set([dirname(to), dirname(from)])) await syncDirectory(directory)
+}
 
 /** Gives the file `draft` the name `path` in the same directory. Fails with `EEXIST` if the name is taken. */
 export async function placeNew(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
@@ -49,6 +142,7 @@ export async function placeNew(draft: string, path: string, system: FileSystem =
   }
 }
 
+/** Renames `draft` to `path`. On Windows it tries again while another program has one of them open. */
 export async function placeOver(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
@@ -114,7 +208,10 @@ export async function createDirectory<T>(
  * journal.
  */
 export async function syncDirectory(path: string, system: FileSystem = SYSTEM): Promise<void> {
-  if (system.platform !== 'win32') await system.sync(path, 'r')
+  if (system.platform === 'win32') return
+  await system.sync(path, 'r').catch((error: unknown) => {
+    if (!hasCode(error, ...NO_DIRECTORY_SYNC)) throw error
+  })
 }
 
 async function sync(path: string, flags: 'r' | 'r+'): Promise<void> {

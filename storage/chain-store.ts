@@ -25,18 +25,12 @@ import { pack, unpack } from './packing.ts'
 import type { ChainStore, Database, FinalisedHeight, Operation, Place, Range } from './types.ts'
 
 const ID_BYTES = 32
-/**
- * The index keeps 8 bytes of an id. Among a billion ids, two share them with a probability of 1 in 40. To
- * make many that do costs 2^64 hashes.
- */
+/** Bytes of a transaction id in the index. Among a billion ids, two share them with a probability of 1 in 40. Finding many ids that share them costs 2^64 hashes. */
 const INDEXED_BYTES = 8
 /** Greater than every encoded height, because no height begins with the byte 255. */
 const LAST: Uint8Array = Uint8Array.of(255)
 
-/**
- * Opens the chain store in a database, which the store owns from then on. An `upgrade` converts that of an
- * older release (`migrations.ts`).
- */
+/** Opens the chain store in a database, which the store owns from then on. With `upgrade`, it converts the database of an older release (`migrations.ts`). */
 export async function openChainStore(
   database: Database,
   networkId: Uint8Array,
@@ -71,7 +65,7 @@ export async function openChainStore(
   return store
 }
 
-/** The height of the last block in a database; 0 if the database is empty. Checks nothing else. */
+/** Returns the height of the last block in a database, or 0 if it is empty. Checks nothing else. */
 export async function storedHeight(database: Database): Promise<number> {
   return (await isEmpty(database)) ? 0 : heightIn(database, BUCKET.lastHeight, 'the height of the last block')
 }
@@ -212,10 +206,7 @@ function operationsOf(finalised: FinalisedHeight): Operation[] {
   return operations
 }
 
-/**
- * The keys of a block's transactions in the index. They share one buffer, because LevelDB would get a new one
- * for each separate array.
- */
+/** Returns the index keys of a block's transactions. They share one buffer, because separate arrays would each need a new buffer on the way to LevelDB. */
 function placeKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uint8Array[] {
   const blank = keyIn(BUCKET.transaction, new Uint8Array(INDEXED_BYTES), height, uint32(0))
   const keys = new Uint8Array(ids.length * blank.length)

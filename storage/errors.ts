@@ -37,7 +37,7 @@ export class StorageError extends Error {
   }
 }
 
-/** The error for a database whose content is inconsistent. */
+/** Returns the error for a database whose content is inconsistent. */
 export function damaged(what: string): StorageError {
   return new StorageError('damaged', `the database does not add up: ${what}`)
 }

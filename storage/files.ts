@@ -18,7 +18,7 @@ export const systemFiles: Files = {
   open: async (path) => opened(await open(path, 'r+')),
 }
 
-/** Files that store nothing, for a journal and a last-signed record in memory. */
+/** A file that stores nothing, for a journal and a last-signed record in memory. */
 export const NO_FILE: OpenFile = {
   write: async () => {},
   truncate: async () => {},
@@ -50,11 +50,7 @@ async function replace(path: string, bytes: Uint8Array): Promise<void> {
 
 const syncDescriptor = promisify(fsync)
 
-/**
- * Opens a file or directory, writes the bytes if there are any, and makes it durable. Only the wait for the
- * disk runs on another thread. The other calls take microseconds, less than handing them to a thread does,
- * and a validator replaces three files for each block.
- */
+/** Opens a file or directory, writes the bytes if there are any, and makes it durable. Only the sync runs on another thread: the other calls are faster than a switch of threads, and a validator replaces three files for each block. */
 async function syncFile(path: string, flags: string, bytes?: Uint8Array): Promise<void> {
   const descriptor = openSync(path, flags, 0o600)
   try {

@@ -90,7 +90,7 @@ export class FileJournal implements Journal {
   /** The length that the file would have if each new record had a frame of its own. */
   #bytes: number
   #pending: Uint8Array[] = []
-  /** The error with which all further calls fail, once the journal is closed or a write has failed. */
+  /** Set once the journal is closed or a write has failed. All further calls fail with this error. */
   #refusal: StorageError | undefined
 
   constructor(

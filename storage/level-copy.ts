@@ -72,7 +72,7 @@ async function stage(from: string, staging: string): Promise<void> {
   )
 }
 
-/** Makes one attempt; false if LevelDB reorganised the database meanwhile. */
+/** Makes one attempt at a copy. Returns false if LevelDB reorganised the database meanwhile. */
 async function isStaged(from: string, staging: string): Promise<boolean> {
   const before = await indexOf(from)
   try {

@@ -51,8 +51,7 @@ class LevelDatabase implements Database, Upkeep {
   async write(batch: readonly Operation[]): Promise<void> {
     checkBatch(batch)
     try {
-      // Takes a third of the time of an array of operations, which the library copies one by one together
-      // with the options.
+      // A chained batch takes a third of the time of an array, whose operations the library copies one by one.
       const chained = this.#level.batch()
       for (const operation of batch) {
         if (operation.type === 'put') chained.put(operation.key, operation.value)
@@ -92,10 +91,7 @@ class LevelDatabase implements Database, Upkeep {
   }
 }
 
-/**
- * The same bytes as a plain `Uint8Array`, because some methods of `Buffer` (such as `slice`) behave
- * differently.
- */
+/** Returns the bytes as a plain `Uint8Array`, because methods of `Buffer` such as `slice` behave differently. */
 function plain(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
 }
@@ -116,10 +112,7 @@ async function refuseHeadless(path: string): Promise<void> {
   throw new StorageError('damaged', `${path}: the file CURRENT is missing although there are data files`)
 }
 
-/**
- * LevelDB's message when a file of its index, which may be damaged, is missing. LOCK and LOG are only missing
- * if LevelDB cannot write.
- */
+/** Matches LevelDB's message about a missing file, which can mean damage. LOCK and LOG are excluded: they are only missing if LevelDB cannot write. */
 const LOST_FILE = /\/(?!LOCK:|LOG:)[^/]+: No such file or directory/
 
 function failAt(path: string): (error: unknown) => never {

@@ -1,4 +1,4 @@
-/** The disk space that the parts of a chain's database use. */
+/** Measures the disk space of the parts of a chain's database. */
 import { BUCKET, type Bucket, keyIn, rangeOf, uint64 } from './buckets.ts'
 import type { Upkeep } from './types.ts'
 
@@ -20,7 +20,7 @@ export async function sizesByKind(database: Upkeep): Promise<Readonly<Record<Dat
   return Object.fromEntries(await Promise.all(sizes)) as Record<DataKind, number>
 }
 
-/** The approximate size on disk of the blocks from height `from` up to, but not including, `to`, in bytes. */
+/** Returns the approximate bytes on disk of the blocks from height `from` to before `to`. */
 export function sizeOfHeights(database: Upkeep, from: number, to: number): Promise<number> {
   return database.sizeOf({ from: keyIn(BUCKET.block, uint64(from)), to: keyIn(BUCKET.block, uint64(to)) })
 }

@@ -40,7 +40,7 @@ export interface Database {
 
 /** Maintenance of a database on disk, for operators' commands. */
 export interface Upkeep {
-  /** The approximate size on disk of a range, in bytes. The latest writes may not count yet. */
+  /** Returns the approximate bytes on disk of a range. The latest writes may not count yet. */
   sizeOf(range: Pick<Range, 'from' | 'to'>): Promise<number>
   /**
    * Removes overwritten and deleted entries from the files. This takes a while, and temporarily as much free
@@ -63,10 +63,7 @@ export interface FinalisedHeight {
   readonly subjects: readonly Uint8Array[]
   /** New values in the saved state; undefined removes the key. */
   readonly changes: readonly { readonly key: Uint8Array; readonly value: Uint8Array | undefined }[]
-  /**
-   * True if the node accepted the ballots' proofs because of the certificate and will verify them later.
-   * Otherwise it has verified them.
-   */
+  /** Whether the node accepted the ballots' proofs because of the certificate, and will verify them later. */
   readonly areProofsDeferred?: boolean
 }
 
@@ -77,40 +74,29 @@ export interface Place {
 
 /** The finalised chain and the state after its last block, stored in a `Database`. */
 export interface ChainStore {
-  /** The last height; 0 before the first block. */
+  /** Returns the last height, or 0 before the first block. */
   height(): number
   /**
    * Stores the next height. It is complete and durable when the promise resolves; after a failure, nothing of
    * it is stored. One call at a time.
    */
   append(finalised: FinalisedHeight): Promise<void>
-  /**
-   * The height up to which this node has verified the proofs of all ballots. `append` raises it if no proofs
-   * were deferred.
-   */
+  /** Returns the height up to which this node has verified the proofs of all ballots. `append` raises it if no proofs were deferred. */
   proofsVerifiedTo(): number
   /**
    * Records that the proofs up to a height, at most `height()`, were verified. Durable. A lower height
    * changes nothing.
    */
   markProofsVerified(height: number): Promise<void>
-  /** A finalised block with its certificate; undefined if the height is above `height()` or below 1. */
+  /** Returns a finalised block with its certificate; undefined if the height is above `height()` or below 1. */
   block(height: number): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
-  /**
-   * The possible places of a transaction, hardly ever more than one. The index keeps only a part of each id,
-   * so the caller must check them.
-   */
+  /** Returns the possible places of a transaction, hardly ever more than one. The caller must check them, because the index keeps only a part of each id. */
   places(id: Uint8Array): Promise<readonly Place[]>
-  /**
-   * The height of each transaction whose id begins with these bytes (8 at most), in ascending order, for at
-   * most `limit` transactions.
-   */
+  /** Finds up to `limit` transactions whose ids begin with these bytes (8 at most), and returns their heights in ascending order. */
   heightsWithId(beginning: Uint8Array, limit: number): Promise<readonly number[]>
-  /**
-   * The heights of blocks about a subject in ascending order, starting at `from`, at most `limit` of them.
-   */
+  /** Returns up to `limit` heights of blocks about a subject, in ascending order from `from`. */
   heightsOf(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]>
-  /** The saved state, in the order of its keys. */
+  /** Iterates over the saved state in the order of its keys. */
   stateEntries(): AsyncIterable<readonly [Uint8Array, Uint8Array]>
   close(): Promise<void>
 }
@@ -120,7 +106,7 @@ export interface ChainStore {
  * `read` with `damaged` above `maxBytes`.
  */
 export interface Files {
-  /** All bytes of a file; undefined if the file is missing. */
+  /** Reads a whole file; undefined if it is missing. */
   read(path: string, maxBytes: number): Promise<Uint8Array | undefined>
   /**
    * Creates the directory of a file if it is missing. All names in that directory are durable when the
@@ -150,9 +136,9 @@ export interface OpenFile {
  * other inconsistency is `damaged`.
  */
 export interface Journal {
-  /** The height of the records; 0 in a new journal. */
+  /** Returns the height of the records, or 0 in a new journal. */
   height(): number
-  /** All records of this height in order, including those from before the journal was opened. */
+  /** Returns all records of this height in order, including those from before the journal was opened. */
   records(): readonly Uint8Array[]
   /**
    * Appends a record of at most `MAX_JOURNAL_RECORD_BYTES`, which is not yet durable. Rejects with `full` at

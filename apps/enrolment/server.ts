@@ -1,33 +1,20 @@
-/**
- * The addresses of an enrolment desk. Pages of any server may ask (CORS), because an entry goes to the desks
- * of all registrars. There are no cookies, and no log of requests. The limits are on work and not on
- * addresses, because a whole office can come from one.
- */
+/** The HTTP server of an enrolment desk. Pages of any origin may send requests (CORS), because an entry goes to the desks of all registrars. There are no cookies, and no log of requests. Limits apply to work and not to IP addresses, because a whole office can share one. */
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import type { Readable } from 'node:stream'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
 import type { Logger } from '../../node/log.ts'
-import { guardHttp, type HttpAddress, hostOfIp, Room, readCertificate } from '../../node/web/index.ts'
+import { guardHttp, type HttpAddress, hostOfIp, Room, type KeptCertificate, watchCertificate } from '../../node/web/index.ts'
 import { OfficeError } from '../office/error.ts'
 import type { DayCount } from './day-count.ts'
 import type { EnrolmentDesk } from './desk.ts'
 import { RefusedEntry, STATUS } from './error.ts'
-import {
-  CERTIFICATE_LOOK_MS,
-  CONNECTIONS_MAX,
-  ENTRY_BYTES_MAX,
-  ENTRY_VALUES_MAX,
-  FAILURE_LOG_MS,
-  REQUEST_TIMEOUT_MS,
-  SMALL_REQUEST_BYTES,
-  UNFINISHED_BYTES_MAX,
-} from './limits.ts'
+import { CONNECTIONS_MAX, ENTRY_BYTES_MAX, ENTRY_VALUES_MAX, FAILURE_LOG_MS, REQUEST_TIMEOUT_MS, SMALL_REQUEST_BYTES, UNFINISHED_BYTES_MAX } from './limits.ts'
 
 export interface ServerOptions {
   readonly listen: HttpAddress
-  /** The address that voters use. Behind a proxy, its path may come with requests or not. */
+  /** The address that voters use. A proxy may keep or remove its path in requests. */
   readonly address: string
   /** Files in PEM. Without them, a proxy has to provide TLS. */
   readonly certificate?: string | undefined
@@ -53,12 +40,12 @@ export async function startServer(
 ): Promise<RunningServer> {
   const { listen } = options
   const path = new URL(options.address).pathname
-  const tls = await startTls(options, logger)
+  const tls = await keepCertificate(options, logger)
   const app = fastify({
     forceCloseConnections: true,
     rewriteUrl: ({ url = '/' }) => (path !== '/' && url.startsWith(path) ? url.slice(path.length - 1) : url),
     serverFactory: (handler) => {
-      const server = tls?.serve(handler) ?? createServer(handler)
+      const server = tls === undefined ? createServer(handler) : serveTls(tls, handler)
       server.requestTimeout = REQUEST_TIMEOUT_MS
       server.headersTimeout = REQUEST_TIMEOUT_MS
       guardHttp(server, CONNECTIONS_MAX)
@@ -97,7 +84,7 @@ function defineAddresses(app: FastifyInstance, desk: EnrolmentDesk, count: DayCo
     const text = `This log-in cannot go on: ${message}. Go back to the page where you began it.\n`
     return isPerson ? reply.type('text/plain; charset=utf-8').send(text) : reply.send(refused.body)
   }
-  // The body is JSON whatever its type says: browsers send plain text without asking first.
+  // The body is JSON whatever its content type, because browsers send plain text without a preflight request.
   app.removeAllContentTypeParsers()
   app.addContentTypeParser('*', jsonParser())
   app.addHook('onRequest', async (_request, reply) => void reply.headers(HEADERS))
@@ -158,7 +145,7 @@ function hostOf({ socket }: FastifyRequest): string {
   return hostOfIp(socket.remoteAddress ?? '')
 }
 
-/** Returns a parser of bodies, which share one room while they are unfinished. */
+/** Returns a parser of JSON bodies. All unfinished bodies share one limit of memory. */
 function jsonParser(): (request: FastifyRequest, body: Readable) => Promise<unknown> {
   const room = new Room(UNFINISHED_BYTES_MAX, UNFINISHED_BYTES_MAX)
   return (request, body) => {
@@ -167,7 +154,7 @@ function jsonParser(): (request: FastifyRequest, body: Readable) => Promise<unkn
   }
 }
 
-/** Copies the parts into one buffer. Kept apart, parts of one byte would need many times their size. */
+/** Reads a JSON body into one buffer, because separate parts of one byte would need many times their size. */
 async function readJson(body: Readable, take: (bytes: number) => boolean): Promise<unknown> {
   let bytes = Buffer.alloc(0)
   let length = 0
@@ -192,27 +179,25 @@ async function readJson(body: Readable, take: (bytes: number) => boolean): Promi
   }
 }
 
-/** Serves with the certificate of the settings, and uses a renewed one without a restart. */
-async function startTls(
+async function keepCertificate(
   { address, certificate, certificateKey: key }: ServerOptions,
   logger: Logger,
-): Promise<{ serve(handler: RequestListener): Server; stop(): void } | undefined> {
-  const read = (): ReturnType<typeof readCertificate> => readCertificate('.', { certificate, key, address })
-  const first = await read()
-  if (!first.ok) throw new OfficeError('settings-invalid', first.error.detail)
-  if (first.value === undefined) return undefined
-  let { cert, key: secret } = first.value
-  const server = createTlsServer({ cert, key: secret })
-  const timer = setInterval(async () => {
-    const next = await read()
-    if (!next.ok) return logger.error('the new certificate cannot be used', { reason: next.error.detail })
-    if (next.value === undefined || next.value.cert.equals(cert)) return
-    ;({ cert, key: secret } = next.value)
-    server.setSecureContext({ cert, key: secret })
-    logger.info('the desk has a new certificate', { expires: new Date(next.value.expiresAt) })
-  }, CERTIFICATE_LOOK_MS)
-  timer.unref()
-  return { serve: (handler) => server.on('request', handler), stop: () => clearInterval(timer) }
+): Promise<KeptCertificate | undefined> {
+  const kept = await watchCertificate('.', { certificate, key, address }, {
+    expiring: (expires) => logger.warn('the certificate of the desk expires soon', { expires }),
+    refused: ({ detail }) => logger.error('the new certificate cannot be used', { reason: detail }),
+    renewed: (expires) => logger.info('the desk has a new certificate', { expires }),
+  })
+  if (!kept.ok) throw new OfficeError('settings-invalid', kept.error.detail)
+  return kept.value
+}
+
+/** Creates a server that uses a renewed certificate without a restart. */
+function serveTls(certificate: KeptCertificate, handler: RequestListener): Server {
+  const { cert, key } = certificate.current
+  const server = createTlsServer({ cert, key }, handler)
+  certificate.onRenewal((next) => server.setSecureContext({ cert: next.cert, key: next.key }))
+  return server
 }
 
 /** Counts the brackets and commas of JSON outside its strings. */

@@ -2,11 +2,10 @@
  * Reads people's files up to a limit, writes files without overwriting others, and reports each error in one
  * clear line.
  */
-import { randomUUID } from 'node:crypto'
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
-import { dirname, join, parse } from 'node:path'
+import { join, parse } from 'node:path'
 import { concatAll, type Refusal, type Result } from '../../core/base/index.ts'
-import { placeOver } from '../../node/file-system.ts'
+import { type Draft, writeAtomically, writeInPlace } from '../../node/file-system.ts'
 import { OfficeError, ofFile } from './error.ts'
 import { readTextBytes } from './reading/text.ts'
 
@@ -86,45 +85,18 @@ export function fileName(name: string): string {
   return name.replace(/[^\p{L}\p{N}]+/gu, '-').slice(0, 40) || 'unnamed'
 }
 
-/** Writes a whole file atomically and replaces an earlier one. */
+/** Writes a whole file atomically and durably, and replaces an earlier one. */
 export async function replaceFile(path: string, content: Uint8Array | string, mode = 0o644): Promise<void> {
   await replaceFileBy(path, (draft) => draft.write(content), mode)
 }
 
-/** A file that is being written and does not have its final name yet. */
-export interface Draft {
-  readonly path: string
-  write(piece: Uint8Array | string): Promise<void>
-  restart(): Promise<void>
-}
-
-/**
- * Writes a file piece by piece. Only when `write` succeeds, the file gets its name and replaces an earlier
- * one.
- */
+/** Writes a file piece by piece. It gets its name and replaces an earlier file only if `write` succeeds. */
 export async function replaceFileBy<T>(
   path: string,
   write: (draft: Draft) => Promise<T>,
   mode = 0o644,
 ): Promise<T> {
-  const draft = join(dirname(path), `.${randomUUID()}`)
-  const failed = unwritable(path)
-  const file = await open(draft, 'ax', mode).catch(failed)
-  try {
-    const written = await write({
-      path: draft,
-      write: (piece) => file.appendFile(piece).catch(failed),
-      restart: () => file.truncate(0).catch(failed),
-    })
-    await file.sync().catch(failed)
-    await file.close()
-    await placeOver(draft, path).catch(failed)
-    return written
-  } catch (error) {
-    await file.close().catch(() => {})
-    await unlink(draft).catch(() => {})
-    throw error
-  }
+  return writeAtomically(path, { mode, failed: unwritable(path) }, write)
 }
 
 /** Fails if the file exists. Commands call it before they do anything that cannot be undone. */
@@ -146,24 +118,12 @@ export async function writeNewFileOf(
   pieces: AsyncIterable<Uint8Array | string> | Iterable<Uint8Array | string>,
   mode: number,
 ): Promise<void> {
-  const failed = unwritable(path)
-  const file = await open(path, 'wx', mode).catch(failed)
-  try {
-    for await (const piece of pieces) await file.appendFile(piece).catch(failed)
-    await file.sync()
-    await file.close()
-  } catch (error) {
-    await file.close().catch(() => {})
-    await unlink(path).catch(() => {})
-    throw error
-  }
+  await writeInPlace(path, { mode, failed: unwritable(path) }, async (file) => {
+    for await (const piece of pieces) await file.write(piece)
+  })
 }
 
-/**
- * Writes a document of so many pages as `out`, or as `out` with the numbers 001, 002 ... if it has more than
- * `most`. `piecesOf` gives the pages from one number (counted from 0) to before another. If a file fails,
- * none is left.
- */
+/** Writes a document as `out`. If it has more than `most` pages, it is split into files numbered 001, 002 and so on. `piecesOf` returns the pages from `from` (counted from 0) to before `upTo`. If one file fails, all are deleted. */
 export async function writeStacks(
   out: string,
   { pages, most }: { readonly pages: number; readonly most: number },

@@ -3,13 +3,12 @@
  * unencrypted) or a keystore (`keystore.ts`). Both have mode 0600, and a file that the group or others may
  * access is refused. Files are written completely or not at all, and new keys never overwrite old ones.
  */
-import { randomUUID } from 'node:crypto'
-import { type FileHandle, open, unlink } from 'node:fs/promises'
-import { dirname, join, resolve } from 'node:path'
+import { type FileHandle, open } from 'node:fs/promises'
+import { resolve } from 'node:path'
 import { fromHex, toHex, unicodeText, utf8 } from '../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { NodeError } from '../error.ts'
-import { placeNew, placeOver, syncDirectory } from '../file-system.ts'
+import { createFile } from '../file-system.ts'
 import { MAX_HTTP_TOKEN_LENGTH } from '../http/limits.ts'
 import { systemRandom } from '../random.ts'
 import {
@@ -26,9 +25,9 @@ import { MAX_KEY_FILE_BYTES, MIN_PASSPHRASE_LENGTH } from './limits.ts'
 export interface NodeKeys {
   /** Private key of the libp2p host, from which its peer id follows. */
   readonly network: Uint8Array
-  /** Ed25519 private key that signs consensus statements. Absent: not a validator. */
+  /** Ed25519 private key that signs consensus statements. Only validators have one. */
   readonly validator?: Uint8Array
-  /** The seed from which all secrets of the trustee follow (`trustee-secrets.ts`). Absent: not a trustee. */
+  /** The seed of all secrets of the trustee (`trustee-secrets.ts`). Only trustees have one. */
   readonly trusteeSeed?: Uint8Array
 }
 
@@ -150,48 +149,4 @@ async function readUpTo(file: FileHandle, bytesMax: number): Promise<Uint8Array 
     length += bytesRead
   }
   return length > bytesMax ? undefined : bytes.subarray(0, length)
-}
-
-/** Creates a file atomically and durably. Fails with `home-exists` if the name is taken. */
-export async function createFile(path: string, content: Uint8Array, mode: number): Promise<void> {
-  try {
-    await writeBeside(path, content, mode, (draft) => placeNew(draft, path))
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
-    throw new NodeError('home-exists', `${path} exists already; it is not overwritten`, error)
-  }
-}
-
-/**
- * Like {@link createFile}, but replaces an existing file. At any time either the old or the new file exists
- * completely.
- */
-export async function replaceFile(path: string, content: Uint8Array, mode: number): Promise<void> {
-  await writeBeside(path, content, mode, (draft) => placeOver(draft, path))
-}
-
-/**
- * Names of the temporary files of {@link createFile} and {@link replaceFile}. One remains if the process is
- * killed while it writes.
- */
-export const DRAFT_NAME: RegExp = /^\.[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
-
-async function writeBeside(
-  path: string,
-  content: Uint8Array,
-  mode: number,
-  place: (draft: string) => Promise<void>,
-): Promise<void> {
-  const draft = join(dirname(path), `.${randomUUID()}`)
-  const file = await open(draft, 'wx', mode)
-  try {
-    await file.writeFile(content)
-    await file.sync()
-    await file.close()
-    await place(draft)
-  } finally {
-    await file.close().catch(() => {})
-    await unlink(draft).catch(() => {})
-  }
-  await syncDirectory(dirname(path))
 }

@@ -12,23 +12,23 @@ import { concat, toHex } from '../../core/base/index.ts'
 import { deriveBytes, deriveScalar, PRIVATE_KEY_BYTES, publicKeyOf, sha256 } from '../../core/crypto/index.ts'
 import { trusteeSeedOf } from '../../core/election/index.ts'
 
-/** The Ed25519 private key that signs the trustee's transactions. */
+/** Derives the Ed25519 private key that signs the trustee's transactions. */
 export function trusteeSigningKey(seed: Uint8Array): Uint8Array {
   return deriveBytes(seed, 'psephos/trustee/signing/1', PRIVATE_KEY_BYTES)
 }
 
-/** The Ed25519 public key that identifies the trustee in drafts. */
+/** Derives the Ed25519 public key that identifies the trustee in drafts. */
 export function trusteePublicKey(seed: Uint8Array): Uint8Array {
   return publicKeyOf(trusteeSigningKey(seed))
 }
 
-/** What the secrets of earlier releases cover. */
+/** The inputs from which earlier releases derived secrets. */
 export interface ElectionPlace {
   readonly networkId: Uint8Array
   readonly uuid: string
 }
 
-/** What the secrets of an attempt cover. */
+/** The inputs from which the secrets of one attempt are derived. */
 export interface CeremonyPlace {
   /** Covers the network, the draft and the administrator's key (`node/trustee/views.ts`). */
   readonly draftHash: Uint8Array
@@ -36,7 +36,7 @@ export interface CeremonyPlace {
   readonly members: readonly number[]
 }
 
-/** What a polynomial covers. */
+/** The inputs from which a polynomial is derived. */
 export interface DealingPlace extends CeremonyPlace {
   /** The two public keys in each member's certificate, 64 bytes. */
   readonly memberKeys: readonly Uint8Array[]
@@ -48,7 +48,7 @@ function placeText(place: ElectionPlace | CeremonyPlace | DealingPlace): string 
   return 'memberKeys' in place ? `${text}|${toHex(sha256(concat(...place.memberKeys)))}` : text
 }
 
-/** The private key of a mandatory trustee (a Belenios `Single` key) for one attempt. */
+/** Derives the private key of a mandatory trustee (a Belenios `Single` key) for one attempt. */
 export function mandatoryPrivateKey(
   seed: Uint8Array,
   place: CeremonyPlace | ElectionPlace,
@@ -57,7 +57,7 @@ export function mandatoryPrivateKey(
   return deriveScalar(seed, `psephos/trustee/single/${placeText(place)}|${attempt}`)
 }
 
-/** The Belenios seed of 22 characters (specification 4.6.1) for one attempt at a ceremony. */
+/** Derives the Belenios seed of 22 characters (specification 4.6.1) for one attempt at a ceremony. */
 export function ceremonySeed(
   seed: Uint8Array,
   place: CeremonyPlace | ElectionPlace,
@@ -66,7 +66,7 @@ export function ceremonySeed(
   return trusteeSeedOf(deriveBytes(seed, `psephos/trustee/ceremony/${placeText(place)}|${attempt}`, 64))
 }
 
-/** The secret polynomial for one attempt: `threshold` coefficients, the constant one first. */
+/** Derives the secret polynomial for one attempt: `threshold` coefficients, the constant one first. */
 export function ceremonyPolynomial(
   seed: Uint8Array,
   place: DealingPlace | ElectionPlace,
@@ -77,10 +77,7 @@ export function ceremonyPolynomial(
   return Array.from({ length: threshold }, (_, k) => deriveScalar(seed, `${domain}|${k}`))
 }
 
-/**
- * The number of the file, 0 to 255, that records an election's ceremony. It is secret, so drafts cannot fill
- * one file.
- */
+/** Derives the number (0 to 255) of the file that records an election's ceremony. It is secret, so that an administrator cannot choose drafts that all fill one file. */
 export function recordNumber(seed: Uint8Array, uuid: string): number {
   return deriveBytes(seed, `psephos/trustee/record/1|${uuid}`, 1)[0]!
 }

@@ -1,74 +1,76 @@
 /** Uses a renewed certificate without a restart, and warns before an old one expires. */
 import { stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
-import { type Certificate, readCertificate } from './certificate.ts'
+import { ok, type Result } from '../../core/base/index.ts'
+import { type Certificate, type CertificateFault, type CertificateSettings, readCertificate } from './certificate.ts'
 import { WebError } from './error.ts'
 import { CERTIFICATE_LOOK_MS, CERTIFICATE_WARNING_MS } from './limits.ts'
 import type { Level } from './messages.ts'
-import type { PagesSettings } from './settings.ts'
 
 /** The certificate in use. */
 export interface KeptCertificate {
   readonly current: Certificate
   /** Calls back with each new certificate. */
   onRenewal(use: (certificate: Certificate) => void): void
-  /** Looks at the files no more. */
+  /** Stops watching the files. */
   stop(): void
 }
 
-type Log = (level: Level, message: string, fields: Readonly<Record<string, unknown>>) => void
+/** Tells a server's log about its certificate. */
+export interface CertificateLog {
+  /** Called once a day while the certificate is about to expire. */
+  expiring(expires: Date): void
+  /** Called once for each change of the files that cannot be used. The old certificate stays. */
+  refused(fault: CertificateFault): void
+  renewed(expires: Date): void
+}
 
-/**
- * Reads the certificate, and reads it again whenever its files change. Undefined if the settings name none;
- * throws a `WebError` if it cannot be used.
- */
-export async function keepCertificate(
+/** Reads the certificate, and reads it again when its files change. Undefined if the settings name none. */
+export async function watchCertificate(
   directory: string,
-  settings: PagesSettings,
-  log: Log,
+  settings: CertificateSettings,
+  log: CertificateLog,
   everyMs: number = CERTIFICATE_LOOK_MS,
-): Promise<KeptCertificate | undefined> {
+): Promise<Result<KeptCertificate | undefined, CertificateFault>> {
   const read = await readCertificate(directory, settings)
-  if (!read.ok) throw new WebError('settings-invalid', `pages.${read.error.code}: ${read.error.detail}`)
-  if (read.value === undefined) return undefined
+  if (!read.ok) return read
+  if (read.value === undefined) return ok(undefined)
   let current = read.value
   let use = (_: Certificate): void => undefined
   const files = [settings.certificate!, settings.key!].map((file) => resolve(directory, file))
   const changedAt = async (): Promise<string> =>
     (await Promise.all(files.map(async (file) => (await stat(file)).mtimeMs))).join()
-  let known = await changedAt()
-  let seen = known
+  let used = await changedAt()
+  let seen = used
+  let refused: string | undefined
   let warnedAt = 0
   const look = async (): Promise<void> => {
     const now = Date.now()
     const isLate = current.expiresAt < now + CERTIFICATE_WARNING_MS
     if (isLate && now > warnedAt + CERTIFICATE_WARNING_MS / 14) {
       warnedAt = now
-      log('warn', 'the certificate of the pages expires soon', { expires: new Date(current.expiresAt) })
+      log.expiring(new Date(current.expiresAt))
     }
-    // Files may be missing or incomplete while they are replaced, so wait until nothing changes between two
-    // looks.
-    const latest = await changedAt().catch(() => known)
+    // Files may be missing or incomplete while they are replaced, so wait until two looks find no change.
+    const latest = await changedAt().catch(() => used)
     const isWritten = latest === seen
     seen = latest
-    if (latest === known || !isWritten) return
-    known = latest
+    if (latest === used || !isWritten) return
     const next = await readCertificate(directory, settings)
     if (!next.ok) {
-      const { code, detail } = next.error
-      log('error', 'the new certificate of the pages cannot be used, the old one stays', {
-        setting: `pages.${code}`,
-        reason: detail,
-      })
-    } else if (next.value !== undefined) {
+      // The next look tries again: the files may become readable or valid without being written.
+      if (latest !== refused) log.refused(next.error)
+      refused = latest
+    } else if (next.value !== undefined && latest !== used) {
+      used = latest
       current = next.value
       use(current)
-      log('info', 'the pages have a new certificate', { expires: new Date(current.expiresAt) })
+      log.renewed(new Date(current.expiresAt))
     }
   }
   void look()
-  const timer = setInterval(() => void look(), everyMs)
-  return {
+  const timer = setInterval(() => void look(), everyMs).unref()
+  return ok({
     get current() {
       return current
     },
@@ -76,5 +78,26 @@ export async function keepCertificate(
       use = next
     },
     stop: () => clearInterval(timer),
+  })
+}
+
+/** Watches the certificate of the pages. Throws a `WebError` if it cannot be used at the start. */
+export async function keepCertificate(
+  directory: string,
+  settings: CertificateSettings,
+  log: (level: Level, message: string, fields: Readonly<Record<string, unknown>>) => void,
+  everyMs?: number,
+): Promise<KeptCertificate | undefined> {
+  const pagesLog: CertificateLog = {
+    expiring: (expires) => log('warn', 'the certificate of the pages expires soon', { expires }),
+    refused: ({ code, detail }) =>
+      log('error', 'the new certificate of the pages cannot be used, the old one stays', {
+        setting: `pages.${code}`,
+        reason: detail,
+      }),
+    renewed: (expires) => log('info', 'the pages have a new certificate', { expires }),
   }
+  const kept = await watchCertificate(directory, settings, pagesLog, everyMs)
+  if (!kept.ok) throw new WebError('settings-invalid', `pages.${kept.error.code}: ${kept.error.detail}`)
+  return kept.value
 }

@@ -1,13 +1,12 @@
-/**
- * The certificate with which the server proves its name to browsers: read from files, and checked before it
- * is used.
- */
+/** Reads and checks a server's TLS certificate. */
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { isIP } from 'node:net'
 import { resolve } from 'node:path'
 import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { PagesSettings } from './settings.ts'
+
+export type CertificateSettings = Pick<PagesSettings, 'certificate' | 'key' | 'address'>
 
 /** A certificate with its chain, and its private key, both in PEM. */
 export interface Certificate {
@@ -17,10 +16,7 @@ export interface Certificate {
   readonly expiresAt: number
 }
 
-/**
- * Why the files cannot be used. The code is the setting that names the faulty file, and the sentence says
- * what to do.
- */
+/** A fault of the certificate's files. The code is the setting that names the file; the detail says what to do. */
 export type CertificateFault = Refusal<'certificate' | 'key'>
 
 /**
@@ -29,7 +25,7 @@ export type CertificateFault = Refusal<'certificate' | 'key'>
  */
 export async function readCertificate(
   directory: string,
-  { certificate, key, address }: Pick<PagesSettings, 'certificate' | 'key' | 'address'>,
+  { certificate, key, address }: CertificateSettings,
   now: number = Date.now(),
 ): Promise<Result<Certificate | undefined, CertificateFault>> {
   if (certificate === undefined || key === undefined || address === undefined) return ok(undefined)

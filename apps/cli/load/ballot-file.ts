@@ -3,7 +3,7 @@
  * the encoded transactions, each with the length of the transaction, the length of its accelerator, the
  * transaction and the accelerator. Numbers are little-endian.
  *
- * Whoever has the file can cast the ballots in it. Reading checks everything except the ballots' proofs,
+ * Any holder of the file can cast the ballots in it. Reading checks everything except the ballots' proofs,
  * which the network verifies.
  */
 import type { Refusal, Result } from '../../../core/base/index.ts'
@@ -93,10 +93,7 @@ export function decodeBallotFile(bytes: Uint8Array): Result<PreparedBallots, Ref
   return ok({ ...purpose, ballots: listIn(bytes, view, starts) })
 }
 
-/**
- * The ballots whose lengths begin at `starts`. Objects for all of them would make collecting garbage a third
- * of a load's work.
- */
+/** Returns a list that decodes the ballot at each offset in `starts` on demand. With an object for each ballot, garbage collection would be a third of a load's work. */
 function listIn(bytes: Uint8Array, view: DataView, starts: Float64Array): BallotList {
   return {
     length: starts.length,

@@ -12,7 +12,7 @@ import type { BallotList } from './ballot-file.ts'
 
 export interface NoticedBlock {
   readonly height: number
-  /** By its proposer's clock. */
+  /** The block's time, by its proposer's clock. */
   readonly time: number
   readonly noticedAt: number
   readonly ballots: number
@@ -27,7 +27,7 @@ export type Reception = 'taken' | 'busy' | 'refused'
 export interface Fates {
   readonly offered: number
   readonly accepted: number
-  /** By code; `known` means that the ballot was cast before this load. */
+  /** Refused ballots by code. `known` means that the ballot was cast before this load. */
   readonly refused: Readonly<Record<string, number>>
   readonly finalised: number
   readonly lost: number
@@ -188,7 +188,7 @@ export function percentilesOf(durations: readonly number[]): Percentiles {
   return { p50: at(0.5), p95: at(0.95), p99: at(0.99), max: at(1) }
 }
 
-/** The smallest value that is not exceeded by at least this share of all values. */
+/** Returns the smallest value that at least this share of all values does not exceed. */
 export function percentile(values: readonly number[], share: number): number {
   return percentileOf(Float64Array.from(values).sort(), share)
 }

@@ -51,7 +51,7 @@ export async function follow(
     next += blocks.length
     if (blocks.length > 0) newsAt = noticedAt
     else if (peer !== undefined && noticedAt - newsAt >= LOAD_QUIET_MS) {
-      // A quiet peer is only asked if all of them are quiet.
+      // Peers without new blocks are asked again only when no other peer is left.
       if (quiet.has(peer)) quiet.clear()
       quiet.add(peer)
       newsAt = noticedAt

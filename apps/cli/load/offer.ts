@@ -26,7 +26,7 @@ export interface Taker {
   submit(ballots: readonly OfferedTransaction[]): Promise<readonly SubmitOutcome[]>
 }
 
-/** What one peer did. A ballot that it got several times counts each time. */
+/** The counts of one peer's answers. A ballot that it got several times counts each time. */
 export interface Share {
   readonly peer: string
   readonly handedIn: number
@@ -43,7 +43,7 @@ export interface OfferOptions {
   readonly book: Book
 }
 
-/** Places of a request that stay free for the ballots that become due while a timer is late. */
+/** Places kept free in a request, for ballots that become due while a timer is late. */
 const FULL_MARGIN = 24
 
 interface Desk {

@@ -44,7 +44,7 @@ export async function runLoadPrepare(
   context.end({ ok: true, election: uuid, ballots: total, out, seconds: Math.round(1000 * seconds) / 1000 })
 }
 
-/** The purpose of ballots for this election; fails if the election is not frozen yet. */
+/** Returns the network and election that ballots are made for. Fails if the election is not frozen yet. */
 export function purposeOf({ draft, electionHash, phase }: ElectionRecord, networkId: Uint8Array): Purpose {
   if (electionHash === undefined)
     throw new OfficeError(

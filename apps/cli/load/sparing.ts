@@ -5,7 +5,7 @@
 import { setFlagsFromString } from 'node:v8'
 import { hashNatively } from '../../../node/native-hasher.ts'
 
-/** Call it once, before the load. */
+/** Lowers this process's own use of the processors. Call it once, before the load. */
 export async function spareProcessors(): Promise<void> {
   // The client checks the roots of all blocks.
   await hashNatively()

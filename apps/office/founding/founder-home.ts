@@ -10,7 +10,7 @@ import { type Genesis, networkIdOf } from '../../../core/ledger/index.ts'
 import { peerNameOf } from '../../../network/index.ts'
 import { peerAt } from '../../../network/multiaddrs.ts'
 import { NodeError } from '../../../node/error.ts'
-import { createDirectory } from '../../../node/file-system.ts'
+import { createDirectory, createFile } from '../../../node/file-system.ts'
 import { decodeCard, encodeCard, signCard, type ValidatorCard } from '../../../node/home/card.ts'
 import {
   cardPath,
@@ -22,7 +22,7 @@ import {
 } from '../../../node/home/home.ts'
 import { MAX_ADDRESS_LENGTH, MAX_LISTEN_ADDRESSES } from '../../../node/home/limits.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
-import { createFile, createKeys } from '../../../node/keys/keys.ts'
+import { createKeys } from '../../../node/keys/keys.ts'
 import type { Protection } from '../../../node/keys/keystore.ts'
 import { trusteePublicKey, trusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import { systemRandom } from '../../../node/random.ts'

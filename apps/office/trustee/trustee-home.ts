@@ -3,6 +3,7 @@
  * to another machine. Two machines with the same seed would both act as this trustee, so
  * `psephos trustee restore` asks the operator to confirm that the first one has stopped for good.
  */
+import { replaceFile } from '../../../node/file-system.ts'
 import { readFile } from 'node:fs/promises'
 import { toHex } from '../../../core/base/index.ts'
 import { systemClock } from '../../../node/clock.ts'
@@ -27,7 +28,7 @@ import {
   requireGenesis,
 } from '../../../node/home/home.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
-import { createKeys, loadKey, readKeyFile, replaceFile, saveKey } from '../../../node/keys/keys.ts'
+import { createKeys, loadKey, readKeyFile, saveKey } from '../../../node/keys/keys.ts'
 import { isKeystore, type Protection } from '../../../node/keys/keystore.ts'
 import { encodeBackup, type TrusteeBackup } from '../../../node/keys/trustee-backup.ts'
 import { systemRandom } from '../../../node/random.ts'

@@ -1,12 +1,13 @@
 /** Makes private credentials on all cores. */
-import { availableParallelism } from 'node:os'
+import { onThreads } from '../../../node/thread-pool.ts'
+import type { Worker } from 'node:worker_threads'
 import type { Random } from '../../../core/crypto/index.ts'
 import { groupOf } from '../../../core/election/any/index.ts'
 import { createCredential, credentialSecret, publicCredentials } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { startThread } from '../../../node/thread.ts'
 
-/** New credentials. There can be a million, so they have no object each. */
+/** New credentials. They have no object each, because there can be a million. */
 export interface NewCredentials {
   readonly credentials: readonly string[]
   /** The public credentials in the same order, of {@link POINT_BYTES} each. */
@@ -17,31 +18,25 @@ export interface NewCredentials {
 export interface IssueTask {
   readonly uuid: string
   readonly count: number
-  /**
-   * If there are several exchanges: the one whose tickets are wanted. Credentials with other tickets are
-   * dropped.
-   */
+  /** Set if there are several exchanges. Only credentials whose tickets belong to `group` are kept. */
   readonly among?: {
     readonly group: number
     readonly groups: number
-    /** The exchange in reserve, to whose group they must belong, too. */
+    /** The uuid of the reserve exchange. A credential must belong to the same group there, too. */
     readonly reserve?: string
   }
 }
 
 /** Bytes of a public credential. */
 export const POINT_BYTES = 32
-/** Credentials that a thread draws before it sends them. */
+/** Maximum credentials that a thread draws before it sends them. */
 const BATCH = 1000
-/** Fewer credentials are drawn before threads have started. */
+/** Minimum draws for which threads are used. Fewer are finished before a thread has started. */
 const THREADS_FROM = 4 * BATCH
-/**
- * Random bytes that are fetched at a time, for about 200 credentials. To fetch each part alone takes as long
- * as the rest of the work.
- */
+/** Random bytes fetched at a time, enough for about 200 credentials. Fetching them for each credential would double the work. */
 const RANDOM_BYTES = 4096
 
-/** Draws credentials on this thread, and returns those that are wanted. */
+/** Draws `count` credentials on this thread, and returns those that belong to the wanted group. */
 export function issueHere({ uuid, count, among }: IssueTask): NewCredentials {
   const random = inAdvance(systemRandom, RANDOM_BYTES)
   const drawn = pointsFor(
@@ -63,7 +58,7 @@ export function pointsFor(uuid: string, credentials: readonly string[]): NewCred
   return { credentials, points: publicCredentials(credentials.map((one) => credentialSecret(uuid, one))) }
 }
 
-/** Returns a source of the same random bytes that fetches many of them at a time. */
+/** Wraps a source of random bytes, so that it is asked for `size` bytes at a time. */
 export function inAdvance(random: Random, size: number): Random {
   let bytes: Uint8Array = new Uint8Array()
   return (length) => {
@@ -82,13 +77,10 @@ export async function issueOnThreads(
 ): Promise<NewCredentials> {
   const credentials: string[] = []
   const points = new Uint8Array(count * POINT_BYTES)
-  let drawn = 0
-  /** The next credentials to draw; none if there are enough. */
-  const next = (): IssueTask => {
-    const isEnough = credentials.length === count
-    const size = task.among === undefined ? Math.min(BATCH, count - drawn) : isEnough ? 0 : BATCH
-    drawn += size
-    return { ...task, count: size }
+  function* batches(): Generator<IssueTask> {
+    if (task.among === undefined)
+      for (let drawn = 0; drawn < count; drawn += BATCH) yield { ...task, count: Math.min(BATCH, count - drawn) }
+    else while (credentials.length < count) yield { ...task, count: BATCH }
   }
   const take = (made: NewCredentials): void => {
     const wanted = made.credentials.slice(0, count - credentials.length)
@@ -96,46 +88,22 @@ export async function issueOnThreads(
     credentials.push(...wanted)
     onProgress(credentials.length)
   }
-  if (count * drawsFor(task) < THREADS_FROM)
-    for (let order = next(); order.count > 0; order = next()) take(issueHere(order))
-  else await onAllCores(next, take, signal)
+  if (count * drawsFor(task) < THREADS_FROM) {
+    for (const batch of batches()) take(issueHere(batch))
+    return { credentials, points }
+  }
+  signal.throwIfAborted()
+  const start = (): Worker => startThread('issue-worker', import.meta.url)
+  for await (const made of onThreads<NewCredentials>(start, batches())) {
+    take(made)
+    signal.throwIfAborted()
+    if (credentials.length === count) break
+  }
   return { credentials, points }
 }
 
-/** How many credentials are drawn on average until one is wanted. */
+/** Returns the average number of draws for one credential of the wanted group. */
 function drawsFor({ among }: Pick<IssueTask, 'among'>): number {
   if (among === undefined) return 1
   return among.reserve === undefined ? among.groups : among.groups ** 2
-}
-
-async function onAllCores(
-  next: () => IssueTask,
-  take: (made: NewCredentials) => void,
-  signal: AbortSignal,
-): Promise<void> {
-  const workers = Array.from({ length: availableParallelism() }, () =>
-    startThread('issue-worker', import.meta.url),
-  )
-  const done = workers.map(
-    (worker) =>
-      new Promise<void>((resolve, reject) => {
-        const order = (): void => {
-          const task = next()
-          if (signal.aborted) reject(signal.reason)
-          else if (task.count === 0) resolve()
-          else worker.postMessage(task)
-        }
-        worker.on('error', reject)
-        worker.on('message', (made: NewCredentials) => {
-          take(made)
-          order()
-        })
-        order()
-      }),
-  )
-  try {
-    await Promise.all(done)
-  } finally {
-    for (const worker of workers) void worker.terminate()
-  }
 }

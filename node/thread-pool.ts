@@ -1,0 +1,48 @@
+/** Spreads tasks over worker threads that answer each message with one message. */
+import { availableParallelism } from 'node:os'
+import type { Worker } from 'node:worker_threads'
+
+/**
+ * Runs the tasks on at most one thread per core, and yields the answers in any order. It takes a task only
+ * when a thread is free. All threads end when the tasks are done, a thread fails, or the caller stops reading.
+ */
+export async function* onThreads<Answer>(
+  start: () => Worker,
+  tasks: Iterator<unknown>,
+): AsyncGenerator<Answer> {
+  const workers: Worker[] = []
+  const underWay = new Map<Worker, Promise<readonly [Worker, Answer]>>()
+  const assign = (free?: Worker): void => {
+    const task = tasks.next()
+    if (task.done) return
+    const worker = free ?? start()
+    if (free === undefined) workers.push(worker)
+    const answered = ask<Answer>(worker, task.value).then((answer) => [worker, answer] as const)
+    // Avoids an unhandled rejection if the caller stops before all tasks are done.
+    answered.catch(() => {})
+    underWay.set(worker, answered)
+  }
+  try {
+    for (let core = availableParallelism(); core > 0; core--) assign()
+    while (underWay.size > 0) {
+      const [worker, answer] = await Promise.race(underWay.values())
+      underWay.delete(worker)
+      assign(worker)
+      yield answer
+    }
+  } finally {
+    await Promise.all(workers.map((worker) => worker.terminate()))
+  }
+}
+
+function ask<Answer>(worker: Worker, task: unknown): Promise<Answer> {
+  return new Promise((resolve, reject) => {
+    const onExit = (code: number): void => reject(new Error(`a worker thread ended with ${code}`))
+    worker.once('error', reject).once('exit', onExit)
+    worker.once('message', (answer: Answer) => {
+      worker.off('error', reject).off('exit', onExit)
+      resolve(answer)
+    })
+    worker.postMessage(task)
+  })
+}

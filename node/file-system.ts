@@ -5,7 +5,19 @@
  * (`storage/files.ts`).
  */
 import { randomUUID } from 'node:crypto'
-import { constants, copyFile, link, mkdir, mkdtemp, open, readdir, rename, rm, rmdir, unlink } from 'node:fs/promises'
+import {
+  constants,
+  copyFile,
+  link,
+  mkdir,
+  mkdtemp,
+  open,
+  readdir,
+  rename,
+  rm,
+  rmdir,
+  unlink,
+} from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { NodeError } from './error.ts'
@@ -24,7 +36,9 @@ export interface FileSystem {
 /** Error codes of file systems without hard links. Node.js reports Windows' error as `EISDIR`. */
 const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EISDIR']
 
-/** Error codes of directories that cannot be synced: on some network drives, or without permission to read. */
+/**
+ * Error codes of directories that cannot be synced: on some network drives, or without permission to read.
+ */
 const NO_DIRECTORY_SYNC = ['EINVAL', 'ENOTSUP', 'EOPNOTSUPP', 'EACCES']
 
 const SYSTEM: FileSystem = {

@@ -4,7 +4,8 @@ import type { Worker } from 'node:worker_threads'
 
 /**
  * Runs the tasks on at most one thread per core, and yields the answers in any order. It takes a task only
- * when a thread is free. All threads end when the tasks are done, a thread fails, or the caller stops reading.
+ * when a thread is free. All threads end when the tasks are done, a thread fails, or the caller stops
+ * reading.
  */
 export async function* onThreads<Answer>(
   start: () => Worker,

@@ -25,12 +25,18 @@ import { pack, unpack } from './packing.ts'
 import type { ChainStore, Database, FinalisedHeight, Operation, Place, Range } from './types.ts'
 
 const ID_BYTES = 32
-/** Bytes of a transaction id in the index. Among a billion ids, two share them with a probability of 1 in 40. Finding many ids that share them costs 2^64 hashes. */
+/**
+ * Bytes of a transaction id in the index. Among a billion ids, two share them with a probability of 1 in 40.
+ * Finding many ids that share them costs 2^64 hashes.
+ */
 const INDEXED_BYTES = 8
 /** Greater than every encoded height, because no height begins with the byte 255. */
 const LAST: Uint8Array = Uint8Array.of(255)
 
-/** Opens the chain store in a database, which the store owns from then on. With `upgrade`, it converts the database of an older release (`migrations.ts`). */
+/**
+ * Opens the chain store in a database, which the store owns from then on. With `upgrade`, it converts the
+ * database of an older release (`migrations.ts`).
+ */
 export async function openChainStore(
   database: Database,
   networkId: Uint8Array,
@@ -206,7 +212,10 @@ function operationsOf(finalised: FinalisedHeight): Operation[] {
   return operations
 }
 
-/** Returns the index keys of a block's transactions. They share one buffer, because separate arrays would each need a new buffer on the way to LevelDB. */
+/**
+ * Returns the index keys of a block's transactions. They share one buffer, because separate arrays would each
+ * need a new buffer on the way to LevelDB.
+ */
 function placeKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uint8Array[] {
   const blank = keyIn(BUCKET.transaction, new Uint8Array(INDEXED_BYTES), height, uint32(0))
   const keys = new Uint8Array(ids.length * blank.length)

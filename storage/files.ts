@@ -50,7 +50,11 @@ async function replace(path: string, bytes: Uint8Array): Promise<void> {
 
 const syncDescriptor = promisify(fsync)
 
-/** Opens a file or directory, writes the bytes if there are any, and makes it durable. Only the sync runs on another thread: the other calls are faster than a switch of threads, and a validator replaces three files for each block. */
+/**
+ * Opens a file or directory, writes the bytes if there are any, and makes it durable. Only the sync runs on
+ * another thread: the other calls are faster than a switch of threads, and a validator replaces three files
+ * for each block.
+ */
 async function syncFile(path: string, flags: string, bytes?: Uint8Array): Promise<void> {
   const descriptor = openSync(path, flags, 0o600)
   try {

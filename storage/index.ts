@@ -1,6 +1,5 @@
 /** The Database port with its LevelDB adapter, the chain store, the journal and the last-signed record. */
 
-export { Turns } from '../core/base/index.ts'
 export { openChainStore, storedHeight } from './chain-store.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'
 export { copyAside, moveAside, syncDirectory, systemFiles } from './files.ts'

@@ -51,7 +51,8 @@ class LevelDatabase implements Database, Upkeep {
   async write(batch: readonly Operation[]): Promise<void> {
     checkBatch(batch)
     try {
-      // A chained batch takes a third of the time of an array, whose operations the library copies one by one.
+      // A chained batch takes a third of the time of an array, whose operations the library copies one by
+      // one.
       const chained = this.#level.batch()
       for (const operation of batch) {
         if (operation.type === 'put') chained.put(operation.key, operation.value)
@@ -91,7 +92,9 @@ class LevelDatabase implements Database, Upkeep {
   }
 }
 
-/** Returns the bytes as a plain `Uint8Array`, because methods of `Buffer` such as `slice` behave differently. */
+/**
+ * Returns the bytes as a plain `Uint8Array`, because methods of `Buffer` such as `slice` behave differently.
+ */
 function plain(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
 }
@@ -112,7 +115,10 @@ async function refuseHeadless(path: string): Promise<void> {
   throw new StorageError('damaged', `${path}: the file CURRENT is missing although there are data files`)
 }
 
-/** Matches LevelDB's message about a missing file, which can mean damage. LOCK and LOG are excluded: they are only missing if LevelDB cannot write. */
+/**
+ * Matches LevelDB's message about a missing file, which can mean damage. LOCK and LOG are excluded: they are
+ * only missing if LevelDB cannot write.
+ */
 const LOST_FILE = /\/(?!LOCK:|LOG:)[^/]+: No such file or directory/
 
 function failAt(path: string): (error: unknown) => never {

@@ -81,18 +81,29 @@ export interface ChainStore {
    * it is stored. One call at a time.
    */
   append(finalised: FinalisedHeight): Promise<void>
-  /** Returns the height up to which this node has verified the proofs of all ballots. `append` raises it if no proofs were deferred. */
+  /**
+   * Returns the height up to which this node has verified the proofs of all ballots. `append` raises it if no
+   * proofs were deferred.
+   */
   proofsVerifiedTo(): number
   /**
    * Records that the proofs up to a height, at most `height()`, were verified. Durable. A lower height
    * changes nothing.
    */
   markProofsVerified(height: number): Promise<void>
-  /** Returns a finalised block with its certificate; undefined if the height is above `height()` or below 1. */
+  /**
+   * Returns a finalised block with its certificate; undefined if the height is above `height()` or below 1.
+   */
   block(height: number): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
-  /** Returns the possible places of a transaction, hardly ever more than one. The caller must check them, because the index keeps only a part of each id. */
+  /**
+   * Returns the possible places of a transaction, hardly ever more than one. The caller must check them,
+   * because the index keeps only a part of each id.
+   */
   places(id: Uint8Array): Promise<readonly Place[]>
-  /** Finds up to `limit` transactions whose ids begin with these bytes (8 at most), and returns their heights in ascending order. */
+  /**
+   * Finds up to `limit` transactions whose ids begin with these bytes (8 at most), and returns their heights
+   * in ascending order.
+   */
   heightsWithId(beginning: Uint8Array, limit: number): Promise<readonly number[]>
   /** Returns up to `limit` heights of blocks about a subject, in ascending order from `from`. */
   heightsOf(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]>

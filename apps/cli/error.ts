@@ -1,4 +1,5 @@
 /** Turns any error into one line, a code and an exit code. */
+import { reasonOf } from '../../core/base/index.ts'
 
 /**
  * 1: refused, or a check failed. 2: wrong usage. 75 (EX_TEMPFAIL): a daemon ended, and a restart may help.
@@ -35,7 +36,7 @@ const TRANSIENT: ReadonlySet<string> = new Set([
 export function failureOf(error: unknown, isDaemon = false): Failure {
   const isKnown = error instanceof Error && KNOWN.has(error.name) && 'code' in error
   const code = isKnown ? String(error.code) : 'internal'
-  const detail = (error instanceof Error ? error.message : String(error))
+  const detail = reasonOf(error)
     .replace(/\s+/g, (blanks) => (/[\r\n]/.test(blanks) ? ' ' : blanks))
     .trim()
   return {

@@ -1,6 +1,6 @@
 /** Finds the election's terms and the provider's keys on which most evidence files agree. */
 import type { JWK } from 'jose'
-import { calendarTime } from '../../core/base/index.ts'
+import { isoTime } from '../../core/base/index.ts'
 import { OfficeError } from '../office/error.ts'
 import type { EvidenceHead } from './evidence.ts'
 import { FILE_KEYS_MAX, FILE_NOTES_MAX } from './limits.ts'
@@ -50,9 +50,7 @@ function differenceText(one: EvidenceHead, other: EvidenceHead): string {
   const [a, b] = [fieldsOf(one), fieldsOf(other)]
   const name = Object.keys(a).find((key) => JSON.stringify(a[key]) !== JSON.stringify(b[key])) ?? ''
   const shown = (value: unknown): string =>
-    typeof value === 'number'
-      ? new Date(calendarTime(Math.max(0, value))).toISOString()
-      : quoted(JSON.stringify(value))
+    typeof value === 'number' ? isoTime(Math.max(0, value)) : quoted(JSON.stringify(value))
   return `${name} is ${shown(a[name])} at ${one.registrar}, and ${shown(b[name])} at ${other.registrar}`
 }
 

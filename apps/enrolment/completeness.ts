@@ -1,5 +1,5 @@
 /** Warns if the evidence files may lack entries. An entry counts even if only one enrolment server has it. */
-import { calendarTime, listText } from '../../core/base/index.ts'
+import { isoTime, listText } from '../../core/base/index.ts'
 import type { EvidenceHead } from './evidence.ts'
 import { LATE_ENTRY_MS } from './limits.ts'
 import { quoted } from './names.ts'
@@ -46,7 +46,7 @@ export function completenessWarnings(
     warnings.push(
       `The files of these desks were exported while entries could still come: ${namesOf(early)}. ` +
         'The roll can lack voters, or have keys that they have replaced. Before you publish or sign it, get files ' +
-        `that were exported after ${new Date(calendarTime(Math.max(0, end - 1))).toISOString()}.`,
+        `that were exported after ${isoTime(Math.max(0, end - 1))}.`,
     )
   const undated = heads.filter(({ exportedAt }) => exportedAt === undefined)
   if (undated.length > 0)

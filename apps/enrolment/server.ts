@@ -1,16 +1,35 @@
-/** The HTTP server of an enrolment desk. Pages of any origin may send requests (CORS), because an entry goes to the desks of all registrars. There are no cookies, and no log of requests. Limits apply to work and not to IP addresses, because a whole office can share one. */
+/**
+ * The HTTP server of an enrolment desk. Pages of any origin may send requests (CORS), because an entry goes
+ * to the desks of all registrars. There are no cookies, and no log of requests. Limits apply to work and not
+ * to IP addresses, because a whole office can share one.
+ */
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import type { Readable } from 'node:stream'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
 import type { Logger } from '../../node/log.ts'
-import { guardHttp, type HttpAddress, hostOfIp, Room, type KeptCertificate, watchCertificate } from '../../node/web/index.ts'
+import {
+  guardHttp,
+  type HttpAddress,
+  hostOfIp,
+  type KeptCertificate,
+  Room,
+  watchCertificate,
+} from '../../node/web/index.ts'
 import { OfficeError } from '../office/error.ts'
 import type { DayCount } from './day-count.ts'
 import type { EnrolmentDesk } from './desk.ts'
 import { RefusedEntry, STATUS } from './error.ts'
-import { CONNECTIONS_MAX, ENTRY_BYTES_MAX, ENTRY_VALUES_MAX, FAILURE_LOG_MS, REQUEST_TIMEOUT_MS, SMALL_REQUEST_BYTES, UNFINISHED_BYTES_MAX } from './limits.ts'
+import {
+  CONNECTIONS_MAX,
+  ENTRY_BYTES_MAX,
+  ENTRY_VALUES_MAX,
+  FAILURE_LOG_MS,
+  REQUEST_TIMEOUT_MS,
+  SMALL_REQUEST_BYTES,
+  UNFINISHED_BYTES_MAX,
+} from './limits.ts'
 
 export interface ServerOptions {
   readonly listen: HttpAddress
@@ -183,11 +202,15 @@ async function keepCertificate(
   { address, certificate, certificateKey: key }: ServerOptions,
   logger: Logger,
 ): Promise<KeptCertificate | undefined> {
-  const kept = await watchCertificate('.', { certificate, key, address }, {
-    expiring: (expires) => logger.warn('the certificate of the desk expires soon', { expires }),
-    refused: ({ detail }) => logger.error('the new certificate cannot be used', { reason: detail }),
-    renewed: (expires) => logger.info('the desk has a new certificate', { expires }),
-  })
+  const kept = await watchCertificate(
+    '.',
+    { certificate, key, address },
+    {
+      expiring: (expires) => logger.warn('the certificate of the desk expires soon', { expires }),
+      refused: ({ detail }) => logger.error('the new certificate cannot be used', { reason: detail }),
+      renewed: (expires) => logger.info('the desk has a new certificate', { expires }),
+    },
+  )
   if (!kept.ok) throw new OfficeError('settings-invalid', kept.error.detail)
   return kept.value
 }

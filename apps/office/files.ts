@@ -123,7 +123,11 @@ export async function writeNewFileOf(
   })
 }
 
-/** Writes a document as `out`. If it has more than `most` pages, it is split into files numbered 001, 002 and so on. `piecesOf` returns the pages from `from` (counted from 0) to before `upTo`. If one file fails, all are deleted. */
+/**
+ * Writes a document as `out`. If it has more than `most` pages, it is split into files numbered 001, 002 and
+ * so on. `piecesOf` returns the pages from `from` (counted from 0) to before `upTo`. If one file fails, all
+ * are deleted.
+ */
 export async function writeStacks(
   out: string,
   { pages, most }: { readonly pages: number; readonly most: number },

@@ -1,7 +1,6 @@
 /** Converts and formats local times, with the rules for summer time that Node.js has (IANA). */
 
-import { calendarTime } from '../../core/base/index.ts'
-import { isoTime } from './text.ts'
+import { calendarTime, isoTime } from '../../core/base/index.ts'
 
 export function machineTimeZone(): string {
   return new Intl.DateTimeFormat().resolvedOptions().timeZone

@@ -1,5 +1,5 @@
 /** Formats values as text for people, in columns of equal width, and as JSON. */
-import { assert, calendarTime, toHex } from '../../core/base/index.ts'
+import { assert, toHex } from '../../core/base/index.ts'
 import type { Counts } from '../../core/election/index.ts'
 
 /** Encodes a value as JSON, with each bigint as an integer. All of them are far below 2^53. */
@@ -73,10 +73,6 @@ function widthsOf(rows: readonly (readonly string[])[]): readonly number[] {
 /** Puts two spaces before each line that is not empty. */
 export function indent(text: string): string {
   return text.replace(/^(?=.)/gm, '  ')
-}
-
-export function isoTime(ms: number): string {
-  return new Date(calendarTime(ms)).toISOString()
 }
 
 /** Writes a number with its noun, such as `1 ballot` or `2 ballots`. */

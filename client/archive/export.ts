@@ -6,7 +6,7 @@
  * The archive is checked while it arrives and is written to a sink, so the client never holds all of it.
  */
 
-import { concatAll, equalBytes, ok } from '../../core/base/index.ts'
+import { concatAll, equalBytes, isoTime, ok } from '../../core/base/index.ts'
 import type { BoardHead } from '../../core/election/index.ts'
 import { archiveTimestamp, type ElectionRecord } from '../../core/ledger/index.ts'
 import { encodeUuid } from '../../network/index.ts'
@@ -22,7 +22,6 @@ import {
 } from '../limits.ts'
 import type { Answers, LongQuestion } from '../peers.ts'
 import { checkProof, credible, electionCheck, type Proved, type Reader, readElection } from '../reads.ts'
-import { isoTime } from '../time.ts'
 import { createBoardCheck } from './board-check.ts'
 import { pacedParts } from './pace.ts'
 

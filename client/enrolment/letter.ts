@@ -4,6 +4,7 @@
  * for the exchange in reserve, if the first one is abandoned.
  */
 
+import { isoTime } from '../../core/base/index.ts'
 import { createExchangeBallot, exchangeIn, isReserveOf } from '../../core/election/any/index.ts'
 import { createCredential, credentialSecret, publicCredential } from '../../core/election/index.ts'
 import { countingIn, electionOf, exchangeFault } from '../../core/ledger/index.ts'
@@ -12,7 +13,6 @@ import { PsephosError } from '../error.ts'
 import { CAST_TIMEOUT_MS } from '../limits.ts'
 import { readExchanges } from '../questions/exchanges.ts'
 import { existing, readBallot, readElection } from '../reads.ts'
-import { isoTime } from '../time.ts'
 import type { CertifiedElection } from '../types.ts'
 import { castBallot, type SignedBallot, type VotingReader } from '../voting/cast.ts'
 import { credentialOf } from '../voting/prepare.ts'

@@ -17,6 +17,7 @@ import {
   type Refusal,
   type Result,
   refuse,
+  Turns,
   toBigEndian,
   toHex,
 } from '../../core/base/index.ts'
@@ -149,13 +150,11 @@ function storeOf(
   fork: Fork | undefined,
 ): LightStore {
   const genesis = genesisTrusted(trust)
-  let turn: Promise<unknown> = Promise.resolve()
+  const writes = new Turns()
   /** Writes one after the other, because the last write decides what is stored. */
   const write = async (operations: readonly Operation[]): Promise<void> => {
     if (database === undefined || operations.length === 0) return
-    const written = turn.then(() => database.write(operations))
-    turn = written.catch(() => undefined)
-    await written
+    await writes.take(() => database.write(operations))
   }
   const at = (height: number): LightBlock | undefined => blocks.find(({ header }) => header.height === height)
   const below = (height: number): LightHead => {

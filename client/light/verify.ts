@@ -119,12 +119,12 @@ function verifyTiming(
   if (isExpired(trusted, timing))
     return refuse(
       'expired',
-      `the trusted block of height ${trusted.height} is of ${isoTime(trusted.time)}, longer ago than the trusting period`,
+      `the trusted block of height ${trusted.height} is of ${headerTimeText(trusted.time)}, longer ago than the trusting period`,
     )
   if (header.time > now + MAX_DRIFT_MS)
     return refuse(
       'from-the-future',
-      `the block of height ${header.height} is of ${isoTime(header.time)}, and the clock here says ${isoTime(now)}: one of the two is wrong`,
+      `the block of height ${header.height} is of ${headerTimeText(header.time)}, and the clock here says ${headerTimeText(now)}: one of the two is wrong`,
     )
   return ok(undefined)
 }
@@ -169,7 +169,7 @@ function isSameSet(a: Keys, b: Keys): boolean {
 }
 
 /** Formats a time for people. A header may contain any number, even one that is not a date. */
-function isoTime(ms: number): string {
+function headerTimeText(ms: number): string {
   return ms <= LAST_DATE_MS ? new Date(ms).toISOString() : `${ms} ms`
 }
 

@@ -4,7 +4,7 @@
  * themselves are in the ledger.
  */
 
-import { listText, toHex } from '../../core/base/index.ts'
+import { isoTime, listText, toHex } from '../../core/base/index.ts'
 import {
   allTrustees,
   awaitedPlaces,
@@ -22,7 +22,6 @@ import {
 } from '../../core/ledger/index.ts'
 import { keyHolder, type Offices } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
-import { isoTime } from '../time.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { missingForTickets, type TicketStep, ticketSteps } from './awaited.ts'
 

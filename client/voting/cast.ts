@@ -4,6 +4,7 @@
  * which peers accepted the ballot (T27), and keeps it. It signs the next ballot only when this one is final
  * (`kept.ts`).
  */
+import { reasonOf } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
 import { type BallotQuestion, encodeTransaction } from '../../core/ledger/index.ts'
@@ -210,7 +211,7 @@ function keepingWith({ kept, onWarning }: VotingReader): Keeping {
     try {
       return await act(kept)
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error)
+      const reason = reasonOf(error)
       if (!isWarned)
         onWarning?.(
           `this device cannot keep ballots until they are final (${reason}). If this one is not final in time, check that it is on the board before you vote again`,

@@ -3,6 +3,7 @@
  * election, a missing credential and a vote on paper count only if certified state shows them. Any other
  * reason counts if most peers give it, and no peer is busy or has taken the ballot.
  */
+import { reasonOf } from '../../core/base/index.ts'
 import { type BallotQuestion, countingIn } from '../../core/ledger/index.ts'
 import type { OfferedTransaction, SubmitOutcome } from '../../network/index.ts'
 import type { CastProgress } from '../api.ts'
@@ -65,7 +66,7 @@ export async function deliver(
   } catch (error) {
     const isFinal = error instanceof PsephosError && error.code !== 'no-peer' && takenBy.size === 0
     if (isFinal) delivery.refusal ??= error
-    else delivery.trouble = error instanceof Error ? error.message : String(error)
+    else delivery.trouble = reasonOf(error)
   }
   delivery.underWay--
 }
@@ -85,7 +86,7 @@ export async function checkClaim(
     const refusal = provedRefusal(question.uuid, await readBallot(reader, question))
     if (refusal !== undefined) delivery.refusal = refusal
   } catch (error) {
-    delivery.trouble = error instanceof Error ? error.message : String(error)
+    delivery.trouble = reasonOf(error)
   }
   delivery.isChecking = false
 }

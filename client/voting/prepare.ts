@@ -6,7 +6,7 @@
  * device learns which of the two only after it has committed to what it encrypted.
  */
 
-import { assert, equalBytes, toBase64 } from '../../core/base/index.ts'
+import { assert, equalBytes, isoTime, toBase64 } from '../../core/base/index.ts'
 import {
   type AnyElection,
   anyBallotCommitment,
@@ -21,7 +21,6 @@ import { errorOf, PsephosError } from '../error.ts'
 import { CAST_TIMEOUT_MS, SUBMIT_PEERS_MAX } from '../limits.ts'
 import { noVoteText } from '../questions/exchanges.ts'
 import { existing, type ProvedBallot, readBallot, readElection, requireUuid } from '../reads.ts'
-import { isoTime } from '../time.ts'
 import type { CertifiedElection } from '../types.ts'
 import { castBallot, type SignedBallot, type VotingReader } from './cast.ts'
 import { certifiedPart } from './certified-part.ts'

@@ -20,6 +20,7 @@ export {
 } from './bytes.ts'
 export { changed } from './changed.ts'
 export { csvLine, plainCell } from './csv.ts'
+export { isoTime } from './iso-time.ts'
 export { lazily } from './lazily.ts'
 export { type Present, present } from './present.ts'
 export { maxFaulty, quorum } from './quorum.ts'

@@ -10,4 +10,9 @@ export class Turns {
     this.#tail = turn.catch(() => undefined)
     return turn
   }
+
+  /** Resolves when all work that was given so far has ended. */
+  async ended(): Promise<void> {
+    await this.#tail
+  }
 }

@@ -6,9 +6,8 @@
 
 import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
 import { MAX_HEIGHT } from '../../consensus/index.ts'
-import { assert } from '../../core/base/index.ts'
+import { assert, Turns } from '../../core/base/index.ts'
 import type { Decoded, WholeBlock } from '../../core/ledger/index.ts'
-import { Turns } from '../../storage/index.ts'
 import type { Committed } from '../chain/chain.ts'
 import { demandKnownVersion } from '../chain/protocol-upgrade.ts'
 import type { QueueFill } from '../meter.ts'

@@ -6,7 +6,16 @@
 
 import type { Certificate } from '../../consensus/index.ts'
 import { encodeCertificate } from '../../consensus/index.ts'
-import { assert, equalBytes, ok, RecentMap, type Result, refuse, toHex } from '../../core/base/index.ts'
+import {
+  assert,
+  equalBytes,
+  ok,
+  RecentMap,
+  type Result,
+  refuse,
+  Turns,
+  toHex,
+} from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
 import {
   type Block,
@@ -32,7 +41,7 @@ import {
   type WholeBlock,
 } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
-import { type ChainStore, Turns } from '../../storage/index.ts'
+import type { ChainStore } from '../../storage/index.ts'
 import type { Clock } from '../clock.ts'
 import { NodeError } from '../error.ts'
 import type { Logger } from '../log.ts'

@@ -4,7 +4,7 @@
  * set for this run only (`--log-level`, `--peer`) stay until the file's own value changes.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { reasonOf } from '../../core/base/index.ts'
+import { reasonOf, Turns } from '../../core/base/index.ts'
 import type { RootLogger } from '../log.ts'
 import { type Home, readSettings } from './home.ts'
 import { type NodeSettings, SETTING_NAMES } from './settings.ts'
@@ -43,9 +43,6 @@ export function createReload(
     else logger.warn('some new settings are in use, the others need a restart', { taken, needRestart })
     current = { ...current, logLevel: next.logLevel, ...(taken.includes('peers') && { peers: next.peers }) }
   }
-  let last = Promise.resolve()
-  return () => {
-    last = last.then(reload)
-    return last
-  }
+  const reloads = new Turns()
+  return () => reloads.take(reload)
 }

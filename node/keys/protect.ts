@@ -3,9 +3,10 @@
  * before the first file is written. If the process is killed, running it again finishes the work. It cannot
  * erase copies of the earlier files on the disk or in backups.
  */
-import { DRAFT_NAME, replaceFile } from '../file-system.ts'
+
 import { readdir, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
+import { DRAFT_NAME, replaceFile } from '../file-system.ts'
 import { exists, homeKeyFiles, type KeyFile, once, readAnyHome, savePeerId } from '../home/home.ts'
 import { type AskPassphrase, keyFile, openKey, readKeyFile } from './keys.ts'
 import { isKeystore, type KeyPurpose, type Protection } from './keystore.ts'

@@ -77,7 +77,10 @@ export function ceremonyPolynomial(
   return Array.from({ length: threshold }, (_, k) => deriveScalar(seed, `${domain}|${k}`))
 }
 
-/** Derives the number (0 to 255) of the file that records an election's ceremony. It is secret, so that an administrator cannot choose drafts that all fill one file. */
+/**
+ * Derives the number (0 to 255) of the file that records an election's ceremony. It is secret, so that an
+ * administrator cannot choose drafts that all fill one file.
+ */
 export function recordNumber(seed: Uint8Array, uuid: string): number {
   return deriveBytes(seed, `psephos/trustee/record/1|${uuid}`, 1)[0]!
 }

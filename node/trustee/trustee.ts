@@ -7,7 +7,7 @@
  * It works for each administrator in a lane of its own (`lanes.ts`), and goes on reading its duties
  * meanwhile.
  */
-import { AssertionFailure, refuse, toHex } from '../../core/base/index.ts'
+import { AssertionFailure, refuse, Turns, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { encodeTransaction, transactionId } from '../../core/ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
@@ -69,7 +69,7 @@ export class Trustee {
   #due = new Map<string, Task[]>()
   readonly #passes = new Map<string, Promise<void>>()
   #timer: Timer | undefined
-  #turn: Promise<void> = Promise.resolve()
+  readonly #looks = new Turns()
   #isAllowed = true
   #isLooking = false
   #isStopped = false
@@ -105,7 +105,7 @@ export class Trustee {
     this.#timer?.cancel()
     this.#tickets.stop()
     await this.#gate.stop()
-    await this.#turn
+    await this.#looks.ended()
     await Promise.all(this.#passes.values())
     await this.#publications.stop()
   }
@@ -125,12 +125,14 @@ export class Trustee {
   look(): void {
     if (this.#isLooking || !this.#isActive()) return
     this.#isLooking = true
-    this.#turn = this.#turn
-      .then(() => {
-        this.#isLooking = false
-        return this.#assign()
-      })
-      .catch((error: unknown) => this.#fail(error))
+    void this.#looks.take(async () => {
+      this.#isLooking = false
+      try {
+        await this.#assign()
+      } catch (error) {
+        this.#fail(error)
+      }
+    })
   }
 
   #fail(error: unknown): void {

@@ -2,7 +2,12 @@
 import { stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { ok, type Result } from '../../core/base/index.ts'
-import { type Certificate, type CertificateFault, type CertificateSettings, readCertificate } from './certificate.ts'
+import {
+  type Certificate,
+  type CertificateFault,
+  type CertificateSettings,
+  readCertificate,
+} from './certificate.ts'
 import { WebError } from './error.ts'
 import { CERTIFICATE_LOOK_MS, CERTIFICATE_WARNING_MS } from './limits.ts'
 import type { Level } from './messages.ts'

@@ -16,7 +16,10 @@ export interface Certificate {
   readonly expiresAt: number
 }
 
-/** A fault of the certificate's files. The code is the setting that names the file; the detail says what to do. */
+/**
+ * A fault of the certificate's files. The code is the setting that names the file; the detail says what to
+ * do.
+ */
 export type CertificateFault = Refusal<'certificate' | 'key'>
 
 /**

@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto'
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
 import type { Site } from '../../client/site.ts'
-import { toHex } from '../../core/base/index.ts'
+import { reasonOf, toHex } from '../../core/base/index.ts'
 import { createApi } from './api/addresses.ts'
 import { openReading } from './api/reading.ts'
 import { keepCertificate } from './certificate-watch.ts'
@@ -72,5 +72,5 @@ async function start({ directory, settings, networkId, genesis, pages }: ThreadO
 
 start(workerData as ThreadOptions).catch((error: unknown) => {
   const code = error instanceof WebError ? error.code : 'failed'
-  tell({ kind: 'refused', code, reason: error instanceof Error ? error.message : String(error) })
+  tell({ kind: 'refused', code, reason: reasonOf(error) })
 })

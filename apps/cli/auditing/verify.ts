@@ -1,7 +1,7 @@
 /** `psephos verify UUID` and `psephos compare A.bel B.bel`. */
 
 import { hasPaperBallots, recordFigures } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { isoTime, toHex } from '../../../core/base/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
 import { withFile } from '../../office/audit/file-source.ts'
@@ -10,7 +10,6 @@ import { auditText } from '../../office/audit/timed-audit.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../office/audit/verify.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { localTime } from '../../office/local-time.ts'
-import { isoTime } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
 export async function runVerify(uuid: string, options: VerifyOptions, context: Context): Promise<void> {

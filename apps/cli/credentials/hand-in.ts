@@ -2,8 +2,9 @@
  * Handles failures of `credentials enrol --log-in` to hand in an entry. Ensures that no credential is sent
  * twice.
  */
-import { rename } from 'node:fs/promises'
+
 import { type HandedIn, registrarsIn } from '../../../client/index.ts'
+import { moveDurably } from '../../../node/file-system.ts'
 import { OfficeError } from '../../office/error.ts'
 import { count, oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
@@ -91,8 +92,8 @@ export function sayHandedIn(out: string, file: EnrolmentFile, context: Context):
  */
 export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: Context): Promise<void> {
   const aside = `${out}.unconfirmed-${nonce.slice(0, 8)}`
-  await rename(out, aside)
-  await rename(enrolmentPath(out), enrolmentPath(aside))
+  await moveDurably(out, aside)
+  await moveDurably(enrolmentPath(out), enrolmentPath(aside))
   warn(
     'the last try failed, so this one makes a new credential. ' +
       `Keep the old one until you have found the new one on the roll: ${aside}`,

@@ -1,4 +1,5 @@
 /** `psephos election draft` and `paper`: the acts of administrators and registrars. */
+import { isoTime } from '../../../core/base/index.ts'
 import { agreedTotals, allTrustees } from '../../../core/ledger/index.ts'
 import { type DraftOptions, draftFromFile } from '../../office/drafts/draft.ts'
 import { type ListedExchange, listedExchanges } from '../../office/exchange/view.ts'
@@ -6,7 +7,7 @@ import { clockTime, localTime } from '../../office/local-time.ts'
 import type { OfficeOptions } from '../../office/offices.ts'
 import { statePaperCount } from '../../office/records/paper-count.ts'
 import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
-import { isoTime, oneLine, table } from '../../office/text.ts'
+import { oneLine, table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
 export async function runDraft(file: string, options: DraftOptions, context: Context): Promise<void> {

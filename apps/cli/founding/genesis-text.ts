@@ -1,9 +1,9 @@
 /** Describes a genesis file as text and as JSON, either the original or as amended by the validators. */
 
 import { maxFaulty, quorum } from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { isoTime, toHex } from '../../../core/base/index.ts'
 import { type Genesis, NOTICE_BLOCKS, type Parameters, type Party } from '../../../core/ledger/index.ts'
-import { idText, indent, isoTime, pairs, table } from '../../office/text.ts'
+import { idText, indent, pairs, table } from '../../office/text.ts'
 
 export function genesisText(genesis: Genesis, networkId: Uint8Array): string {
   return [

@@ -19,13 +19,13 @@ import {
   type Trust,
   verifyForkFile,
 } from '../../../client/index.ts'
-import { durationText, toHex } from '../../../core/base/index.ts'
+import { durationText, isoTime, toHex } from '../../../core/base/index.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { interrupted, OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { makePrivateDirectory, readText, writeNewFile } from '../../office/files.ts'
 import { foundersOf, namesOf } from '../../office/names.ts'
 import { type NetworkOptions, networkOf, trustOf, withClient } from '../../office/network.ts'
-import { isoTime, pairs, table } from '../../office/text.ts'
+import { pairs, table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import { LIGHT_WATCH_MS } from '../limits.ts'
 

@@ -93,7 +93,10 @@ export function decodeBallotFile(bytes: Uint8Array): Result<PreparedBallots, Ref
   return ok({ ...purpose, ballots: listIn(bytes, view, starts) })
 }
 
-/** Returns a list that decodes the ballot at each offset in `starts` on demand. With an object for each ballot, garbage collection would be a third of a load's work. */
+/**
+ * Returns a list that decodes the ballot at each offset in `starts` on demand. With an object for each
+ * ballot, garbage collection would be a third of a load's work.
+ */
 function listIn(bytes: Uint8Array, view: DataView, starts: Float64Array): BallotList {
   return {
     length: starts.length,

@@ -1,7 +1,8 @@
 /** Makes ballots of many voters, with one thread per core. */
-import { onThreads } from '../../../node/thread-pool.ts'
+
 import { type ElectionRecord, encodeRecord } from '../../../core/ledger/index.ts'
 import { startThread } from '../../../node/thread.ts'
+import { onThreads } from '../../../node/thread-pool.ts'
 import { BALLOTS_PER_ORDER } from '../limits.ts'
 import type { Made, Order } from './ballot-worker.ts'
 

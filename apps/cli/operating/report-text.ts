@@ -3,9 +3,9 @@
  */
 
 import { proposerOf } from '../../../consensus/index.ts'
-import { durationText, listText } from '../../../core/base/index.ts'
+import { durationText, isoTime, listText } from '../../../core/base/index.ts'
 import { risksText } from '../../office/risks.ts'
-import { count, isoTime, pairs, table } from '../../office/text.ts'
+import { count, pairs, table } from '../../office/text.ts'
 import type { Report } from './report.ts'
 
 export function reportText(report: Report): string {

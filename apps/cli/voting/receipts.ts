@@ -2,13 +2,13 @@
 
 import type { BallotName, ReceiptContent, Standing, Trust } from '../../../client/index.ts'
 import { isBallotName, parseBallotName, verifyReceipt } from '../../../client/index.ts'
-import { fromBase64, toHex } from '../../../core/base/index.ts'
+import { fromBase64, isoTime, toHex } from '../../../core/base/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
 import { type NetworkOptions, readTrust, withNetwork } from '../../office/network.ts'
-import { isoTime, oneLine } from '../../office/text.ts'
+import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import { RECEIPT_BYTES_MAX } from '../limits.ts'
 

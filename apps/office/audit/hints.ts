@@ -1,11 +1,13 @@
 /** Writes the hints of an archive on all cores. That takes about as long as an audit without hints. */
+
 import {
   BALLOTS_AT_ONCE,
   ballotCount,
   createHintMaker,
   openAudit,
 } from '../../../core/election/audit/index.ts'
-import { type Draft, replaceFileBy } from '../files.ts'
+import type { Draft } from '../../../node/file-system.ts'
+import { replaceFileBy } from '../files.ts'
 import { type Prompter, slowProgress } from '../prompter.ts'
 import { type MadeHints, nextBallots } from './audit-task.ts'
 import { startAuditThreads } from './audit-threads.ts'

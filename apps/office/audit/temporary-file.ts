@@ -2,10 +2,12 @@
  * A temporary file for an archive that a command examines and does not keep. On most systems the file is
  * unlinked at once, so the system removes it even if the process is killed.
  */
+
 import { mkdtemp, open, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ArchiveSink } from '../../../client/index.ts'
+import { reasonOf } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
 import type { SharedFile } from './file-source.ts'
 
@@ -17,7 +19,7 @@ export interface TemporaryFile extends ArchiveSink {
 /** Runs `use` with an empty file in the system's temporary directory, and removes the file afterwards. */
 export async function withTemporaryFile<T>(use: (file: TemporaryFile) => Promise<T>): Promise<T> {
   const failed = (error: unknown): never => {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = reasonOf(error)
     throw new OfficeError(
       'file-unwritable',
       `the archive does not fit into ${tmpdir()} (${reason}); set the environment variable TMPDIR to a directory with more space`,

@@ -2,13 +2,14 @@
  * The translations in a draft file: for each language, texts by their originals. The draft certifies their
  * hash (`client/questions/translations.ts`).
  */
-import { replaceFile } from '../../../node/file-system.ts'
+
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { certifyTranslations, TRANSLATIONS_BYTES_MAX, type Translations } from '../../../client/index.ts'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
+import { replaceFile } from '../../../node/file-system.ts'
 
 /** The field of a draft file. */
 export const TRANSLATIONS_FIELD: z.ZodType<Translations | undefined> = z

@@ -1,9 +1,11 @@
 /** Describes exchanges (`core/election/any/exchange.ts`) for the terminal and for scripts. */
+
 import type { CertifiedExchange } from '../../../client/index.ts'
+import { isoTime } from '../../../core/base/index.ts'
 import { type Exchange, exchangeIn, isReserveOf } from '../../../core/election/any/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { clockTime } from '../local-time.ts'
-import { isoTime, table, toInteger } from '../text.ts'
+import { table, toInteger } from '../text.ts'
 
 /** What commands print of an exchange with `--json`. */
 export interface ExchangeView {

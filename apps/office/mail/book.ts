@@ -3,9 +3,11 @@
  * written to the disk before the e-mail leaves, and another after the server has answered. So a killed desk
  * leaves at most one e-mail in doubt, and two desks with the same folder send none twice.
  */
+
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import * as z from 'zod'
+import { Turns } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
 import { makePrivateDirectory } from '../files.ts'
 import { BOOK_BYTES_MAX } from './limits.ts'
@@ -41,7 +43,7 @@ export class MailBook {
   #file = 0n
   #length = 0
   #isBrokenOff = false
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #turns = new Turns()
 
   /** The file is created when the first entry is written. */
   constructor(path: string) {
@@ -57,7 +59,7 @@ export class MailBook {
 
   /** Reads the book, including entries that another desk has written meanwhile. */
   read(): Promise<MailRecord> {
-    return this.#next(async () => {
+    return this.#turns.take(async () => {
       const file = await open(this.#path, 'r').catch(() => undefined)
       // The file is deleted after the election.
       if (file === undefined) [this.#record, this.#length] = [new MailRecord(), 0]
@@ -68,7 +70,7 @@ export class MailBook {
 
   /** Writes an entry, and resolves when it is on the disk. */
   note(entry: NewEntry): Promise<MailRecord> {
-    return this.#next(async () => {
+    return this.#turns.take(async () => {
       const unwritable = (error: unknown): never => {
         throw new OfficeError('file-unwritable', `${this.#path} could not be written`, error)
       }
@@ -94,12 +96,6 @@ export class MailBook {
     const record = await this.note({ what: 'sending', mailing, voter, run })
     const state = record.stateOf(mailing, voter)
     return state.what === 'sending' && state.run === run
-  }
-
-  #next<T>(act: () => Promise<T>): Promise<T> {
-    const done = this.#turn.then(act)
-    this.#turn = done.catch(() => undefined)
-    return done
   }
 
   async #readNew(file: FileHandle): Promise<void> {

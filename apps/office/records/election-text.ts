@@ -20,14 +20,14 @@ import {
   turnoutOf,
   waitingText,
 } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { isoTime, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/any/index.ts'
 import { allTrustees, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { answerLines, ruleText } from '../drafts/preview.ts'
 import { exchangesTable, exchangeText, exchangeView, standingView } from '../exchange/view.ts'
 import { localTime } from '../local-time.ts'
 import { namesOf } from '../names.ts'
-import { count, indent, isoTime, oneLine, pairs, table, toIntegers } from '../text.ts'
+import { count, indent, oneLine, pairs, table, toIntegers } from '../text.ts'
 import { paperText, paperView } from './paper-text.ts'
 import { tieLines } from './ties.ts'
 import { countsJson } from './votes-text.ts'

@@ -7,9 +7,9 @@ import {
   custodyOf,
   type ElectionRecords,
 } from '../../../client/index.ts'
-import { toBase64 } from '../../../core/base/index.ts'
+import { isoTime, toBase64 } from '../../../core/base/index.ts'
 import { clockTime, localTime, machineTimeZone } from '../local-time.ts'
-import { isoTime, oneLine, pairs } from '../text.ts'
+import { oneLine, pairs } from '../text.ts'
 import { custodyText } from './custody.ts'
 import { paperText, paperView } from './paper-text.ts'
 

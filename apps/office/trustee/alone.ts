@@ -3,6 +3,7 @@
  * lock of the home's database, as a daemon does, so only one process runs in a home. A second database has
  * the newest verified head. A new validator set needs signatures of a quorum of the known one (T22).
  */
+
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import {
@@ -13,6 +14,7 @@ import {
   createRecount,
   PsephosError,
 } from '../../../client/index.ts'
+import { Turns } from '../../../core/base/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
 import { systemClock, type Timer } from '../../../node/clock.ts'
 import { NodeError } from '../../../node/error.ts'
@@ -116,7 +118,7 @@ async function run(
     const stopped = trustee.stop()
     await transport.stop()
     await stopped
-    await followed
+    await syncs.ended()
     await connection.close()
     await lock.close()
     logger.info('stopped')
@@ -154,13 +156,13 @@ async function run(
     { clock, random: systemRandom, board, decryptions, logger, onFailure },
   )
   const stopPolling = every(pollMs, () => trustee.look())
-  let followed: Promise<unknown> = Promise.resolve()
+  const syncs = new Turns()
   /**
    * Stores the newest head, so that a restart continues from there. Errors are ignored here, because the next
    * read reports a fork.
    */
   const follow = (): void => {
-    followed = followed.then(() => client.light.sync()).catch(() => undefined)
+    syncs.take(() => client.light.sync()).catch(() => undefined)
   }
   const stopFollowing = every(LIGHT_SYNC_MS, follow)
   follow()

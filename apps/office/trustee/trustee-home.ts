@@ -3,11 +3,12 @@
  * to another machine. Two machines with the same seed would both act as this trustee, so
  * `psephos trustee restore` asks the operator to confirm that the first one has stopped for good.
  */
-import { replaceFile } from '../../../node/file-system.ts'
+
 import { readFile } from 'node:fs/promises'
 import { toHex } from '../../../core/base/index.ts'
 import { systemClock } from '../../../node/clock.ts'
 import { NodeError } from '../../../node/error.ts'
+import { replaceFile } from '../../../node/file-system.ts'
 import {
   decodeTrusteeCard,
   encodeCard,

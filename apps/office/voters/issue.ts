@@ -1,11 +1,12 @@
 /** Makes private credentials on all cores. */
-import { onThreads } from '../../../node/thread-pool.ts'
+
 import type { Worker } from 'node:worker_threads'
 import type { Random } from '../../../core/crypto/index.ts'
 import { groupOf } from '../../../core/election/any/index.ts'
 import { createCredential, credentialSecret, publicCredentials } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { startThread } from '../../../node/thread.ts'
+import { onThreads } from '../../../node/thread-pool.ts'
 
 /** New credentials. They have no object each, because there can be a million. */
 export interface NewCredentials {
@@ -33,7 +34,10 @@ export const POINT_BYTES = 32
 const BATCH = 1000
 /** Minimum draws for which threads are used. Fewer are finished before a thread has started. */
 const THREADS_FROM = 4 * BATCH
-/** Random bytes fetched at a time, enough for about 200 credentials. Fetching them for each credential would double the work. */
+/**
+ * Random bytes fetched at a time, enough for about 200 credentials. Fetching them for each credential would
+ * double the work.
+ */
 const RANDOM_BYTES = 4096
 
 /** Draws `count` credentials on this thread, and returns those that belong to the wanted group. */
@@ -79,7 +83,8 @@ export async function issueOnThreads(
   const points = new Uint8Array(count * POINT_BYTES)
   function* batches(): Generator<IssueTask> {
     if (task.among === undefined)
-      for (let drawn = 0; drawn < count; drawn += BATCH) yield { ...task, count: Math.min(BATCH, count - drawn) }
+      for (let drawn = 0; drawn < count; drawn += BATCH)
+        yield { ...task, count: Math.min(BATCH, count - drawn) }
     else while (credentials.length < count) yield { ...task, count: BATCH }
   }
   const take = (made: NewCredentials): void => {

@@ -17,7 +17,7 @@ import {
   turnoutOf,
   waitingText,
 } from '../../../client/index.ts'
-import { calendarTime, toBase64, unwrap } from '../../../core/base/index.ts'
+import { isoTime, toBase64, unwrap } from '../../../core/base/index.ts'
 import { exchangesAmong } from '../../../core/election/any/index.ts'
 import { type Counts, proofsJson } from '../../../core/election/index.ts'
 import {
@@ -245,8 +245,4 @@ function listCertificates(read: Read<unknown>, length: number): readonly object[
 function certificateIn(chunk: Uint8Array): Certificate {
   const { head, proof } = unwrap(decodeCertifiedAnswer(chunk))
   return { header: toBase64(head.header), signatures: toBase64(head.certificate), proof: toBase64(proof) }
-}
-
-function isoTime(ms: number): string {
-  return new Date(calendarTime(ms)).toISOString()
 }

@@ -69,6 +69,7 @@ const IMPURE_NAMES: readonly string[] = [
 /** Files of pure folders that may use such a name. The head of each file gives the reason. */
 const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   'core/base/bytes.ts': ['Buffer'],
+  'core/base/iso-time.ts': ['Date'],
   'core/base/sha256.ts': ['process', 'Buffer'],
   'core/base/ssz/lists.ts': ['Buffer', 'globalThis'],
   'core/crypto/kernel/relaxed-vectors.ts': ['process'],

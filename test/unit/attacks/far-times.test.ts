@@ -1,12 +1,13 @@
 /**
  * Drafts of protocol versions 1 to 3 may have times that no calendar has, and a chain keeps them for good.
  */
+
 import { strict as assert } from 'node:assert'
 import { dateText, zonedText } from '../../../apps/desk/times.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { readLanguage, timeWriter } from '../../../apps/office/letters/language.ts'
 import { clockTime, localTime } from '../../../apps/office/local-time.ts'
-import { isoTime } from '../../../apps/office/text.ts'
+import { isoTime } from '../../../core/base/index.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { MAX_TEXT_BYTES, MAX_TOTAL_WEIGHT } from '../../../core/ledger/limits.ts'
 import type { Answerer } from '../../../network/index.ts'

@@ -40,6 +40,16 @@ describe('files on Windows and on drives of little ability', () => {
     await assert.rejects(syncDirectory('.', { ...WINDOWS, platform: 'linux' }), /EPERM/)
   })
 
+  it('skips the sync of a directory only where there can be none', async () => {
+    const failing = (code: string): FileSystem => ({
+      ...WINDOWS,
+      platform: 'linux',
+      sync: () => Promise.reject(Object.assign(new Error(code), { code })),
+    })
+    for (const code of ['EINVAL', 'EACCES']) await syncDirectory('.', failing(code))
+    for (const code of ['EIO', 'ENOSPC']) await assert.rejects(syncDirectory('.', failing(code)), { code })
+  })
+
   it('get their name where there are no links, and never that of another file', () =>
     inTemporaryDirectory(async (directory) => {
       const [draft, path] = [join(directory, 'draft'), join(directory, 'clerk.key')]

@@ -66,8 +66,6 @@ export const PROVIDER_KEYS_BYTES_MAX: number = 256 * 1024
 export const CONNECTIONS_MAX = 5_000
 /** How long a request may take. */
 export const REQUEST_TIMEOUT_MS = 30_000
-/** How often to check for a renewed certificate. */
-export const CERTIFICATE_LOOK_MS: number = 10 * 60_000
 /** How long to wait before trying a failing mail server again. */
 export const MAIL_PAUSE_MS: number = 60_000
 /** Maximum pause between two e-mails, whatever the pace is. */

@@ -92,6 +92,7 @@ export const SECOND_DOORS: readonly string[] = [
   'core/election/any/index.ts',
   'core/election/audit/index.ts',
   'core/election/counting/index.ts',
+  'core/election/internal.ts',
   'network/multiaddrs.ts',
   'network/questions.ts',
 ]

@@ -1,0 +1,45 @@
+/**
+ * Exports for the other folders that are not part of the released library (`index.ts`): exchanges, shuffles,
+ * and more functions for questions of any type.
+ */
+
+export { createAnyBallot, encryptAnyBallot, type PlainAnswer, signAnyBallot } from './create-ballot.ts'
+export { createExchangeBallot } from './exchange/ballot.ts'
+export {
+  checkedExchangesAmong,
+  type Exchange,
+  exchangedCredentials,
+  exchangeIn,
+  exchangeQuestion,
+  exchangesAmong,
+  exchangeUuid,
+  exchangeUuidsWhile,
+  groupOf,
+  isReserveOf,
+  MAX_EXCHANGE_GROUPS,
+} from './exchange/exchange.ts'
+export { anyBallotJson, parseAnyBallot } from './formats/ballot-json.ts'
+export { createAnyElection, parseAnyElection } from './formats/election-json.ts'
+export {
+  type AnyResult,
+  anyDecryptionJson,
+  anyResultJson,
+  anyTallyJson,
+  type Decrypted,
+} from './formats/tally-json.ts'
+export {
+  decodeLongDecryption,
+  decodeShuffle,
+  decryptionBytes,
+  encodeLongDecryption,
+  encodeShuffle,
+  shuffleBytes,
+} from './mixnet/bytes.ts'
+export { createShuffle } from './mixnet/create-shuffle.ts'
+export { parseShuffle, type Shuffle, type ShuffleProof, shuffleJson } from './mixnet/shuffle.ts'
+export { shuffleProblem } from './mixnet/verify-shuffle.ts'
+export { methodExtra, type StatedMethod, statedMethod } from './numbers/stated-method.ts'
+export { decodeRow, encodeRow, numbersRows, sortedRow, withNumbers } from './numbers/tally.ts'
+export * from './question-types.ts'
+export { combineDecryptions, computeAnyResult } from './result.ts'
+export { anyBallotProblems } from './verify-ballot.ts'

@@ -2,7 +2,6 @@
 
 import { randomBytes } from '@noble/hashes/utils.js'
 import { equalBytes, fromHex, toHex } from '../core/base/index.ts'
-import { checkedExchangesAmong, exchangeIn } from '../core/election/any/index.ts'
 import {
   type Counts,
   createCredential,
@@ -11,6 +10,7 @@ import {
   isNumbers,
   isUuid,
 } from '../core/election/index.ts'
+import { checkedExchangesAmong, exchangeIn } from '../core/election/internal.ts'
 import {
   agreedTotals,
   type ElectionRecord,

@@ -6,7 +6,6 @@
 import * as z from 'zod'
 import type { DeskRefusalCode, Entry, HandedTicket } from '../../client/index.ts'
 import { equalBytes, fromHex, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
-import { anyBallotProblems, groupOf, parseAnyBallot } from '../../core/election/any/index.ts'
 import {
   logInNonce,
   MAX_TICKETS,
@@ -14,6 +13,7 @@ import {
   SALT_BYTES,
   verifyEnrolment,
 } from '../../core/election/index.ts'
+import { anyBallotProblems, groupOf, parseAnyBallot } from '../../core/election/internal.ts'
 import { TOKEN_LENGTH_MAX } from './limits.ts'
 import type { Listed, People } from './people.ts'
 import { exchangesOf, type KnownExchange, type Terms } from './terms.ts'

@@ -5,8 +5,8 @@
  */
 import { join } from 'node:path'
 import { listText, toHex } from '../../core/base/index.ts'
-import { type Exchange, isReserveOf } from '../../core/election/any/index.ts'
 import { isUuid, type RollEntry } from '../../core/election/index.ts'
+import { type Exchange, isReserveOf } from '../../core/election/internal.ts'
 import { MAX_MIXED } from '../../core/ledger/index.ts'
 import { exists } from '../../node/home/home.ts'
 import { OfficeError, usageError } from '../office/error.ts'

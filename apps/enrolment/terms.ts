@@ -10,7 +10,7 @@ import {
   type Exchange,
   exchangeIn,
   parseAnyElection,
-} from '../../core/election/any/index.ts'
+} from '../../core/election/internal.ts'
 import { preparedElection } from '../../core/ledger/index.ts'
 import type { PersonRule } from './people.ts'
 import type { EnrolmentSettings } from './settings.ts'

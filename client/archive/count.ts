@@ -18,7 +18,6 @@ import {
   type Result,
   toHex,
 } from '../../core/base/index.ts'
-import { decodeShuffle, sortedRow } from '../../core/election/any/index.ts'
 import {
   type AnyBallot,
   type AnyElection,
@@ -39,6 +38,7 @@ import {
   parseSetup,
   tracker,
 } from '../../core/election/index.ts'
+import { decodeShuffle, sortedRow } from '../../core/election/internal.ts'
 import { electionOf, isTrusteesShuffle, type MixedRows, neededOwners } from '../../core/ledger/index.ts'
 import { RECOUNT_BATCH } from '../limits.ts'
 import type { ElectionWithCeremony } from '../types.ts'

@@ -1,11 +1,12 @@
 /** Counts the rankings or grades of a question by the method that the question states. */
-import { type NumbersQuestion, statedMethod } from '../../core/election/any/index.ts'
+
 import {
   type CountSettings,
   countBallots,
   type Method,
   type MethodOutcome,
 } from '../../core/election/counting/index.ts'
+import { type NumbersQuestion, statedMethod } from '../../core/election/internal.ts'
 
 /** For each ballot, the numbers that it gave to the answers. */
 export type Numbers = readonly (readonly number[])[]

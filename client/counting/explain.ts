@@ -2,14 +2,15 @@
  * Explains a count in sentences, tables and pictures, in any language: who wins, why, and how ties were
  * decided.
  */
+
+import type { Tie } from '../../core/election/counting/index.ts'
 import {
   type AnyQuestion,
   exchangeIn,
   isNumbers,
   type NumbersQuestion,
   statedMethod,
-} from '../../core/election/any/index.ts'
-import type { Tie } from '../../core/election/counting/index.ts'
+} from '../../core/election/internal.ts'
 import type { NumbersResult } from '../result/index.ts'
 import { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
 import { type CountPart, type TextPart, textPart } from './parts.ts'

@@ -5,8 +5,8 @@
  */
 
 import { isoTime } from '../../core/base/index.ts'
-import { createExchangeBallot, exchangeIn, isReserveOf } from '../../core/election/any/index.ts'
 import { createCredential, credentialSecret, publicCredential } from '../../core/election/index.ts'
+import { createExchangeBallot, exchangeIn, isReserveOf } from '../../core/election/internal.ts'
 import { countingIn, electionOf, exchangeFault } from '../../core/ledger/index.ts'
 import type { PreparedExchange } from '../api.ts'
 import { PsephosError } from '../error.ts'

@@ -1,6 +1,6 @@
 /** The methods of `LogInVoter` that ask a network or a desk. Pages load this module on demand. */
 import { toHex } from '../../core/base/index.ts'
-import { exchangeIn } from '../../core/election/any/index.ts'
+import { exchangeIn } from '../../core/election/internal.ts'
 import { PsephosError } from '../error.ts'
 import { type Reader, readElection } from '../reads.ts'
 import { handInAt } from './desks.ts'

@@ -1,7 +1,7 @@
 /** Finds the exchanges of an election that accept credentials now, according to certified state. */
 import { equalBytes } from '../../core/base/index.ts'
-import { type Exchange, exchangeUuid } from '../../core/election/any/index.ts'
 import type { AnyElection } from '../../core/election/index.ts'
+import { type Exchange, exchangeUuid } from '../../core/election/internal.ts'
 import { exchangeFault, isDraftedAfter, preparedElection } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { type CertifiedExchange, readExchanges, readIfThere } from '../questions/exchanges.ts'

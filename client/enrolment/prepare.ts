@@ -8,7 +8,6 @@
  */
 import { assert, bigEndian, fromHex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
-import { anyBallotJson, createExchangeBallot, groupOf } from '../../core/election/any/index.ts'
 import {
   type AnyElection,
   createCredential,
@@ -21,6 +20,7 @@ import {
   publicCredentials,
   SALT_BYTES,
 } from '../../core/election/index.ts'
+import { anyBallotJson, createExchangeBallot, groupOf } from '../../core/election/internal.ts'
 import { PsephosError } from '../error.ts'
 import type { Reader } from '../reads.ts'
 import type { HandedTicket } from './messages.ts'

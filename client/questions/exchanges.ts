@@ -2,7 +2,7 @@
  * Reads the certified and complete list of the exchanges that count for an election
  * (`core/ledger/elections/exchange.ts`).
  */
-import { type Exchange, exchangeIn, exchangeUuid } from '../../core/election/any/index.ts'
+import { type Exchange, exchangeIn, exchangeUuid } from '../../core/election/internal.ts'
 import { countingExchanges, type ElectionDraft, isDraftedAfter } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE, EXCHANGES_MAX } from '../limits.ts'

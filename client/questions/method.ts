@@ -1,6 +1,7 @@
 /** How voters answer a question with numbers, and how these are counted. */
-import { type StatedMethod, statedMethod } from '../../core/election/any/index.ts'
+
 import type { AnyElection } from '../../core/election/index.ts'
+import { type StatedMethod, statedMethod } from '../../core/election/internal.ts'
 import type { Question } from '../api.ts'
 import { shownQuestion } from './shown.ts'
 

@@ -2,8 +2,9 @@
  * Compares the audit of an archive with the certified record, and explains the audit's checks to people who
  * know no cryptography.
  */
-import type { AnyResult } from '../../core/election/any/index.ts'
+
 import type { AuditReport } from '../../core/election/audit/index.ts'
+import type { AnyResult } from '../../core/election/internal.ts'
 import { type ElectionRecord, resultOf } from '../../core/ledger/index.ts'
 
 /**

@@ -1,5 +1,5 @@
 /** Finds the trustees that an election waits for after its closing, also while they open tickets. */
-import { exchangeUuid } from '../../core/election/any/index.ts'
+import { exchangeUuid } from '../../core/election/internal.ts'
 import { type ElectionRecord, type MissingDecryptions, missingDecryptions } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { type Reader, readElection } from '../reads.ts'

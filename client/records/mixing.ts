@@ -4,8 +4,8 @@
  * shuffle, an accepted decryption, or work that does not count.
  */
 import { toHex } from '../../core/base/index.ts'
-import { decryptionBytes, shuffleBytes } from '../../core/election/any/index.ts'
 import { choiceCount, isNumbers } from '../../core/election/index.ts'
+import { decryptionBytes, shuffleBytes } from '../../core/election/internal.ts'
 import {
   allTrustees,
   type ElectionDraft,

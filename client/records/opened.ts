@@ -5,8 +5,8 @@
  * for each shuffle and decryption.
  */
 import { fromHex, toHex } from '../../core/base/index.ts'
-import { groupOf, isReserveOf } from '../../core/election/any/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
+import { groupOf, isReserveOf } from '../../core/election/internal.ts'
 import {
   provenCiphertexts,
   provenCredentials,

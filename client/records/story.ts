@@ -5,7 +5,7 @@
  * `core/ledger/` say when: with the last act that they required, or with the first block of a certain time.
  */
 import { assert, toHex } from '../../core/base/index.ts'
-import { exchangeIn } from '../../core/election/any/index.ts'
+import { exchangeIn } from '../../core/election/internal.ts'
 import { allTrustees, type CeremonyFault, faultText, placeOfOwner } from '../../core/ledger/index.ts'
 import type { CertifiedElection } from '../types.ts'
 import { counted, inAttempt } from './acts.ts'

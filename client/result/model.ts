@@ -2,8 +2,9 @@
  * Computes everything that is shown of a result: the rows of each question, the base of their shares, and the
  * turnout. The model contains no language and no layout. Drawers add both, and compute nothing themselves.
  */
-import type { ListsQuestion, NumbersQuestion } from '../../core/election/any/index.ts'
+
 import type { Question } from '../../core/election/index.ts'
+import type { ListsQuestion, NumbersQuestion } from '../../core/election/internal.ts'
 import type { Numbers } from '../counting/counted.ts'
 import { type Figures, hasPaperBallots, lacksPaperTotals } from './figures.ts'
 import { type Amounts, amountsOf, type ResultRow, voteRows } from './rows.ts'

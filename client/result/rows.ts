@@ -1,6 +1,7 @@
 /** The rows of a question whose votes are added up: one for each answer, list, candidate and blank vote. */
-import type { ListsQuestion } from '../../core/election/any/index.ts'
+
 import type { Question } from '../../core/election/index.ts'
+import type { ListsQuestion } from '../../core/election/internal.ts'
 
 /** A number of votes, ballots or voters, by the way of voting. */
 export interface Amounts {

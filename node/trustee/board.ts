@@ -5,7 +5,7 @@
 
 import type { CheckOptions, ElectionWithCeremony, TallyCheck } from '../../client/index.ts'
 import { ok, refuse } from '../../core/base/index.ts'
-import { exchangeUuid } from '../../core/election/any/index.ts'
+import { exchangeUuid } from '../../core/election/internal.ts'
 import {
   decodeTransaction,
   type ElectionRecord,

@@ -13,8 +13,8 @@ import { exchangeDrafts } from '../../apps/office/drafts/exchange-drafts.ts'
 import { orFail } from '../../apps/office/error.ts'
 import { send } from '../../apps/office/transact.ts'
 import { assert } from '../../core/base/index.ts'
-import { createExchangeBallot } from '../../core/election/any/index.ts'
 import { type AnyElection, publicCredential } from '../../core/election/index.ts'
+import { createExchangeBallot } from '../../core/election/internal.ts'
 import {
   type ElectionRecord,
   electionOf,

@@ -7,8 +7,8 @@
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { createShuffle, numbersRows, parseShuffle, shuffleProblem } from '../../core/election/any/index.ts'
 import { ownedDecryptionJson, payloadHash, writeArchive } from '../../core/election/index.ts'
+import { createShuffle, numbersRows, parseShuffle, shuffleProblem } from '../../core/election/internal.ts'
 import { aTalliedBoardOfAnyType } from '../support/election/any-election.ts'
 import { beleniosTool, inToolDirectory } from '../support/programs/belenios-tool.ts'
 import { timed } from './audit-vs-belenios.ts'

@@ -5,8 +5,8 @@
 import { strict as assert } from 'node:assert'
 import { countNumbers } from '../../client/counting/index.ts'
 import { recordFigures } from '../../client/index.ts'
-import { methodExtra, type NumbersQuestion, type StatedMethod } from '../../core/election/any/index.ts'
 import { isNumbers } from '../../core/election/index.ts'
+import { methodExtra, type NumbersQuestion, type StatedMethod } from '../../core/election/internal.ts'
 import { countByTool } from '../support/counting/tool-counts.ts'
 import {
   aChain,

@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { concat, toHex, unwrap, utf8 } from '../../core/base/index.ts'
 import { GENERATOR, hashToScalar, modOrder, pointToHex, sha256 } from '../../core/crypto/index.ts'
-import { anyDecryptionJson } from '../../core/election/any/index.ts'
 import { proveFactors } from '../../core/election/index.ts'
+import { anyDecryptionJson } from '../../core/election/internal.ts'
 import {
   type Block,
   decodeTransaction,

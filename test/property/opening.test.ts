@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { unwrap } from '../../core/base/index.ts'
-import { encryptAnyBallot } from '../../core/election/any/index.ts'
 import { type AnyQuestion, createAnyElection, recorded, verifyOpening } from '../../core/election/index.ts'
+import { encryptAnyBallot } from '../../core/election/internal.ts'
 import { DRAW_BYTES } from '../../core/election/opening.ts'
 import { anElection, aQuestion, aVoter, seeded } from '../support/election/builders.ts'
 

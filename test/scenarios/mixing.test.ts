@@ -3,7 +3,7 @@
  * shuffled.
  */
 import { strict as assert } from 'node:assert'
-import { createAnyBallot } from '../../core/election/any/index.ts'
+import { createAnyBallot } from '../../core/election/internal.ts'
 import { type ElectionDraft, electionOf, resultOf } from '../../core/ledger/index.ts'
 import { SILENT } from '../../node/index.ts'
 import { cast, secretOf, seededRandom } from '../support/ledger/ledger-builders.ts'

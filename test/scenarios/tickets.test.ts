@@ -3,8 +3,8 @@
  * people vote, and with a trustee that dies.
  */
 import { strict as assert } from 'node:assert'
-import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../core/election/any/index.ts'
 import { compareCredentials } from '../../core/election/index.ts'
+import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../core/election/internal.ts'
 import { type ElectionDraft, electionOf, RELEASE, type Release } from '../../core/ledger/index.ts'
 import { NodeError, SILENT } from '../../node/index.ts'
 import { aMotion, anApproval } from '../support/ledger/governance-builders.ts'

@@ -3,12 +3,6 @@ import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync } from 'node:fs'
 import { toBase64, unwrap } from '../../core/base/index.ts'
 import {
-  anyBallotJson,
-  anyBallotProblems,
-  parseAnyBallot,
-  parseAnyElection,
-} from '../../core/election/any/index.ts'
-import {
   ballotJson,
   decodeBallot,
   encodeBallot,
@@ -17,6 +11,12 @@ import {
   parsePublicCredentials,
   verifyBallot,
 } from '../../core/election/index.ts'
+import {
+  anyBallotJson,
+  anyBallotProblems,
+  parseAnyBallot,
+  parseAnyElection,
+} from '../../core/election/internal.ts'
 
 describe('the ballots of the archives that the official tool made', () => {
   const folder = new URL('./belenios/', import.meta.url)

@@ -7,8 +7,8 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { concatAll, fromHex, toHex } from '../../core/base/index.ts'
 import { encodePoint, GENERATOR, multiplySecret, sha256 } from '../../core/crypto/index.ts'
-import { exchangeQuestion, exchangeUuid } from '../../core/election/any/index.ts'
 import { type AnyElection, createAnyElection } from '../../core/election/index.ts'
+import { exchangeQuestion, exchangeUuid } from '../../core/election/internal.ts'
 import {
   createTicketDecryption,
   createTicketShuffle,

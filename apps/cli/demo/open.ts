@@ -4,8 +4,8 @@
  */
 import { once } from 'node:events'
 import { letterLink, recordFigures } from '../../../client/index.ts'
-import { createAnyBallot } from '../../../core/election/any/index.ts'
 import { type AnyElection, credentialSecret } from '../../../core/election/index.ts'
+import { createAnyBallot } from '../../../core/election/internal.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { OfficeError, orFail } from '../../office/error.ts'

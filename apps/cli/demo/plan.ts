@@ -6,7 +6,6 @@
 import { quorum } from '../../../consensus/index.ts'
 import type { Random } from '../../../core/crypto/index.ts'
 import { multiply, randomScalar } from '../../../core/crypto/index.ts'
-import { createAnyBallot, createAnyElection } from '../../../core/election/any/index.ts'
 import {
   type AnyQuestion,
   createCredential,
@@ -15,6 +14,7 @@ import {
   credentialSecret,
   verifyAnyBallots,
 } from '../../../core/election/index.ts'
+import { createAnyBallot, createAnyElection } from '../../../core/election/internal.ts'
 import type { Choice } from './voters.ts'
 
 /** The cost of one ballot and of one multiplication in the group, in milliseconds of one core. */

@@ -3,8 +3,8 @@
  * transactions, certified reads, and exports that must end in the certified board.
  */
 import { type CertifiedElection, trusteeViews } from '../../../client/index.ts'
-import { createAnyBallot } from '../../../core/election/any/index.ts'
 import { type AnyBallot, type AnyElection, credentialSecret } from '../../../core/election/index.ts'
+import { createAnyBallot } from '../../../core/election/internal.ts'
 import type { ElectionDraft, ElectionRecord } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { OfficeError, orFail } from '../../office/error.ts'

@@ -5,18 +5,18 @@
 import { compareBytes } from '../../../core/base/index.ts'
 import type { Random } from '../../../core/crypto/index.ts'
 import {
-  type AnyResult,
-  type ListsQuestion,
-  type NumbersQuestion,
-  statedMethod,
-} from '../../../core/election/any/index.ts'
-import {
   type AnyQuestion,
   choiceCount,
   isLists,
   isNumbers,
   type Question,
 } from '../../../core/election/index.ts'
+import {
+  type AnyResult,
+  type ListsQuestion,
+  type NumbersQuestion,
+  statedMethod,
+} from '../../../core/election/internal.ts'
 import { toInteger, toJson } from '../../office/text.ts'
 
 /** For each question, a 0 or 1 for each answer, or a rank, grade or number of points. */

@@ -3,8 +3,8 @@
  * several electorates.
  */
 import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } from '../../../client/index.ts'
-import { checkedExchangesAmong, exchangeIn } from '../../../core/election/any/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
+import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
 import { agreedTotals, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'

@@ -9,8 +9,8 @@ import {
   type Numbers,
   PLAIN_ENGLISH,
 } from '../../../client/counting/index.ts'
-import { exchangeIn, type NumbersQuestion } from '../../../core/election/any/index.ts'
 import type { Method } from '../../../core/election/counting/index.ts'
+import { exchangeIn, type NumbersQuestion } from '../../../core/election/internal.ts'
 import { partsText } from '../counting/parts-text.ts'
 
 /** The JSON output for a question with rankings or grades, apart from the question itself. */

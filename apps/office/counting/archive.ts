@@ -4,15 +4,15 @@
  */
 
 import { fromUtf8, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
+import type { Method } from '../../../core/election/counting/index.ts'
+import { archiveDirectory, isNamedByItsHash, parseEvent, parseSetup } from '../../../core/election/index.ts'
 import {
   exchangeIn,
   isNumbers,
   type NumbersQuestion,
   parseAnyElection,
   statedMethod,
-} from '../../../core/election/any/index.ts'
-import type { Method } from '../../../core/election/counting/index.ts'
-import { archiveDirectory, isNamedByItsHash, parseEvent, parseSetup } from '../../../core/election/index.ts'
+} from '../../../core/election/internal.ts'
 import { oneLine } from '../text.ts'
 import { rowsOf } from './plain-lists.ts'
 import type { Rankings, RankingsRefusal } from './rankings.ts'

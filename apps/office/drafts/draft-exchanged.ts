@@ -3,8 +3,8 @@
  * the election without them. Such a device would hand in a credential whose owner the registrars know.
  */
 import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
-import { exchangeIn, exchangeUuid } from '../../../core/election/any/index.ts'
 import { anyQuestionsJson } from '../../../core/election/index.ts'
+import { exchangeIn, exchangeUuid } from '../../../core/election/internal.ts'
 import { type ElectionDraft, exchangeFault, RELEASE, rulesOf } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'

@@ -1,8 +1,8 @@
 /** Builds the drafts of an election's exchanges, and the preview and warnings for the administrator. */
 import { bigEndian, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
 import { anyQuestionsJson, base58Digits } from '../../../core/election/index.ts'
+import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { localTimeText } from '../local-time.ts'

@@ -5,8 +5,8 @@
 
 import { EXCHANGES_MAX } from '../../../client/index.ts'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import { MAX_EXCHANGE_GROUPS } from '../../../core/election/any/index.ts'
 import { MAX_TICKETS } from '../../../core/election/index.ts'
+import { MAX_EXCHANGE_GROUPS } from '../../../core/election/internal.ts'
 import {
   type ElectionDraft,
   leastStepMs,

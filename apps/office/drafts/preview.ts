@@ -1,8 +1,8 @@
 /** Shows a draft in words, as voters will see it, before it is fixed for good. */
 
-import { exchangeIn, statedMethod } from '../../../core/election/any/index.ts'
 import type { Method } from '../../../core/election/counting/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
+import { exchangeIn, statedMethod } from '../../../core/election/internal.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { localTimeText } from '../local-time.ts'
 import { tieLines } from '../records/ties.ts'

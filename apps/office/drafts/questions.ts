@@ -7,9 +7,9 @@
  */
 import * as z from 'zod'
 import { type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import { methodExtra, type NumbersQuestion, statedMethod } from '../../../core/election/any/index.ts'
 import { METHODS } from '../../../core/election/counting/index.ts'
 import { type AnyQuestion, parseAnyQuestions } from '../../../core/election/index.ts'
+import { methodExtra, type NumbersQuestion, statedMethod } from '../../../core/election/internal.ts'
 import { nameKey } from '../voters/names.ts'
 
 const COUNTED = z.strictObject({

@@ -2,7 +2,7 @@
 
 import type { Client } from '../../../client/index.ts'
 import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
-import { exchangeIn, groupOf, isReserveOf } from '../../../core/election/any/index.ts'
+import { exchangeIn, groupOf, isReserveOf } from '../../../core/election/internal.ts'
 import { type ElectionRecord, exchangeFault } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../limits.ts'

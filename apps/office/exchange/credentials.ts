@@ -5,13 +5,13 @@
 
 import type { CertifiedExchange } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { isReserveOf } from '../../../core/election/any/index.ts'
 import {
   compareCredentials,
   payloadHash,
   publicCredentialsJson,
   type RollEntry,
 } from '../../../core/election/index.ts'
+import { isReserveOf } from '../../../core/election/internal.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../audit/verify.ts'
 import { OfficeError } from '../error.ts'
 import { localTime } from '../local-time.ts'

@@ -1,6 +1,6 @@
 /** Tells registrars of all voters who cannot get onto the roll, because their group has no exchange. */
 import type { CertifiedExchange } from '../../../client/index.ts'
-import { isReserveOf } from '../../../core/election/any/index.ts'
+import { isReserveOf } from '../../../core/election/internal.ts'
 import { count } from '../text.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
 

@@ -1,5 +1,5 @@
 /** Finds voters for whose number of votes the election has no exchange. */
-import type { Exchange } from '../../../core/election/any/index.ts'
+import type { Exchange } from '../../../core/election/internal.ts'
 
 /**
  * Returns the weights for which there is no exchange, the smallest first. None if the election has no

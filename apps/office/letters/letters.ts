@@ -8,7 +8,6 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import { refuse, utf8 } from '../../../core/base/index.ts'
-import { type AnyQuestion, exchangeIn } from '../../../core/election/any/index.ts'
 import {
   credentialSecret,
   type FlatRoll,
@@ -17,6 +16,7 @@ import {
   placeOnRoll,
   publicCredential,
 } from '../../../core/election/index.ts'
+import { type AnyQuestion, exchangeIn } from '../../../core/election/internal.ts'
 import { readTime } from '../drafts/draft-file.ts'
 import { OfficeError, orFail, usageError } from '../error.ts'
 import { readAs, readBytesAs, requireFree, writeStacks } from '../files.ts'

@@ -21,7 +21,7 @@ import {
   waitingText,
 } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/any/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import { allTrustees, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { answerLines, ruleText } from '../drafts/preview.ts'
 import { exchangesTable, exchangeText, exchangeView, standingView } from '../exchange/view.ts'

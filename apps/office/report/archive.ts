@@ -4,7 +4,6 @@
  */
 import { createHash } from 'node:crypto'
 import { fromUtf8, toHex } from '../../../core/base/index.ts'
-import { type AnyElection, parseAnyElection } from '../../../core/election/any/index.ts'
 import { fileAt, readFiles } from '../../../core/election/audit/index.ts'
 import type { ByteSource, EventType, FlatRoll, TrusteeKind } from '../../../core/election/index.ts'
 import {
@@ -15,6 +14,7 @@ import {
   parseTrustees,
   sourceOf,
 } from '../../../core/election/index.ts'
+import { type AnyElection, parseAnyElection } from '../../../core/election/internal.ts'
 
 /** The parts of an archive that could be read. For any other file, only the hash and the size are known. */
 export interface ArchiveFacts {

@@ -17,7 +17,7 @@ import {
   fateOf,
 } from '../../../client/index.ts'
 import { assert, equalBytes, RecentMap, toHex } from '../../../core/base/index.ts'
-import { exchangeUuid } from '../../../core/election/any/index.ts'
+import { exchangeUuid } from '../../../core/election/internal.ts'
 import {
   allTrustees,
   decodeTransaction,

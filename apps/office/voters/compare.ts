@@ -6,8 +6,8 @@
  * This does not prove that a person has received the credential that the register names.
  */
 import { toHex } from '../../../core/base/index.ts'
-import type { Exchange } from '../../../core/election/any/index.ts'
 import type { RollEntry } from '../../../core/election/index.ts'
+import type { Exchange } from '../../../core/election/internal.ts'
 import { OfficeError } from '../error.ts'
 import { PAPER_FAULTS_MAX } from '../limits.ts'
 import { Directory, type Person, personKey } from './directory.ts'

@@ -2,8 +2,8 @@
 
 import type { Worker } from 'node:worker_threads'
 import type { Random } from '../../../core/crypto/index.ts'
-import { groupOf } from '../../../core/election/any/index.ts'
 import { createCredential, credentialSecret, publicCredentials } from '../../../core/election/index.ts'
+import { groupOf } from '../../../core/election/internal.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { startThread } from '../../../node/thread.ts'
 import { onThreads } from '../../../node/thread-pool.ts'

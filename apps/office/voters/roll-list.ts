@@ -2,8 +2,8 @@
 
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/any/index.ts'
 import { type RollEntry, rollDigest } from '../../../core/election/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail, usageError } from '../error.ts'
 import {

@@ -2,7 +2,7 @@
 
 import { type Custody, custodyOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/any/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import {

@@ -8,8 +8,8 @@
 
 import type { CertifiedElection } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
-import { exchangeIn, groupOf } from '../../../core/election/any/index.ts'
 import { isNumbers } from '../../../core/election/index.ts'
+import { exchangeIn, groupOf } from '../../../core/election/internal.ts'
 import {
   type ElectionRecord,
   MIN_BATCH_TICKETS,

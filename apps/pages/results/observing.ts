@@ -2,7 +2,7 @@
  * The part of the page that is loaded while the first screen is already there: the client, and the screens
  * that it fills.
  */
-import { checkedExchangesAmong } from '../../../core/election/any/index.ts'
+import { checkedExchangesAmong } from '../../../core/election/internal.ts'
 import { isPollId } from '../../../core/ledger/index.ts'
 import type { Draw } from '../parts/frame.ts'
 import { electionScreen } from './election.ts'

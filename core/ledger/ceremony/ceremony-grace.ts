@@ -6,7 +6,7 @@
  * The grace begins when all mandatory trustees and a threshold of members have published their parts. So its
  * end never leaves too few members, and a delay that hits all trustees alike does not start it.
  */
-import { exchangeIn, exchangeUuid } from '../../election/any/index.ts'
+import { exchangeIn, exchangeUuid } from '../../election/internal.ts'
 import { exchangeFault } from '../elections/exchange.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { ElectionRecord } from '../types.ts'

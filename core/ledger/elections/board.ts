@@ -4,8 +4,8 @@
  * voters struck off (sorting.ts).
  */
 import { assert, equalBytes, toHex, unwrap } from '../../base/index.ts'
-import { anyDecryptionJson, anyResultJson, shuffleJson } from '../../election/any/index.ts'
 import * as belenios from '../../election/index.ts'
+import { anyDecryptionJson, anyResultJson, shuffleJson } from '../../election/internal.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
 import { castTallyJson } from '../mixing/mixnet.ts'
 import { rollTextLength, rollTexts } from '../roll/roll.ts'

@@ -4,8 +4,8 @@
  * being made, and must not trust a registrar for it.
  */
 import { equalBytes, toHex } from '../../base/index.ts'
-import { type Exchange, exchangeIn, isReserveOf } from '../../election/any/index.ts'
 import { type AnyElection, electionKey } from '../../election/index.ts'
+import { type Exchange, exchangeIn, isReserveOf } from '../../election/internal.ts'
 import { MAX_EXCHANGES } from '../limits.ts'
 import { electionOf, electionWith } from '../state/election-state.ts'
 import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../types.ts'

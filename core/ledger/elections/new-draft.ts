@@ -1,7 +1,7 @@
 /** The rules for a new draft that depend on the state. `draft.ts` has the rules that do not. */
 import { equalBytes, ok, refuse, remembered, toHex } from '../../base/index.ts'
-import { exchangeIn, exchangeUuidsWhile } from '../../election/any/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
+import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { genesisAt } from '../governance/amendments.ts'
 import { nextRules } from '../governance/governance.ts'
 import { isReadableName } from '../governance/measure-rules.ts'

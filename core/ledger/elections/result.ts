@@ -1,6 +1,7 @@
 /** How a record stores a result: counts in one field, and the individual rankings and grades in another. */
-import { type AnyResult, isNumbers } from '../../election/any/index.ts'
+
 import type { Counts } from '../../election/index.ts'
+import { type AnyResult, isNumbers } from '../../election/internal.ts'
 import type { ElectionRecord } from '../types.ts'
 
 export function splitResult(result: AnyResult): { readonly counts: Counts; readonly votes: Uint8Array } {

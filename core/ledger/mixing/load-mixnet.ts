@@ -4,7 +4,7 @@
  */
 import { equalBytes } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
-import { decodeLongDecryption, decodeShuffle, isNumbers, type Shuffle } from '../../election/any/index.ts'
+import { decodeLongDecryption, decodeShuffle, isNumbers, type Shuffle } from '../../election/internal.ts'
 import { ROLL_DEPTH } from '../limits.ts'
 import type { Roll } from '../roll/roll.ts'
 import type { ElectionState } from '../state/election-state.ts'

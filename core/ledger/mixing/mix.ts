@@ -4,14 +4,14 @@
  */
 import { assert, bigEndian, concat } from '../../base/index.ts'
 import type { Random } from '../../crypto/index.ts'
+import { createPartialDecryption, decodeTally, parseAnyElection, proveFactors } from '../../election/index.ts'
 import {
   createShuffle,
   encodeLongDecryption,
   encodeShuffle,
   parseShuffle,
   shuffleProblem,
-} from '../../election/any/index.ts'
-import { createPartialDecryption, decodeTally, parseAnyElection, proveFactors } from '../../election/index.ts'
+} from '../../election/internal.ts'
 import { createTicketDecryption, createTicketShuffle, ticketBytes } from '../tickets/ticket-proofs.ts'
 import type { MixedRows } from './mixing-work.ts'
 import { mixedTally } from './mixnet.ts'

@@ -19,6 +19,15 @@
 import { assert, concat, concatAll, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import {
+  type EncryptedTally,
+  nextEvent,
+  ownedDecryptionJson,
+  type PartialDecryption,
+  payloadHash,
+  verifyCheckedFactors,
+  verifyPartialDecryption,
+} from '../../election/index.ts'
+import {
   anyDecryptionJson,
   anyResultJson,
   computeAnyResult,
@@ -29,16 +38,7 @@ import {
   shuffleBytes,
   shuffleJson,
   shuffleProblem,
-} from '../../election/any/index.ts'
-import {
-  type EncryptedTally,
-  nextEvent,
-  ownedDecryptionJson,
-  type PartialDecryption,
-  payloadHash,
-  verifyCheckedFactors,
-  verifyPartialDecryption,
-} from '../../election/index.ts'
+} from '../../election/internal.ts'
 import type { CeremonyMoment } from '../ceremony/ceremony-time.ts'
 import { splitResult } from '../elections/result.ts'
 import { withFactorProof, withSafeguards } from '../elections/safeguards.ts'

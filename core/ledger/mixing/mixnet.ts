@@ -5,7 +5,6 @@
  */
 import { assert, concatAll } from '../../base/index.ts'
 import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
-import { anyTallyJson, sortedRow, withNumbers } from '../../election/any/index.ts'
 import {
   type AnyBallot,
   type AnyQuestion,
@@ -13,6 +12,7 @@ import {
   isNumbers,
   isNumbersAnswer,
 } from '../../election/index.ts'
+import { anyTallyJson, sortedRow, withNumbers } from '../../election/internal.ts'
 import { type ElectionState, isStruckOff, type Mixnet } from '../state/election-state.ts'
 import { type ChangeLog, numbersKey } from '../state/image.ts'
 import { withValues } from '../state/list-tree.ts'

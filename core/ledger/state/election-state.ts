@@ -5,8 +5,8 @@
  */
 import { assert, changed, equalBytes, present } from '../../base/index.ts'
 import { decodePoint, type Point } from '../../crypto/index.ts'
-import type { Shuffle } from '../../election/any/index.ts'
 import * as belenios from '../../election/index.ts'
+import type { Shuffle } from '../../election/internal.ts'
 import { newCeremony } from '../ceremony/ceremony.ts'
 import { ceremonyRoot } from '../ceremony/ceremony-ssz.ts'
 import type { CeremonyMoment } from '../ceremony/ceremony-time.ts'

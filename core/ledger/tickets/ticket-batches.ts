@@ -21,7 +21,7 @@
  * Separate strikers for each credential could reveal which ticket it belongs to.
  */
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
-import { decryptionBytes, shuffleBytes, sortedRow } from '../../election/any/index.ts'
+import { decryptionBytes, shuffleBytes, sortedRow } from '../../election/internal.ts'
 import { neededOwners, ownerOf, trusteeName, trusteePlace, verificationKeyOf } from '../elections/trustees.ts'
 import { MAX_BATCH_TICKETS, MAX_OPEN_BATCHES, MIN_BATCH_TICKETS } from '../limits.ts'
 import { struckOff } from '../paper/paper.ts'

@@ -3,8 +3,8 @@
  * trustees. So trustees and auditors rely on these signatures, and need not trust the validators.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
-import { exchangeIn, sortedRow } from '../../election/any/index.ts'
 import { type AnyBallot, type AnyElection, isNumbersAnswer, verifyAnyBallots } from '../../election/index.ts'
+import { exchangeIn, sortedRow } from '../../election/internal.ts'
 import { exchangeFault } from '../elections/exchange.ts'
 import { neededOwners, ownerOf, trusteePlace, verificationKeyOf } from '../elections/trustees.ts'
 import { electionOf } from '../state/election-state.ts'

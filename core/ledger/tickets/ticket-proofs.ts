@@ -21,6 +21,14 @@ import {
 } from '../../base/index.ts'
 import { POINT_BYTES, type Point, type Random, sha256 } from '../../crypto/index.ts'
 import {
+  type AnyElection,
+  createPartialDecryption,
+  type EncodedCiphertext,
+  type EncryptedTally,
+  type PartialDecryption,
+  verifyPartialDecryption,
+} from '../../election/index.ts'
+import {
   combineDecryptions,
   createShuffle,
   decodeLongDecryption,
@@ -30,15 +38,7 @@ import {
   encodeShuffle,
   exchangedCredentials,
   shuffleProblem,
-} from '../../election/any/index.ts'
-import {
-  type AnyElection,
-  createPartialDecryption,
-  type EncodedCiphertext,
-  type EncryptedTally,
-  type PartialDecryption,
-  verifyPartialDecryption,
-} from '../../election/index.ts'
+} from '../../election/internal.ts'
 import { trusteesOf } from '../elections/trustees.ts'
 import type { Ceremony, ElectionRecord, TicketBatch } from '../types.ts'
 

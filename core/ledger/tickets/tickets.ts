@@ -23,8 +23,8 @@
  * in two batches, once by each ticket, and only that voter's credential would be in both.
  */
 import { ok, refuse, toHex } from '../../base/index.ts'
-import { type Exchange, exchangeIn, exchangeUuid, groupOf, isReserveOf } from '../../election/any/index.ts'
 import { compareCredentials } from '../../election/index.ts'
+import { type Exchange, exchangeIn, exchangeUuid, groupOf, isReserveOf } from '../../election/internal.ts'
 import { countingExchanges, exchangeFaultInVersion3 } from '../elections/exchange.ts'
 import { MAX_BATCH_TICKETS, MAX_EXCHANGES, MAX_VOTERS } from '../limits.ts'
 import { numberOf } from '../paper/paper.ts'

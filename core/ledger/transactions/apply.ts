@@ -14,7 +14,6 @@ import {
   utf8,
 } from '../../base/index.ts'
 import { encodePoint, POINT_BYTES } from '../../crypto/index.ts'
-import { anyDecryptionJson, anyResultJson } from '../../election/any/index.ts'
 import {
   type AnyBallot,
   computeResult,
@@ -25,6 +24,7 @@ import {
   ownedDecryptionJson,
   payloadHash,
 } from '../../election/index.ts'
+import { anyDecryptionJson, anyResultJson } from '../../election/internal.ts'
 import {
   type CeremonyOutcome,
   leaveOut,

@@ -5,8 +5,8 @@
  */
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
-import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
 import { publicCredential } from '../../../core/election/index.ts'
+import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
 import {
   type ElectionDraft,
   electionCeremony,

@@ -1,7 +1,7 @@
 /** An archive with a ranked question, which has a result and nothing that an audit would need. */
 import { GENERATOR } from '../../../core/crypto/index.ts'
-import { createAnyElection } from '../../../core/election/any/index.ts'
 import { nextEvent, payloadHash, setupJson, writeArchive } from '../../../core/election/index.ts'
+import { createAnyElection } from '../../../core/election/internal.ts'
 
 export interface RankedQuestion {
   readonly question: string

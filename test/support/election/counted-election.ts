@@ -3,8 +3,8 @@
  * method.
  */
 
-import { methodExtra, type NumbersQuestion, type StatedMethod } from '../../../core/election/any/index.ts'
 import type { PlainAnswer } from '../../../core/election/create-ballot.ts'
+import { methodExtra, type NumbersQuestion, type StatedMethod } from '../../../core/election/internal.ts'
 import { anArchiveOfAnyType } from './any-election.ts'
 
 const ANSWERS = ['Ada', 'Bo', 'Cy', 'Di']

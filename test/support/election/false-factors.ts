@@ -16,15 +16,6 @@ import {
   randomScalar,
 } from '../../../core/crypto/index.ts'
 import {
-  anyDecryptionJson,
-  anyResultJson,
-  computeAnyResult,
-  createShuffle,
-  encodeRow,
-  shuffleJson,
-  withNumbers,
-} from '../../../core/election/any/index.ts'
-import {
   type AnyElection,
   createPartialDecryption,
   type EncryptedTally,
@@ -35,6 +26,15 @@ import {
   proveFactors,
   writeArchive,
 } from '../../../core/election/index.ts'
+import {
+  anyDecryptionJson,
+  anyResultJson,
+  computeAnyResult,
+  createShuffle,
+  encodeRow,
+  shuffleJson,
+  withNumbers,
+} from '../../../core/election/internal.ts'
 import { invert } from '../../../core/election/result.ts'
 import { aTalliedBoardOfAnyType } from './any-election.ts'
 import { seeded } from './builders.ts'

@@ -6,7 +6,6 @@
 import type { Entry, HandedTicket } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import type { Random } from '../../../core/crypto/index.ts'
-import { type AnyElection, anyBallotJson, createExchangeBallot } from '../../../core/election/any/index.ts'
 import {
   createCredential,
   createEnrolment,
@@ -14,6 +13,7 @@ import {
   logInNonce,
   publicCredential,
 } from '../../../core/election/index.ts'
+import { type AnyElection, anyBallotJson, createExchangeBallot } from '../../../core/election/internal.ts'
 import { systemRandom } from '../../../node/random.ts'
 
 /** An entry that still needs its log-in. */

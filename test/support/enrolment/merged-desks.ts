@@ -9,7 +9,6 @@ import { type EvidenceHead, writeEvidence } from '../../../apps/enrolment/eviden
 import { exchangesOf, type Terms } from '../../../apps/enrolment/terms.ts'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
-import { anyBallotJson, createExchangeBallot, groupOf } from '../../../core/election/any/index.ts'
 import {
   createCredential,
   createEnrolment,
@@ -17,6 +16,7 @@ import {
   logInNonce,
   publicCredential,
 } from '../../../core/election/index.ts'
+import { anyBallotJson, createExchangeBallot, groupOf } from '../../../core/election/internal.ts'
 import { electionCeremony, preparedElection } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../ledger/exchange-builders.ts'

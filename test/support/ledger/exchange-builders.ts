@@ -10,7 +10,7 @@ import {
   exchangeQuestion,
   exchangeUuid,
   isNumbersAnswer,
-} from '../../../core/election/any/index.ts'
+} from '../../../core/election/internal.ts'
 import { type ElectionDraft, electionCeremony, preparedElection } from '../../../core/ledger/index.ts'
 import { aCopy } from '../client/certified-peers.ts'
 import {

@@ -5,8 +5,8 @@
 
 import { exchangeDrafts } from '../../../apps/office/drafts/exchange-drafts.ts'
 import type { ExchangeSize } from '../../../apps/office/drafts/exchange-plan.ts'
-import { createExchangeBallot, exchangeIn, groupOf } from '../../../core/election/any/index.ts'
 import { publicCredential } from '../../../core/election/index.ts'
+import { createExchangeBallot, exchangeIn, groupOf } from '../../../core/election/internal.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import {
   aDraft,

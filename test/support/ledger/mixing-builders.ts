@@ -5,18 +5,18 @@
 import { strict as assert } from 'node:assert'
 import { concat } from '../../../core/base/index.ts'
 import {
-  createAnyBallot,
-  createShuffle,
-  encodeLongDecryption,
-  encodeShuffle,
-  type PlainAnswer,
-} from '../../../core/election/any/index.ts'
-import {
   type AnyBallot,
   type AnyQuestion,
   createPartialDecryption,
   proveFactors,
 } from '../../../core/election/index.ts'
+import {
+  createAnyBallot,
+  createShuffle,
+  encodeLongDecryption,
+  encodeShuffle,
+  type PlainAnswer,
+} from '../../../core/election/internal.ts'
 import {
   atStep,
   electionCeremony,

@@ -5,6 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import type { Point } from '../../../core/crypto/index.ts'
+import { publicCredential } from '../../../core/election/index.ts'
 import {
   combineDecryptions,
   createExchangeBallot,
@@ -13,8 +14,7 @@ import {
   exchangedCredentials,
   exchangeQuestion,
   exchangeUuid,
-} from '../../../core/election/any/index.ts'
-import { publicCredential } from '../../../core/election/index.ts'
+} from '../../../core/election/internal.ts'
 import { trusteesOf } from '../../../core/ledger/elections/trustees.ts'
 import {
   createTicketDecryption,

@@ -3,8 +3,8 @@
  * them open tickets.
  */
 import { strict as assert } from 'node:assert'
-import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
 import { compareCredentials } from '../../../core/election/index.ts'
+import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
 import { type ElectionDraft, electionOf, type Transaction } from '../../../core/ledger/index.ts'
 import { aDraft, aPreparation, aRoll, cast, secretOf, seededRandom } from '../ledger/ledger-builders.ts'
 import { aTicketStrike, credentialOf, ELECTION } from '../ledger/ticket-builders.ts'

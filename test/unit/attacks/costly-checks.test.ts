@@ -1,6 +1,6 @@
 /** A party sends transactions whose cheap checks cost much, once or after every block. */
 import { strict as assert } from 'node:assert'
-import { exchangeUuid } from '../../../core/election/any/index.ts'
+import { exchangeUuid } from '../../../core/election/internal.ts'
 import {
   buildBlock,
   checkTransaction,

@@ -1,13 +1,13 @@
 /** One trustee of four, of which three decrypt, publishes false factors with proofs that Belenios accepts. */
 import { strict as assert } from 'node:assert'
 import { concat, unwrap } from '../../../core/base/index.ts'
-import { encodeLongDecryption } from '../../../core/election/any/index.ts'
 import {
   decodeTally,
   type EncryptedTally,
   encodePartialDecryption,
   proveFactors,
 } from '../../../core/election/index.ts'
+import { encodeLongDecryption } from '../../../core/election/internal.ts'
 import {
   electionCeremony,
   mixedTallyOf,

@@ -5,7 +5,7 @@ import { custodySection } from '../../../apps/desk/elections/custody.ts'
 import { termsSection } from '../../../apps/desk/elections/terms.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { showTerms } from '../../../apps/office/records/terms.ts'
-import { exchangeQuestion } from '../../../core/election/any/index.ts'
+import { exchangeQuestion } from '../../../core/election/internal.ts'
 import { checkTransaction } from '../../../core/ledger/index.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
 import {

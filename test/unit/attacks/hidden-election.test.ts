@@ -5,7 +5,7 @@ import {
   exchangeQuestion,
   exchangesAmong,
   exchangeUuid,
-} from '../../../core/election/any/index.ts'
+} from '../../../core/election/internal.ts'
 import { checkTransaction, genesisFile } from '../../../core/ledger/index.ts'
 import { MAX_EXCHANGES } from '../../../core/ledger/limits.ts'
 import { aPeer, viewOf } from '../../support/client/certified-peers.ts'

@@ -6,12 +6,8 @@ import type { Words } from '../../../apps/pages/results/words.ts'
 import { COUNT_TEXTS } from '../../../client/counting/index.ts'
 import { createChallenge, verifyChallenge } from '../../../client/voting/challenge.ts'
 import { unwrap } from '../../../core/base/index.ts'
-import {
-  createAnyElection,
-  encryptAnyBallot,
-  type NumbersQuestion,
-} from '../../../core/election/any/index.ts'
 import { recorded } from '../../../core/election/index.ts'
+import { createAnyElection, encryptAnyBallot, type NumbersQuestion } from '../../../core/election/internal.ts'
 import { seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { aVotersElection, challengeOf, madeBallot } from '../../support/ledger/voters-election.ts'
 

@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { ok } from '../../../core/base/index.ts'
-import { createShuffle, encodeShuffle } from '../../../core/election/any/index.ts'
+import { createShuffle, encodeShuffle } from '../../../core/election/internal.ts'
 import { electionOf, rowsToShuffle, signTransaction, splitMixing } from '../../../core/ledger/index.ts'
 import { sealed, withRecord } from '../../../core/ledger/state/election-state.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'

@@ -1,6 +1,6 @@
 /** A trustee answers late in the key ceremony of an exchange, so that voters have no time to enrol. */
 import { strict as assert } from 'node:assert'
-import { exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
 import { countedMs } from '../../../core/ledger/ceremony/ceremony-time.ts'
 import { type ElectionDraft, electionCeremony, type Transaction } from '../../../core/ledger/index.ts'
 import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'

@@ -10,7 +10,6 @@ import { hasNamelessCodes } from '../../../apps/desk/polling/paper-codes.ts'
 import { ticked } from '../../../apps/desk/polling/paper-file.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
 import { encodeProof } from '../../../core/election/compact.ts'
 import {
   compareCredentials,
@@ -18,6 +17,7 @@ import {
   publicCredential,
   publicCredentialsJson,
 } from '../../../core/election/index.ts'
+import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
 import { proveKnowledge } from '../../../core/election/schnorr.ts'
 import { type ElectionRecord, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'

@@ -1,7 +1,7 @@
 /** The maker of codes prepares a second register, with other names, for an exchange that is not held. */
 import { strict as assert } from 'node:assert'
 import { heldExchanges } from '../../../apps/office/voters/fixed-registers.ts'
-import type { Exchange } from '../../../core/election/any/index.ts'
+import type { Exchange } from '../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 
 function held(...phases: readonly ElectionRecord['phase'][]): readonly number[] {

@@ -1,6 +1,6 @@
 /** The page on which the clerk signs the list that follows from the exchange. */
 import { strict as assert } from 'node:assert'
-import { exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
 import {
   aDraft,

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex, utf8 } from '../../../core/base/index.ts'
 import { decodePoint, GENERATOR, IDENTITY, multiplySecret, type Point } from '../../../core/crypto/index.ts'
+import { isUuid, logInNonce, parsePublicCredentials, publicCredential } from '../../../core/election/index.ts'
 import {
   anyBallotProblems,
   createAnyElection,
@@ -12,8 +13,7 @@ import {
   exchangeUuid,
   groupOf,
   isNumbersAnswer,
-} from '../../../core/election/any/index.ts'
-import { isUuid, logInNonce, parsePublicCredentials, publicCredential } from '../../../core/election/index.ts'
+} from '../../../core/election/internal.ts'
 import { anElection, seeded } from '../../support/election/builders.ts'
 
 const ELECTION = 'WnyhTPYF4WmyKH'

@@ -5,7 +5,6 @@
 import { strict as assert } from 'node:assert'
 import { bigEndian, toBigEndian, unwrap } from '../../../core/base/index.ts'
 import { decodePoint, encodePoint } from '../../../core/crypto/index.ts'
-import { encryptAnyBallot } from '../../../core/election/any/index.ts'
 import {
   type AnyAnswer,
   createAnyElection,
@@ -16,6 +15,7 @@ import {
   type UnsignedAnyBallot,
   verifyOpening,
 } from '../../../core/election/index.ts'
+import { encryptAnyBallot } from '../../../core/election/internal.ts'
 import { encodeNumbers } from '../../../core/election/numbers/points.ts'
 import { anElection, aVoter, replaced, seeded } from '../../support/election/builders.ts'
 import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'

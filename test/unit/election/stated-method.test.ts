@@ -1,12 +1,12 @@
 /** The counting method in the `extra` of a question. */
 import { strict as assert } from 'node:assert'
+import { METHODS } from '../../../core/election/counting/index.ts'
 import {
   methodExtra,
   type NumbersQuestion,
   type StatedMethod,
   statedMethod,
-} from '../../../core/election/any/index.ts'
-import { METHODS } from '../../../core/election/counting/index.ts'
+} from '../../../core/election/internal.ts'
 
 const asked = (extra?: string): NumbersQuestion => ({
   type: 'NonHomomorphic',

@@ -5,7 +5,6 @@
 import { bigEndian, concat, sha256Hex, toHex, unwrap } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, modOrder, multiply, type Point } from '../../../core/crypto/index.ts'
 import { drawWeights } from '../../../core/crypto/weights.ts'
-import { decodeLongDecryption, encodeLongDecryption, encodeRow } from '../../../core/election/any/index.ts'
 import { createComplaint } from '../../../core/election/ceremony/complaint.ts'
 import { createMemberKey } from '../../../core/election/ceremony/member-key.ts'
 import {
@@ -24,6 +23,7 @@ import {
   type EncryptedTally,
   proveFactors,
 } from '../../../core/election/index.ts'
+import { decodeLongDecryption, encodeLongDecryption, encodeRow } from '../../../core/election/internal.ts'
 import { listsLayout, listsTexts, nonzeroText } from '../../../core/election/lists/proofs.ts'
 import { challengeOf, challengesOf, permutationText } from '../../../core/election/mixnet/challenges.ts'
 import { generators } from '../../../core/election/mixnet/generators.ts'

@@ -12,13 +12,13 @@ import { writeRoll } from '../../../../apps/office/voters/credentials.ts'
 import { type RollFile, readRoll } from '../../../../apps/office/voters/roll.ts'
 import type { Entry, HandedTicket } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
-import { anyBallotJson } from '../../../../core/election/any/index.ts'
 import {
   type AnyElection,
   createEnrolment,
   logInNonce,
   type RollEntry,
 } from '../../../../core/election/index.ts'
+import { anyBallotJson } from '../../../../core/election/internal.ts'
 import { preparedElection } from '../../../../core/ledger/index.ts'
 import { privateKeyOf, seededRandom } from '../../../support/basics/parties.ts'
 import { aDeskKey } from '../../../support/enrolment/enrolment-desk.ts'

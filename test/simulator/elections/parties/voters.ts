@@ -3,8 +3,8 @@
  * only then the next.
  */
 import { toHex } from '../../../../core/base/index.ts'
-import { createAnyBallot, createExchangeBallot } from '../../../../core/election/any/index.ts'
 import { type AnyBallot, type AnyElection, ballotId } from '../../../../core/election/index.ts'
+import { createAnyBallot, createExchangeBallot } from '../../../../core/election/internal.ts'
 import { electionOf, type Transaction } from '../../../../core/ledger/index.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import type { Dice } from '../../types.ts'

@@ -4,8 +4,8 @@
  */
 import { equalBytes, toHex, unwrap } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
-import { signAnyBallot } from '../../../../core/election/any/index.ts'
 import { type AnyBallot, decodeAnyBallot, encodeAnyBallot } from '../../../../core/election/index.ts'
+import { signAnyBallot } from '../../../../core/election/internal.ts'
 import { identified, type Transaction, transactionId } from '../../../../core/ledger/index.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import type { Play, Scene } from '../types.ts'

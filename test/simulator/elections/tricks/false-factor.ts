@@ -11,7 +11,6 @@ import {
   randomScalar,
   sha256,
 } from '../../../../core/crypto/index.ts'
-import { encodeLongDecryption } from '../../../../core/election/any/index.ts'
 import {
   decodeTally,
   type EncryptedTally,
@@ -19,6 +18,7 @@ import {
   type PartialDecryption,
   proveFactors,
 } from '../../../../core/election/index.ts'
+import { encodeLongDecryption } from '../../../../core/election/internal.ts'
 import { invert } from '../../../../core/election/result.ts'
 import { electionOf, mixedTallyOf } from '../../../../core/ledger/index.ts'
 import { decryptionKey } from '../../../../node/trustee/acts.ts'

@@ -1,5 +1,5 @@
-import { exchangeQuestion, exchangeUuid } from '../../../../core/election/any/index.ts'
 import { publicCredential } from '../../../../core/election/index.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
 import { electionOf, splitRoll } from '../../../../core/ledger/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
 import { signedDraft } from '../parties/administrator.ts'

@@ -1,5 +1,5 @@
 import { unwrap } from '../../../../core/base/index.ts'
-import { createShuffle, encodeShuffle } from '../../../../core/election/any/index.ts'
+import { createShuffle, encodeShuffle } from '../../../../core/election/internal.ts'
 import {
   decodeTransaction,
   electionOf,

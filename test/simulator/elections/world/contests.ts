@@ -1,7 +1,6 @@
 /** The elections of a run, their voters, and how these want to vote. */
 
 import { exchangeDrafts } from '../../../../apps/office/drafts/exchange-drafts.ts'
-import { exchangeUuid, groupOf } from '../../../../core/election/any/index.ts'
 import {
   type AnyQuestion,
   createCredential,
@@ -10,6 +9,7 @@ import {
   isNumbers,
   publicCredential,
 } from '../../../../core/election/index.ts'
+import { exchangeUuid, groupOf } from '../../../../core/election/internal.ts'
 import { type ElectionDraft, type PaperTotals, pollDrafts } from '../../../../core/ledger/index.ts'
 import { aDraft, GENESIS_TIME, keyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { heldBy } from '../../../support/trustees/material.ts'

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { createAnyBallot } from '../../../../core/election/any/index.ts'
+import { createAnyBallot } from '../../../../core/election/internal.ts'
 import { electionOf } from '../../../../core/ledger/index.ts'
 import { aMotion, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { aGenesis, cast, secretOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'

@@ -9,7 +9,7 @@ import {
 } from '../../../../apps/office/drafts/exchange-plan.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
-import { exchangeIn, exchangeUuid } from '../../../../core/election/any/index.ts'
+import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
 import { checkDraft, encodeTransaction } from '../../../../core/ledger/index.ts'
 import { aDraft, aGenesis, aTrustee, keyOf, signed } from '../../../support/ledger/ledger-builders.ts'
 

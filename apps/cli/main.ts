@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** The executable `psephos`. Scripts often ask for its version, so that does not load the commands. */
+/** The executable `psephos`. `--version` loads no commands, because scripts call it often. */
 import { readFileSync, writeSync } from 'node:fs'
 
 /** Reads the version from package.json, which is two folders above both the source and the built program. */
@@ -17,6 +17,8 @@ if ((first === '--version' || first === '-V') && others.length === 0) print(`${v
 else void run()
 
 async function run(): Promise<void> {
+  const { enableCompileCache } = await import('./compile-cache.ts')
+  enableCompileCache()
   const threads =
     first === 'audit' ? (await import('./auditing/head-start.ts')).startEarly(others) : undefined
   const { runProcess } = await import('./process.ts')
@@ -28,6 +30,6 @@ function print(line: string): void {
   try {
     writeSync(1, line)
   } catch {
-    // Nobody reads it.
+    // The reader has closed the pipe.
   }
 }

@@ -25,8 +25,8 @@ type Level = 0 | 6
 export const FOLDER = 'psephos-program'
 
 const READ_ME = 'Read me first.txt'
-/** What the desk needs of `dist/`. Compiled code only suits the Node.js that built it. */
-const NEEDED = /^(?:program|desk|pages)\/(?!.*\.compiled$)|^licences\.txt$/
+/** The files of `dist/` that the desk needs. */
+const NEEDED = /^(?:program|desk|pages)\/|^licences\.txt$/
 const EXECUTABLE = /(?:\/node|\.sh|\.desktop|\/MacOS\/[^/]+)$/
 /** The Unix file type of a regular file. Zip stores the mode in the upper half of its attributes. */
 const REGULAR_FILE = 0o100000

@@ -114,7 +114,7 @@ describe('the package @long', () => {
     const isExpected = (name: string): boolean =>
       /^(?:pages|desk)\//.test(name)
         ? /\.(?:html|js|css|svg|br)$/.test(name)
-        : /\.(?:js|d\.ts|js\.compiled)$/.test(name)
+        : /\.(?:js|d\.ts)$/.test(name)
     const strange = files.filter((name) => !isExpected(name))
     assert.deepEqual(strange.sort(), [
       'licences.txt',

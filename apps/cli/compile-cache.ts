@@ -1,0 +1,47 @@
+/**
+ * Switches on Node's compile cache (from Node.js 22.8 on), which shortens the start of later runs.
+ *
+ * Node's default place is in the shared temporary directory, where another user could plant code for a
+ * process that holds keys. So the cache is the folder `psephos` in the user's own cache directory. If that
+ * directory is missing, read-only or writable by others, psephos runs without a cache.
+ */
+import { mkdirSync, statSync } from 'node:fs'
+import nodeModule from 'node:module'
+import { homedir } from 'node:os'
+import { isAbsolute, join } from 'node:path'
+
+/** The permission bits that let the group or others write. */
+const OTHERS_WRITE = 0o022
+
+/** Never throws. Leaves the cache to Node.js if one of its environment variables for it is set. */
+export function enableCompileCache(): void {
+  const { enableCompileCache: enable } = nodeModule as { enableCompileCache?: (directory: string) => unknown }
+  const { NODE_COMPILE_CACHE, NODE_DISABLE_COMPILE_CACHE } = process.env
+  if (enable === undefined || NODE_COMPILE_CACHE || NODE_DISABLE_COMPILE_CACHE !== undefined) return
+  try {
+    const folder = privateFolderIn(cacheDirectory())
+    if (folder !== undefined) enable(folder)
+  } catch {
+    // The cache only saves time.
+  }
+}
+
+function cacheDirectory(): string {
+  const { XDG_CACHE_HOME, LOCALAPPDATA = '' } = process.env
+  if (process.platform === 'win32') return LOCALAPPDATA
+  return XDG_CACHE_HOME || join(homedir(), process.platform === 'darwin' ? 'Library/Caches' : '.cache')
+}
+
+/** Creates the cache's folder. Returns undefined if other users could change it. Throws if it cannot exist. */
+export function privateFolderIn(directory: string): string | undefined {
+  if (!isAbsolute(directory) || !isPrivate(directory)) return undefined
+  const folder = join(directory, 'psephos')
+  mkdirSync(folder, { recursive: true, mode: 0o700 })
+  return isPrivate(folder) ? folder : undefined
+}
+
+/** Whether only this user can write to a directory. Windows has no such bits, and protects each profile. */
+function isPrivate(directory: string): boolean {
+  const { uid, mode } = statSync(directory)
+  return process.geteuid === undefined || (uid === process.geteuid() && (mode & OTHERS_WRITE) === 0)
+}

@@ -32,7 +32,9 @@ function cacheDirectory(): string {
   return XDG_CACHE_HOME || join(homedir(), process.platform === 'darwin' ? 'Library/Caches' : '.cache')
 }
 
-/** Creates the cache's folder. Returns undefined if other users could change it. Throws if it cannot exist. */
+/**
+ * Creates the cache's folder. Returns undefined if other users could change it. Throws if it cannot exist.
+ */
 export function privateFolderIn(directory: string): string | undefined {
   if (!isAbsolute(directory) || !isPrivate(directory)) return undefined
   const folder = join(directory, 'psephos')

@@ -22,7 +22,7 @@ import { muxer } from '../patches/muxer.ts'
 import { limitPeerStore } from '../patches/peer-store.ts'
 import { mergePiecesOfClass } from '../patches/pieces.ts'
 import { paced } from '../patches/wire.ts'
-import { createDoor } from '../peers/room.ts'
+import { createPendingLimit } from '../peers/room.ts'
 import type { PeerName } from '../types.ts'
 
 export type Transports = NonNullable<Libp2pOptions['transports']>
@@ -57,7 +57,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
   mergePiecesOfClass(new Uint8ArrayList())
   mergePiecesOfClass(encode.single(new Uint8Array()))
   const protocolPrefix = prefixOf(options.networkId)
-  const door = createDoor(limits.MAX_PENDING_CONNECTIONS_PER_HOST)
+  const pendingLimit = createPendingLimit(limits.MAX_PENDING_CONNECTIONS_PER_HOST)
   const isDenied = (peer: PeerId): boolean => options.isDenied(peer.toString())
   const { gossip } = options
   const services: ServiceFactoryMap = {
@@ -109,9 +109,9 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     connectionGater: {
       denyDialMultiaddr: () => false,
       denyDialPeer: isDenied,
-      denyInboundConnection: (connection) => !door.enter(connection),
+      denyInboundConnection: (connection) => !pendingLimit.enter(connection),
       denyInboundUpgradedConnection: (_, connection) => {
-        door.pass(connection)
+        pendingLimit.pass(connection)
         return false
       },
       denyInboundEncryptedConnection: isDenied,

@@ -9,7 +9,7 @@
 import type { Connection, MultiaddrConnection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 
-export interface Guest {
+export interface Candidate {
   readonly host: string
   readonly isKept: boolean
   /** When the peer was last useful, in milliseconds of any clock. */
@@ -19,10 +19,10 @@ export interface Guest {
 /**
  * Picks the connection to close, or undefined if all are kept. A host with more than `share` loses one first.
  */
-export function firstToLeave<T extends Guest>(guests: readonly T[], share: number): T | undefined {
-  const others = guests.filter(({ isKept }) => !isKept)
+export function firstToLeave<T extends Candidate>(connections: readonly T[], share: number): T | undefined {
+  const others = connections.filter(({ isKept }) => !isKept)
   const ofHosts = new Map<string, T[]>()
-  for (const guest of others) ofHosts.set(guest.host, [...(ofHosts.get(guest.host) ?? []), guest])
+  for (const one of others) ofHosts.set(one.host, [...(ofHosts.get(one.host) ?? []), one])
   const largest = [...ofHosts.values()].reduce((a, b) => (b.length > a.length ? b : a), [])
   const candidates = largest.length > share ? largest : others
   return candidates.toSorted((a, b) => a.usedAt - b.usedAt)[0]
@@ -49,7 +49,7 @@ export function hostOfIp(value: string): string {
  * Limits each host's connections that have not proved their peer id yet, because all hosts share these
  * places.
  */
-export interface Door {
+export interface PendingLimit {
   /** Admits a new connection. Returns false if its host has too many. */
   enter(connection: MultiaddrConnection): boolean
   /**
@@ -59,7 +59,7 @@ export interface Door {
   pass(connection: MultiaddrConnection): void
 }
 
-export function createDoor(perHost: number): Door {
+export function createPendingLimit(perHost: number): PendingLimit {
   const waiting = new Map<string, Set<MultiaddrConnection>>()
   const pass = (connection: MultiaddrConnection): void => {
     const host = hostOf(connection.remoteAddr)

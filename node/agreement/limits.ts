@@ -118,5 +118,5 @@ export const OLDER_PEER_MS = 60_000
 /** Penalty points for a statement with an invalid signature. Honest nodes never store one. */
 export const PENALTY_BAD_STATEMENT = 100
 
-assert(MAX_ASSEMBLIES_PER_PEER < MAX_ASSEMBLIES, 'one peer has not all blocks by reference')
+assert(MAX_ASSEMBLIES_PER_PEER < MAX_ASSEMBLIES, 'one peer cannot take all places')
 assert(ASSEMBLY_HEDGE_MS < ASSEMBLY_TIMEOUT_MS, 'others are asked before the time is over')

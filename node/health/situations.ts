@@ -124,8 +124,10 @@ function stalled({ timing, report, vitals }: Scene): string | undefined {
   }
   const what: Readonly<Record<HeightReport['phase'], () => string>> = {
     'waiting-for-work': () => 'waiting for something to put into a block',
-    'waiting-for-proposal': () =>
-      `waiting for the proposal of ${name}${round === 0 ? '' : `; ${count(votes?.roundChanges, 'round changes')}`}`,
+    'waiting-for-proposal': () => {
+      const waiting = `waiting for the proposal of ${name}`
+      return round === 0 ? waiting : `${waiting}; ${count(votes?.roundChanges, 'round changes')}`
+    },
     checking: () => `checking the proposal of ${name}`,
     preparing: () => count(votes?.prepares, 'prepares'),
     committing: () => count(votes?.commits, 'commits'),

@@ -177,7 +177,8 @@ export function parseSettings(file: string | Uint8Array, place: string): NodeSet
 }
 
 export function faultText({ line, setting, reason }: SettingFault, place: string): string {
-  return `${place}${line === undefined ? '' : `:${line}`}: ${setting === undefined ? '' : `${setting}: `}${reason}`
+  const where = line === undefined ? place : `${place}:${line}`
+  return setting === undefined ? `${where}: ${reason}` : `${where}: ${setting}: ${reason}`
 }
 
 function* contradictionsIn({

@@ -143,7 +143,7 @@ function databaseText(database: DatabaseFinding): string {
 
 function journalText(journal: JournalFinding): string {
   const height = 'height' in journal && journal.height !== undefined ? `, of height ${journal.height}` : ''
-  return `${journal.is}${height}${journal.is === 'damaged' ? `: ${journal.what}` : ''}`
+  return journal.is === 'damaged' ? `damaged${height}: ${journal.what}` : `${journal.is}${height}`
 }
 
 function lastSignedText(record: LastSignedFinding): string {

@@ -85,7 +85,8 @@ export function signedAccordingTo(
 const STATEMENTS = ['round change', 'proposal', 'prepare', 'commit']
 
 export function slotText({ slot: { height, round, step } }: SignedSlot): string {
+  const statement = STATEMENTS[step] ?? `step ${step}`
   return round === MAX_ROUND
     ? `nothing more is signed up to height ${height}`
-    : `the last statement is a ${STATEMENTS[step] ?? `step ${step}`} of height ${height}, round ${round}`
+    : `the last statement is a ${statement} of height ${height}, round ${round}`
 }

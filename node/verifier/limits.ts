@@ -36,12 +36,12 @@ export const MAX_WORKER_ELECTIONS_BYTES: number = 64 * MIB
 /** Maximum tries of a ballot whose thread dies: once with other ballots, then twice alone. */
 export const MAX_BALLOT_TRIES = 3
 /** The node gives up after this many threads have died in a row without a result. */
-export const MAX_LIFELESS_THREADS = 8
+export const MAX_THREAD_DEATHS = 8
 /**
  * How much the verifying threads lower their priority, so that agreement gets a core. Beside two busy
  * programs, verification took 1.2 s with 4, and 5 s with 10.
  */
 export const WORKER_NICENESS = 4
 
-assert(MAX_BALLOT_TRIES < MAX_LIFELESS_THREADS, 'one ballot alone does not stop a node')
+assert(MAX_BALLOT_TRIES < MAX_THREAD_DEATHS, 'one ballot alone does not stop a node')
 assert(MAX_VERIFIER_BATCH * WORKER_BATCHES <= MAX_VERIFIER_JOBS, 'a thread can be kept busy')

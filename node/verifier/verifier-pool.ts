@@ -21,8 +21,8 @@ import { KnownElections } from './known-elections.ts'
 import {
   ACCELERATED_BATCH_BYTES,
   MAX_BALLOT_TRIES,
-  MAX_LIFELESS_THREADS,
   MAX_OVERTAKING_BATCHES,
+  MAX_THREAD_DEATHS,
   MAX_VERIFIER_BATCH,
   MAX_VERIFIER_JOBS,
   VERIFIER_BATCH_MS,
@@ -102,7 +102,7 @@ class VerifierPool implements BallotVerifier {
   /** Average time for a ballot in milliseconds. The initial value is a guess. */
   #ballotMs = 1
   /** Threads that died since the last result. */
-  #lifeless = 0
+  #deaths = 0
   /** Number of batches that have overtaken the waiting background ballots. */
   #overtaken = 0
   #isStopped = false
@@ -245,8 +245,8 @@ class VerifierPool implements BallotVerifier {
     const thread: Thread = { worker, known: new KnownElections(), batches: new Map(), since: 0 }
     this.#threads.add(thread)
     worker.on('message', (verdicts: Verdicts) => this.#take(thread, verdicts))
-    worker.on('error', (error) => this.#bury(thread, error.message))
-    worker.on('exit', (code) => this.#bury(thread, `it ended with code ${code}`))
+    worker.on('error', (error) => this.#replace(thread, error.message))
+    worker.on('exit', (code) => this.#replace(thread, `it ended with code ${code}`))
   }
 
   #take(thread: Thread, { number, faults, accelerators, made }: Verdicts): void {
@@ -254,7 +254,7 @@ class VerifierPool implements BallotVerifier {
     if (items === undefined) return
     assert(items.length === faults.length, 'a verdict comes for each ballot')
     thread.batches.delete(number)
-    this.#lifeless = 0
+    this.#deaths = 0
     const now = performance.now()
     // The last batch counts for half of the average.
     this.#ballotMs = Math.max(0.01, (this.#ballotMs + (now - thread.since) / items.length) / 2)
@@ -271,14 +271,14 @@ class VerifierPool implements BallotVerifier {
   }
 
   /** Replaces a thread that died, and puts its ballots at the front of their queues. */
-  #bury(thread: Thread, reason: string): void {
+  #replace(thread: Thread, reason: string): void {
     if (!this.#threads.delete(thread)) return
     const { logger, onFailure } = this.#options
     logger.warn('a thread that verifies ballots died', { reason })
     const items = [...thread.batches.values()].flat()
     for (const urgency of URGENCIES) this.#putBack(urgency, items)
-    this.#lifeless++
-    if (this.#lifeless >= MAX_LIFELESS_THREADS) {
+    this.#deaths++
+    if (this.#deaths >= MAX_THREAD_DEATHS) {
       onFailure(new NodeError('failed', `threads that verify ballots die one after the other: ${reason}`))
       return
     }

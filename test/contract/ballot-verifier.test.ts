@@ -5,7 +5,7 @@ import { AssertionFailure } from '../../core/base/index.ts'
 import { type Election, encodeAnyBallot } from '../../core/election/index.ts'
 import { SILENT } from '../../node/index.ts'
 import { type Meter, NO_METER } from '../../node/meter.ts'
-import { MAX_LIFELESS_THREADS, MAX_OVERTAKING_BATCHES } from '../../node/verifier/limits.ts'
+import { MAX_THREAD_DEATHS, MAX_OVERTAKING_BATCHES } from '../../node/verifier/limits.ts'
 import type { BallotJob } from '../../node/verifier/verifier.ts'
 import { createVerifierPool } from '../../node/verifier/verifier-pool.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
@@ -215,7 +215,7 @@ describe('threads that verify ballots', () => {
     const election = anElectionNamed(DEATHS.always)
     const failed = new Promise<unknown>((resolve) => {
       const pool = createVerifierPool({ threads: 1, logger, onFailure: resolve, program: mortalProgram })
-      for (const job of jobsOf(election, ballotsOf(election, MAX_LIFELESS_THREADS)))
+      for (const job of jobsOf(election, ballotsOf(election, MAX_THREAD_DEATHS)))
         void pool.verify([job], 'normal')
     })
     assert.match(String(await failed), /die one after the other/)

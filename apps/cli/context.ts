@@ -1,5 +1,4 @@
 /** The types of the context that a command gets from its process. */
-import type { AuditThreads } from '../office/audit/audit-threads.ts'
 import type { Prompter } from '../office/prompter.ts'
 import type { Screen } from './operating/screen.ts'
 import type { Output } from './output.ts'
@@ -26,8 +25,6 @@ export interface Surroundings extends Pick<Prompter, 'signal'> {
    * signals.
    */
   readonly onHangUp?: (act: () => void) => void
-  /** Threads that were started for `audit` before its options were parsed. */
-  readonly auditThreads?: AuditThreads
   readonly version: string
   /** The command line that runs this program again: the executable and its first arguments. */
   readonly self: readonly string[]

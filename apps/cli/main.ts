@@ -19,10 +19,8 @@ else void run()
 async function run(): Promise<void> {
   const { enableCompileCache } = await import('./compile-cache.ts')
   enableCompileCache()
-  const threads =
-    first === 'audit' ? (await import('./auditing/head-start.ts')).startEarly(others) : undefined
   const { runProcess } = await import('./process.ts')
-  await runProcess(version(), threads)
+  await runProcess(version())
 }
 
 /** Writes a line without the streams of Node.js, which take longer to load than the rest. */

@@ -1,6 +1,5 @@
 /** Connects a run of the command line to this process. */
 import { isatty } from 'node:tty'
-import type { AuditThreads } from '../office/audit/audit-threads.ts'
 import { createScreen } from './operating/screen.ts'
 import { runCommandLine } from './run.ts'
 import { createTerminal } from './terminal.ts'
@@ -38,7 +37,7 @@ function onHangUp(act: () => void): void {
 }
 
 /** Runs the command line of this process, and ends it. */
-export async function runProcess(version: string, auditThreads?: AuditThreads): Promise<void> {
+export async function runProcess(version: string): Promise<void> {
   /** Rejects with the first uncaught error or rejection. The run then ends and prints the error. */
   const uncaught = new Promise<never>((_resolve, reject) => {
     process.on('uncaughtException', reject)
@@ -65,7 +64,6 @@ export async function runProcess(version: string, auditThreads?: AuditThreads): 
     uncaught,
     self: [process.execPath, ...process.execArgv, process.argv[1] ?? ''],
     version,
-    ...(auditThreads && { auditThreads }),
   })
   // Exit only after all output is written, and even if something is still open.
   process.stdout.write('', () => process.stderr.write('', () => process.exit(exitCode)))

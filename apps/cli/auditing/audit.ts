@@ -5,7 +5,7 @@ import type { Context } from '../context.ts'
 
 /** Audits a file; fails with `audit-failed` if a check fails. */
 export async function runAudit(file: string, options: AuditOptions, context: Context): Promise<void> {
-  const audit = await auditFile(file, options, context, context.auditThreads)
+  const audit = await auditFile(file, options, context)
   const { report, summary } = audit
   const { auditText } = await import('../../office/audit/timed-audit.ts')
   const failed = report.checks.filter((check) => !check.ok)

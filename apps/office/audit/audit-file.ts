@@ -6,7 +6,7 @@ import { statSync } from 'node:fs'
 import { readInput, requireFree } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
 import type { Prompter } from '../prompter.ts'
-import { type AuditThreads, sharedBytes, startAuditThreads, threadsFor } from './audit-threads.ts'
+import { sharedBytes, startAuditThreads } from './audit-threads.ts'
 import { compileLate } from './compile-late.ts'
 import { openShared, sourceOfShared } from './file-source.ts'
 import { readProofs } from './proofs.ts'
@@ -27,14 +27,10 @@ export interface AuditOptions {
  */
 const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
 
-/**
- * Audits an archive file. Uses the threads in `started` if their number is right, and otherwise stops them.
- */
 export async function auditFile(
   file: string,
   options: AuditOptions,
   prompter: Prompter,
-  started?: AuditThreads,
 ): Promise<TimedAudit> {
   const { html, hints } = options
   if (html !== undefined) await requireFree(html)
@@ -42,11 +38,7 @@ export async function auditFile(
   const about = statSync(file, { throwIfNoEntry: false })
   const isLarge = about?.isFile() === true && about.size > READ_WHOLE_BYTES
   const size = about?.size ?? 0
-  const threads =
-    started?.count === threadsFor(size, options.threads)
-      ? started
-      : startAuditThreads(size, options.threads, true)
-  if (threads !== started) started?.stop()
+  const threads = startAuditThreads(size, options.threads, true)
   const allocate = threads.count > 0 ? sharedBytes : undefined
   const [archive, proofs, { timedAudit }] = await Promise.all([
     isLarge ? openShared(file) : readInput(file, ARCHIVE_BYTES_MAX, allocate),

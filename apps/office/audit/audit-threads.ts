@@ -35,7 +35,7 @@ export interface AuditThreads {
 }
 
 /** Returns how many extra threads pay off for an archive. `cores` includes the core of this thread. */
-export function threadsFor(archiveBytes: number, cores: number = DEFAULT_THREADS): number {
+function threadsFor(archiveBytes: number, cores: number = DEFAULT_THREADS): number {
   return archiveBytes > THREADS_FROM_BYTES ? cores - 1 : 0
 }
 

@@ -51,7 +51,6 @@ const TOOLS: ReadonlySet<string> = new Set([
 ])
 /** Files that no other file imports, because a process, a thread or a package starts with them. */
 const ENTRIES: readonly string[] = [
-  'node/loader.ts',
   'node/trustee/mixer-worker.ts',
   'apps/cli/main.ts',
   'apps/office/audit/audit-worker.ts',

@@ -10,7 +10,7 @@ import type { Answer, AuditTask, MadeHints, Order } from './audit-task.ts'
 import type { SharedArchive } from './file-source.ts'
 
 /** The default number of cores that verify. */
-export const DEFAULT_THREADS: number = availableParallelism()
+const DEFAULT_THREADS: number = availableParallelism()
 
 /**
  * Minimum size of an archive for using threads. An audit of some hundred ballots ends before they have

@@ -1,6 +1,6 @@
 /** Hosts in Node.js, with TCP, WebSockets and gossip. */
 // Must be the first import, because libp2p 3 calls Promise.withResolvers, which Node.js 20 lacks.
-import '../patches/older-engines.ts'
+import './older-engines.ts'
 import { tcp } from '@libp2p/tcp'
 import { limitedWebSockets } from '../patches/web-sockets.ts'
 import { dnsaddrResolvers } from '../peers/dnsaddr.ts'

@@ -122,7 +122,10 @@ export function requireGenesis(
   return { genesis: genesis.value, networkId: networkIdOf(file) }
 }
 
-/** Creates a home like {@link createHome}, but without a genesis file. `readHome` then fails with `genesis-missing`. */
+/**
+ * Creates a home like {@link createHome}, but without a genesis file. `readHome` then fails with
+ * `genesis-missing`.
+ */
 export async function createHomeOfNoNetwork(
   directory: string,
   { settings: wanted, keys, card }: HomeContent,
@@ -193,7 +196,10 @@ export async function readAnyHome(directory: string): Promise<PublicHome | HomeO
   return { ...requireGenesis(await read(path), path), ...(await readOwn(directory)) }
 }
 
-/** Fails if the directory is a backup. Using it as a home would change it, and `psephos restore` would then refuse it. */
+/**
+ * Fails if the directory is a backup. Using it as a home would change it, and `psephos restore` would then
+ * refuse it.
+ */
 export async function refuseBackup(directory: string): Promise<void> {
   if (await exists(join(directory, BACKUP_MANIFEST)))
     throw new NodeError('home-missing', `${directory} is a backup: psephos restore makes a home of it`)

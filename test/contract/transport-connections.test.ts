@@ -9,7 +9,7 @@ import 'node:http'
 import { connect, createServer, type Server, type Socket } from 'node:net'
 import { mock } from 'node:test'
 // First: libp2p calls Promise.withResolvers, which Node 20 lacks.
-import '../../network/patches/older-engines.ts'
+import '../../network/hosts/older-engines.ts'
 import { tcp } from '@libp2p/tcp'
 import { gossipService } from '../../network/gossip/gossip.ts'
 import { createNode, type Node } from '../../network/hosts/libp2p-node.ts'

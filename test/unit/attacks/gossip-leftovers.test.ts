@@ -1,4 +1,4 @@
-import '../../../network/patches/older-engines.ts'
+import '../../../network/hosts/older-engines.ts'
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'

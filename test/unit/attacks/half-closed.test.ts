@@ -1,4 +1,4 @@
-import '../../../network/patches/older-engines.ts'
+import '../../../network/hosts/older-engines.ts'
 import { strict as assert } from 'node:assert'
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { once } from 'node:events'

@@ -1,4 +1,4 @@
-import '../../../network/patches/older-engines.ts'
+import '../../../network/hosts/older-engines.ts'
 import { strict as assert } from 'node:assert'
 import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'

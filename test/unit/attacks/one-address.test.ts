@@ -1,5 +1,5 @@
 /** What a stranger with one address can make a node or a desk keep. All servers are local. */
-import '../../../network/patches/older-engines.ts'
+import '../../../network/hosts/older-engines.ts'
 import assert from 'node:assert/strict'
 import { EventEmitter, once } from 'node:events'
 import { createConnection } from 'node:net'

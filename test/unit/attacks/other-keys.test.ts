@@ -1,4 +1,4 @@
-import '../../../network/patches/older-engines.ts'
+import '../../../network/hosts/older-engines.ts'
 import { strict as assert } from 'node:assert'
 import { noise } from '@chainsafe/libp2p-noise'
 import { yamux } from '@chainsafe/libp2p-yamux'

@@ -1,5 +1,5 @@
 /** A peer that cuts its bytes into tiny pieces, or sends frames that carry nothing. Both nodes are local. */
-import '../../../network/patches/older-engines.ts'
+import '../../../network/hosts/older-engines.ts'
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import type { Connection, MessageStream, Stream } from '@libp2p/interface'

@@ -15,8 +15,8 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { ballotsNeeded, type LoadOutcome } from '../../apps/cli/load/run.ts'
-import { spareProcessors } from '../../apps/cli/load/sparing.ts'
 import { freePorts } from '../../apps/cli/ports.ts'
+import { hashNatively } from '../../node/native-hasher.ts'
 import { cast, costsOf, withDaemons } from './daemons.ts'
 import { withKeptNetwork } from './kept-network.ts'
 import { type Options, progress, type Report } from './report.ts'
@@ -38,7 +38,7 @@ type Due = Pick<Options, 'rate' | 'seconds'>
 /** Prints `network-vs-etcd.*`. */
 export async function run(report: Report, { rate, seconds }: Options): Promise<void> {
   await execute('etcdctl', ['version'], ENVIRONMENT).catch(() => Promise.reject(new Error(MISSING)))
-  await spareProcessors()
+  await hashNatively()
   const warming = { rate: Math.ceil(WARM_UP_RATE * rate), seconds: WARM_UP_S }
   const measured = ballotsNeeded({ rate, seconds, warmUp: LEAD_S })
   const steady = await castOnNewDaemons(warming, { rate, seconds })

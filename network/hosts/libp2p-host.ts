@@ -6,7 +6,7 @@ import { type Connection, type Stream, setMaxListeners } from '@libp2p/interface
 import { randomBytes } from '@noble/hashes/utils.js'
 import { assert } from '../../core/base/index.ts'
 import { sleep } from '../deadline.ts'
-import { startError } from '../errors.ts'
+import type { startError } from '../errors.ts'
 import type { createGossip, Gossip, gossipService } from '../gossip/gossip.ts'
 import { BROKEN_FRAME_POINTS, GOSSIP_CHECK_MS, REJECTED_MESSAGE_POINTS } from '../limits.ts'
 import { protocolId } from '../names.ts'
@@ -41,6 +41,8 @@ import { createNode, type Node, pingProtocol, type Resolvers, type Transports } 
 export interface Platform {
   readonly transports: Transports
   readonly resolvers?: Resolvers
+  /** Explains why a host cannot listen. Absent if hosts on this platform only dial. */
+  readonly startError?: typeof startError
   /** Absent if hosts on this platform take no part in gossip. */
   readonly gossip?: { readonly service: typeof gossipService; readonly over: typeof createGossip }
 }
@@ -63,12 +65,13 @@ export async function createHost(options: Libp2pOptions, platform: Platform): Pr
     ...(options.tuning?.maxConnections && { maxConnections: options.tuning.maxConnections }),
     ...(gossip && { gossip: gossip.service(options.networkId, bootstrap.size, scores.points) }),
   })
-  return new Libp2pHost(options, node, scores, book, bootstrap, gossip?.over)
+  return new Libp2pHost(options, node, scores, book, bootstrap, platform)
 }
 
 class Libp2pHost implements Libp2pTransport {
   readonly self: PeerName
   readonly #options: Libp2pOptions
+  readonly #platform: Platform
   readonly #node: Node
   readonly #scores: Scores
   readonly #book: AddressBook
@@ -90,10 +93,11 @@ class Libp2pHost implements Libp2pTransport {
     scores: Scores,
     book: AddressBook,
     bootstrap: ReadonlySet<PeerName>,
-    gossipOver: typeof createGossip | undefined,
+    platform: Platform,
   ) {
     this.self = node.libp2p.peerId.toString()
     this.#options = options
+    this.#platform = platform
     this.#node = node
     this.#scores = scores
     this.#book = book
@@ -113,7 +117,7 @@ class Libp2pHost implements Libp2pTransport {
     })
     this.#gossip =
       node.pubsub &&
-      gossipOver?.(
+      platform.gossip?.over(
         node.pubsub,
         options.networkId,
         (from, topic, verdict) => {
@@ -141,7 +145,8 @@ class Libp2pHost implements Libp2pTransport {
       await this.#node.libp2p.start()
     } catch (error) {
       await this.stop()
-      throw startError(error, this.#options.listen)
+      const explained = this.#platform.startError?.(error, this.#options.listen)
+      throw explained ?? new NetworkError('stopped', 'the host does not run', error)
     }
     this.#endPings = watchPeers(this.#node.libp2p, pingProtocol(this.#options.networkId), (connection) =>
       this.#members.endSilent(connection),

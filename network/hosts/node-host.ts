@@ -2,6 +2,7 @@
 // Must be the first import, because libp2p 3 calls Promise.withResolvers, which Node.js 20 lacks.
 import './older-engines.ts'
 import { tcp } from '@libp2p/tcp'
+import { startError } from '../errors.ts'
 import { limitedWebSockets } from '../patches/web-sockets.ts'
 import { dnsaddrResolvers } from '../peers/dnsaddr.ts'
 import type { Libp2pOptions, Libp2pTransport } from './host.ts'
@@ -13,6 +14,7 @@ export async function createNodeHost(options: Libp2pOptions): Promise<Libp2pTran
   return createHost(options, {
     transports: [tcp(), limitedWebSockets()],
     resolvers: dnsaddrResolvers(),
+    startError,
     ...(gossip && { gossip: { service: gossip.gossipService, over: gossip.createGossip } }),
   })
 }

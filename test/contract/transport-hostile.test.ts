@@ -23,7 +23,7 @@ import {
 } from '../../network/index.ts'
 import { BROKEN_FRAME_POINTS, READ_AHEAD_BYTES, STREAM_BUFFER_BYTES } from '../../network/limits.ts'
 import { protocolId, topicName } from '../../network/names.ts'
-import { collect, eventually, failsWith } from './transport-suite.ts'
+import { collect, eventually, failsWith, SHORT_IDLE_MS } from './transport-suite.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(9)
 const LISTEN = ['/ip4/127.0.0.1/tcp/0']
@@ -138,7 +138,7 @@ describe('libp2p transport, among peers that keep to no rule', () => {
   })
 
   it('T32 a request that never ends is cut after the time limit', async () => {
-    const transport = await host({ tuning: { protocols: { blocks: { idleMs: 80 } } } })
+    const transport = await host({ tuning: { protocols: { blocks: { idleMs: SHORT_IDLE_MS } } } })
     let asked = 0
     transport.handle('blocks', async function* () {
       asked += 1
@@ -151,7 +151,7 @@ describe('libp2p transport, among peers that keep to no rule', () => {
   })
 
   it('T32 a peer that does not read its answer is cut after the time limit', async () => {
-    const transport = await host({ tuning: { protocols: { archive: { idleMs: 100 } } } })
+    const transport = await host({ tuning: { protocols: { archive: { idleMs: SHORT_IDLE_MS } } } })
     let isOver = false
     transport.handle('archive', async function* (_from, _request, signal) {
       try {

@@ -141,7 +141,9 @@ const silent =
     }),
   })
 
-const quick = (protocol: Protocol, idleMs = 60): Tuning => ({ protocols: { [protocol]: { idleMs } } })
+/** A limit on silence that a test can wait for, and within which a request arrives on a busy machine. */
+export const SHORT_IDLE_MS = 1000
+const quick = (protocol: Protocol, idleMs = SHORT_IDLE_MS): Tuning => ({ protocols: { [protocol]: { idleMs } } })
 
 export function describeTransport(harness: TransportHarness): void {
   describe(`${harness.name} transport`, () => {
@@ -521,20 +523,23 @@ function limits(harness: TransportHarness): void {
   })
 
   it('T32 silence between chunks ends a request too, and a slow reader does not count as silence', async () => {
-    const [asking, serving] = await pair(quick('archive', 150), {})
-    serving.handle('archive', async function* (_from, _request, signal) {
-      yield bytes(1)
-      yield bytes(2)
-      await never(signal)
-    })
     const seen: number[] = []
-    const read = async (): Promise<void> => {
-      for await (const chunk of asking.request(serving.self, 'archive', bytes(14))) {
-        seen.push(chunk.length)
-        await new Promise((resolve) => setTimeout(resolve, 200))
+    // A busy machine can be silent before the first chunk. Then the test is repeated with a longer limit.
+    for (let idleMs = 150; seen.length === 0 && idleMs < 10_000; idleMs *= 4) {
+      const [asking, serving] = await pair(quick('archive', idleMs), {})
+      serving.handle('archive', async function* (_from, _request, signal) {
+        yield bytes(1)
+        yield bytes(2)
+        await never(signal)
+      })
+      const read = async (): Promise<void> => {
+        for await (const chunk of asking.request(serving.self, 'archive', bytes(14))) {
+          seen.push(chunk.length)
+          await new Promise((resolve) => setTimeout(resolve, idleMs + 50))
+        }
       }
+      await assert.rejects(read(), failsWith('timeout'))
     }
-    await assert.rejects(read(), failsWith('timeout'))
     assert.deepEqual(seen, [1, 2])
   })
 

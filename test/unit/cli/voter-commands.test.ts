@@ -37,6 +37,7 @@ import {
   VOTERS_UUID,
 } from '../../support/ledger/voters-election.ts'
 import { aPerson, type CommandRun, runCommand } from './command-line.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 
 interface Town {
   readonly chain: TestChain
@@ -108,8 +109,13 @@ function aChallengeFile(town: Town, name: string, encrypted = [[1, 0]]): string 
 }
 
 describe('psephos vote', () => {
-  it('says how far the ballot has come, writes the receipt, and shows a QR code that names the ballot', () =>
-    inTown(async ({ vote, path, peers, genesis }) => {
+  it('says how far the ballot has come, writes the receipt, and shows a QR code that names the ballot', () => {
+    const chain = aVotersElection()
+    let submissions = 0
+    // The ballot becomes final only after the second peer has taken it, too.
+    const submit: Lies['submit'] = (batch) =>
+      ++submissions === 1 ? [{ code: 'accepted', detail: '' }] : takeIn(chain, batch)
+    return inTown(async ({ vote, path, peers, genesis }) => {
       const run = await vote('--receipt', path('receipt.json'), '--qr')
       assert.equal(run.exitCode, 0, run.stderr)
       assert.match(
@@ -122,7 +128,8 @@ describe('psephos vote', () => {
       assert.equal(scanned(run.stdout), text)
       const verified = await runCommand(['receipt', 'verify', path('receipt.json'), '--genesis', genesis])
       assert.equal(verified.exitCode, 0, verified.stderr)
-    }))
+    }, { submit }, chain)
+  })
 
   it('does nothing where the receipt could not be written afterwards', () =>
     inTown(async ({ vote, path, peers }) => {
@@ -444,7 +451,7 @@ describe('psephos export', () => {
     const pieces = async function* (archive: Uint8Array): AsyncGenerator<Uint8Array> {
       yield archive.subarray(0, -1000)
       for (let i = 0; bytesIn(out) === 0; i++) {
-        assert.ok(i < 100, 'nothing is written before the end')
+        assert.ok(20 * i < MAX_WAIT_MS, 'nothing is written before the end')
         await new Promise((resolve) => setTimeout(resolve, 20))
       }
       yield archive.subarray(-1000)

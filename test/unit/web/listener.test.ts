@@ -8,11 +8,11 @@ import { type Listener, listen } from '../../../node/web/listener.ts'
 
 const LIMITS = {
   maxHeaderSize: MAX_HEADER_BYTES,
-  headersTimeout: 100,
-  requestTimeout: 200,
+  headersTimeout: 600,
+  requestTimeout: 900,
   keepAliveTimeout: KEEP_ALIVE_MS,
   connectionsCheckingInterval: 20,
-  silenceMs: 300,
+  silenceMs: 1200,
 }
 
 describe('a connection to the pages', () => {

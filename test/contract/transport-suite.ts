@@ -143,7 +143,9 @@ const silent =
 
 /** A limit on silence that a test can wait for, and within which a request arrives on a busy machine. */
 export const SHORT_IDLE_MS = 1000
-const quick = (protocol: Protocol, idleMs = SHORT_IDLE_MS): Tuning => ({ protocols: { [protocol]: { idleMs } } })
+const quick = (protocol: Protocol, idleMs = SHORT_IDLE_MS): Tuning => ({
+  protocols: { [protocol]: { idleMs } },
+})
 
 export function describeTransport(harness: TransportHarness): void {
   describe(`${harness.name} transport`, () => {

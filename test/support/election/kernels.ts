@@ -72,3 +72,8 @@ export async function everyKernel(): Promise<ReadonlyMap<string, Arithmetic>> {
     }),
   )
 }
+
+/** Returns the name of a build for a title. Suites are repeated for the slower builds in the long tests. */
+export function titleOf(name: string): string {
+  return name === KERNEL_KINDS[0] || name === 'wide' ? `${name} kernel` : `${name} kernel @long`
+}

@@ -80,7 +80,7 @@ describe('a credential that is handed in again in a reserve', () => {
     })
   })
 
-  it('is not struck off when the voter who copied it votes on paper', async () => {
+  it('is not struck off when the voter who copied it votes on paper @long', async () => {
     assert.deepEqual(await struckWeights(4), [30n])
   })
 

@@ -102,7 +102,7 @@ describe("a registrar that publishes a copy of another one's roll", () => {
     )
   })
 
-  it('cannot make its author begin again by dropping the copy before it is signed', async () => {
+  it('cannot make its author begin again by dropping the copy before it is signed @long', async () => {
     let [drops, most] = [0, 2]
     let copy: Uint8Array | undefined
     const sent = (batch: readonly Transaction[], chain: TestChain): void => {
@@ -128,7 +128,7 @@ describe("a registrar that publishes a copy of another one's roll", () => {
     )
   })
 
-  it('leaves the desk with the old codes if it signs the copy during the correction', async () => {
+  it('leaves the desk with the old codes if it signs the copy during the correction @long', async () => {
     let copy: Uint8Array | undefined
     const sent = (batch: readonly Transaction[], chain: TestChain): void => {
       copy ??= cheatCopies(chain, batch)
@@ -145,7 +145,7 @@ describe("a registrar that publishes a copy of another one's roll", () => {
     )
   })
 
-  it('leaves the desk with the old codes if it publishes them again, and the roll is accepted', async () => {
+  it('leaves the desk with the old codes if it publishes them again, and the roll is accepted @long', async () => {
     const chunks: Transaction[] = []
     const sent = (batch: readonly Transaction[]): void => {
       if (chunks.length === 0) chunks.push(...batch)

@@ -22,7 +22,7 @@ function registerOf(names: readonly string[], keys: readonly Uint8Array[]): stri
 }
 
 describe('a registrar of an election with exchanges', () => {
-  it('neither signs nor strikes with an invented register, and skips that of an unused reserve', async () => {
+  it('neither signs nor strikes with an invented register, and skips that of an unused reserve @long', async () => {
     const chain = aTicketChain(4)
     const { election, exchanges } = draftExchanges(chain)
     const { uuid } = election

@@ -205,7 +205,7 @@ describe('an exchange that keeps the voters of one weight out', () => {
     assert.equal(isCounting(chain, 0, 1000), true)
   })
 
-  it('stops the roll if it has tickets but no ballots, and is shown to a registrar who goes on', async () => {
+  it('stops the roll if it has tickets but no ballots, and is shown to a registrar who goes on @long', async () => {
     const chain = aNewestChain()
     const sizes = [1n, 5n].map((weight) => ({ weight, groups: 1 }))
     const { election, exchanges } = draftExchanges(chain, sizes)

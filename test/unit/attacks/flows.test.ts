@@ -73,7 +73,7 @@ describe('a registrar who follows the documented commands', () => {
       assert.match(stderr, /NOT COMPARED.*Ben \(12\): ada@town\.example/)
     }))
 
-  it("is told if only another registrar's files say which voter a line means", () =>
+  it("is told if only another registrar's files say which voter a line means @long", () =>
     signed(async (roll, folder) => {
       const strike = async (list: string, ...more: string[]): Promise<string> =>
         (await roll('strike', uuid, list, '--register', REGISTER, ...more)).stdout

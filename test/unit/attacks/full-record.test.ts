@@ -25,7 +25,7 @@ async function aRecordOf(mebibytes: number, ...more: readonly object[]): Promise
 }
 
 describe('a trustee whose shared record of decryptions is full', () => {
-  it('still decrypts one tally of each election, also after a restart', async () => {
+  it('still decrypts one tally of each election, also after a restart @long', async () => {
     const files = await aRecordOf(32)
     await openDecryptions('home', files).record(NEW)
     const again = openDecryptions('home', files)

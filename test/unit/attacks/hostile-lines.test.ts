@@ -132,7 +132,7 @@ describe('a file with hostile lines', () => {
     ['entries', entriesIn],
     ['a register', registered],
   ] as const) {
-    it(`keeps every voter of ${what} in CSV, or is refused by line`, () =>
+    it(`keeps every voter of ${what} in CSV, or is refused by line @long`, () =>
       keepsAll(joined(NAMES.map(lineOf), entries), credentials, read))
 
     it(`keeps every voter of ${what} in JSON, or is refused by line`, () => {

@@ -103,7 +103,7 @@ describe('a quick peer that repeats an old head', () => {
     assert.equal(await read(), height)
   })
 
-  it('does not hide a ceremony from trustees without a validator', async () => {
+  it('does not hide a ceremony from trustees without a validator @long', async () => {
     const names = ['t1', 't2', 't3', 't4']
     const chain = aNewestChain({ trustees: names.map(trusteeNamed), heartbeatMs: 10_000 })
     const clock = createManualClock(GENESIS_TIME + 100)

@@ -240,7 +240,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.equal(coSign(1), 2)
     }))
 
-  it('does not take away the question about missing files', () =>
+  it('does not take away the question about missing files @long', () =>
     withClerk(async ({ entry, file, accept, bring, sign, coSign }) => {
       const [ada, cy] = [await entry('ada'), await entry('cy')]
       const files = [file(1, [ada, await entry('ben'), cy]), file(3, [ada, await entry('ben', 2000), cy])]
@@ -250,7 +250,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.equal(coSign(1), undefined)
     }))
 
-  it('does not hide a group whose voters are all in a missing file', () =>
+  it('does not hide a group whose voters are all in a missing file @long', () =>
     withClerk(async ({ entry, file, accept, bring }) => {
       const cy = await entry('cy')
       const files = [file(1, [cy]), file(3, [cy])]
@@ -258,7 +258,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.match(await bring(...files), QUESTION)
     }))
 
-  it('keeps its register when a later file puts another name beside a key', () =>
+  it('keeps its register when a later file puts another name beside a key @long', () =>
     withClerk(async ({ keys, entry, file, accept, bring, paperPeople }) => {
       const open = keys()
       const early = file(3, [await entry('cy', 900, 'c', open)], CLOSES_AT)
@@ -270,7 +270,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.deepEqual(await paperPeople(), ['Cy'])
     }))
 
-  it('keeps its register also while another group still needs a roll', () =>
+  it('keeps its register also while another group still needs a roll @long', () =>
     withClerk(async ({ keys, entry, file, accept, bring, paperPeople }) => {
       const open = keys()
       const files = [file(1, []), file(2, []), file(3, [await entry('cy', 900, 'c', open)], CLOSES_AT)]
@@ -279,7 +279,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.deepEqual(await paperPeople(), ['Cy'])
     }))
 
-  it('has its names although each group was accepted from other files', () =>
+  it('has its names although each group was accepted from other files @long', () =>
     withClerk(async ({ entry, file, accept, bring, paperPeople }) => {
       const both = [await entry('ada'), await entry('cy')]
       const honest = [file(1, both), file(2, both)]
@@ -292,7 +292,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.deepEqual(await paperPeople(), ['Ada', 'Ben', 'Cy', 'Hal'])
     }))
 
-  it('keeps the name that most desks hold against an older log-in in an unused file, and says so', () =>
+  it('keeps the name that most desks hold against an older log-in in an unused file, and says so @long', () =>
     withClerk(async ({ keys, entry, file, accept, bring, paperPeople }) => {
       const open = keys()
       const [cy, hal] = [await entry('cy', 900, 'c', open), await entry('hal', 1000, 'c', open)]
@@ -302,7 +302,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.deepEqual(await paperPeople(), ['Cy'])
     }))
 
-  it("never keeps a helper's name beside a key, in whatever order the files come", () =>
+  it("never keeps a helper's name beside a key, in whatever order the files come @long", () =>
     withClerk(async ({ keys, entry, file, accept, bring, paperPeople }) => {
       const open = keys()
       const [ada, cy, hal] = [
@@ -375,7 +375,7 @@ describe('a person whom a later file moves to another group', () => {
       assert.deepEqual(await clerk.paperPeople(), ['ada', 'ben', 'mal'])
     }, LONG_LIST))
 
-  it('is not left out for a key that the person has replaced since an early file', () =>
+  it('is not left out for a key that the person has replaced since an early file @long', () =>
     withClerk(async ({ keysIn, entry, file, accept, bring, sign, coSign }) => {
       const [old, renewed] = [
         await entry('ada', 2000, 'a', keysIn(0)),
@@ -388,7 +388,7 @@ describe('a person whom a later file moves to another group', () => {
       assert.equal(coSign(1), 1)
     }, LONG_LIST))
 
-  it('is named, and signed onto a second roll only if the clerk insists', () =>
+  it('is named, and signed onto a second roll only if the clerk insists @long', () =>
     withClerk(async ({ keysIn, entry, file, bring, sign, coSign }) => {
       const [first, second] = [
         await entry('mal', 900, 'c', keysIn(0)),
@@ -404,7 +404,7 @@ describe('a person whom a later file moves to another group', () => {
       assert.equal(coSign(1), 1)
     }, LONG_LIST))
 
-  it('is signed onto the new roll when the clerk can still withdraw the old one', () =>
+  it('is signed onto the new roll when the clerk can still withdraw the old one @long', () =>
     withClerk(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 1)
       await clerk.bring(...honest, undated)
@@ -414,7 +414,7 @@ describe('a person whom a later file moves to another group', () => {
       assert.deepEqual([clerk.coSign(0), clerk.coSign(1)], [2, 1])
     }, LONG_LIST))
 
-  it('makes the desk ask if it does not know who is on the accepted roll', () =>
+  it('makes the desk ask if it does not know who is on the accepted roll @long', () =>
     withClerk(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 0)
       await clerk.accept(0, [...honest, undated])

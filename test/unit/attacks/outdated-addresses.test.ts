@@ -88,7 +88,7 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
       { protocolVersion: 4, registrars: 3 },
     ))
 
-  it('does not make a desk that has signed it use a list with other numbers', () =>
+  it('does not make a desk that has signed it use a list with other numbers @long', () =>
     atADesk(
       async ({ chain, browser, folder, restart }) => {
         const election = drafted(chain)

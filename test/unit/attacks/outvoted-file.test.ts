@@ -111,7 +111,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.equal(await signs(), true)
     }))
 
-  it('does not sign for a person whom the clerk has taken off the list since the files came', () =>
+  it('does not sign for a person whom the clerk has taken off the list since the files came @long', () =>
     withClerk(async ({ evidence, bring, signs, takeList, path }) => {
       const file = await evidence(['ada', 'cy'])
       for (const number of [1, 2, 3]) await bring(fileOf(number, file))
@@ -120,14 +120,14 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.doesNotMatch(await readFile(join(path, 'credentials', 'register.csv'), 'utf8'), /Cy/)
     }))
 
-  it('takes the word of the clerk, not of a file, that the election has one desk', () =>
+  it('takes the word of the clerk, not of a file, that the election has one desk @long', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const page = await bring(fileOf(3, await evidence(['ada']), { terms: { audiences: ['desk'] } }))
       assert.match(page, /missing from: registrar 1, registrar 2/)
       assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
     }))
 
-  it('asks for the third file if one of two hides a key of the provider', () =>
+  it('asks for the third file if one of two hides a key of the provider @long', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       await bring(fileOf(1, honest))
@@ -136,7 +136,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.equal(await signs(), true)
     }))
 
-  it('does not end enrolment at the time of an outvoted file', () =>
+  it('does not end enrolment at the time of an outvoted file @long', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'], Date.now() + DAY_MS)
       for (const number of [1, 2]) await bring(fileOf(number, honest))
@@ -144,7 +144,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.equal(await signs({ complete: 'yes' }), false)
     }))
 
-  it('needs files of most desks from after the end, and does not wait for the last one', () =>
+  it('needs files of most desks from after the end, and does not wait for the last one @long', () =>
     withClerk(async ({ path, evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       for (const number of [1, 2]) await bring(fileOf(number, honest))
@@ -156,14 +156,14 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
     }))
 
-  it('asks about the third file although two agree, because an entry in it alone would count', () =>
+  it('asks about the third file although two agree, because an entry in it alone would count @long', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       for (const number of [1, 3]) await bring(fileOf(number, honest))
       assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
     }))
 
-  it('keeps the newer file of a desk against an older one, and against one without a time', () =>
+  it('keeps the newer file of a desk against an older one, and against one without a time @long', () =>
     withClerk(async ({ evidence, bring }) => {
       const [final, interim] = [await evidence(['ada', 'ben']), await evidence(['ada'])]
       await bring(fileOf(2, final))
@@ -172,7 +172,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.doesNotMatch(await bring(fileOf(2, final)), /did not work/)
     }))
 
-  it('awaits a desk whose file was exported while late entries could come, whatever its settings', () =>
+  it('awaits a desk whose file was exported while late entries could come, whatever its settings @long', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const closesAt = Date.now() - DAY_MS
       const honest = await evidence(['ada'], closesAt)
@@ -187,14 +187,14 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.equal(await signs(), true)
     }))
 
-  it('does not sign while late entries can come, whatever time the files state', () =>
+  it('does not sign while late entries can come, whatever time the files state @long', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'], Date.now() - 1)
       for (const number of [1, 2, 3]) await bring(fileOf(number, honest, { exportedAt: 9e15 }))
       assert.equal(await signs({ complete: 'yes' }), false)
     }))
 
-  it('counts the file of an earlier release, and says that it has no time', () =>
+  it('counts the file of an earlier release, and says that it has no time @long', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       for (const number of [1, 3]) await bring(fileOf(number, honest))
@@ -205,7 +205,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.equal(await signs(), true)
     }))
 
-  it('goes on working after huge texts, broken characters and times beyond the calendar', () =>
+  it('goes on working after huge texts, broken characters and times beyond the calendar @long', () =>
     withClerk(async ({ path, evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       assert.match(await bring(fileOf(3, honest, { terms: { closesAt: 1e300 } })), /Bring this file/)
@@ -217,7 +217,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.equal(await signs(), true)
     }))
 
-  it("keeps an honest file against a forged one with that desk's key", () =>
+  it("keeps an honest file against a forged one with that desk's key @long", () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       const own = fileOf(1, honest)
@@ -231,7 +231,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
     [['desk'], true],
     [['desk', 'second'], false],
   ] as const)
-    it(`counts the one file that an earlier release stored again, with ${audiences.length} desks in it`, () =>
+    it(`counts the one file that an earlier release stored again, with ${audiences.length} desks in it @long`, () =>
       withClerk(async ({ path, evidence, bring, signs }) => {
         await bring(fileOf(1, await evidence(['ada']), { terms: { audiences } }))
         const directory = join(path, 'enrolment')

@@ -38,7 +38,7 @@ describe('an exchange that was open for seconds', () => {
   })
 
   for (const missing of [1, 0])
-    it(`is ${missing > 0 ? 'shown' : 'not shown'} with its times at the desk if it lacks ${missing} of 3 ballots`, () =>
+    it(`is ${missing > 0 ? 'shown' : 'not shown'} with its times at the desk if it lacks ${missing} of 3 ballots @long`, () =>
       atADesk(
         async ({ browser, chain }) => {
           const { election, exchanges } = draftExchanges(chain)

@@ -28,7 +28,7 @@ describe('a voter whom one registrar leaves out of a list of tickets', () => {
     assert.deepEqual(batchSizes(30, 4), [[], [30]])
   })
 
-  it('is opened with the 20 tickets that an earlier batch leaves waiting', () => {
+  it('is opened with the 20 tickets that an earlier batch leaves waiting @long', () => {
     assert.deepEqual(batchSizes(41, 4), [[20], [21]])
   })
 

@@ -38,7 +38,7 @@ describe('a party that chooses a size', () => {
     assert.deepEqual([isTotal(digits), isDated(digits)], [false, false])
   })
 
-  it('cannot fill the memory with a small workbook', () => {
+  it('cannot fill the memory with a small workbook @long', () => {
     const wide = odsOf(1000, 1_000_000, cellOf(255, '') + cellOf(1, 'a'))
     const long = odsOf(1, 1_000_000, cellOf(1, 'a'.repeat(30_000)))
     for (const read of [wide, long]) assert.equal(read.ok || read.error.code, 'file-too-large')

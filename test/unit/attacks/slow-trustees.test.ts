@@ -160,7 +160,7 @@ describe('a slow trustee among silent ones', () => {
     assert.deepEqual(shuffle.aborted(), [false])
   })
 
-  it('opens a batch of tickets although peers fail before it has read all of its transactions', async () => {
+  it('opens a batch of tickets although peers fail before it has read all of its transactions @long', async () => {
     const on = await aNodeChain({ genesis: aGenesis({ protocolVersion: 4 }) })
     let isFailing = false
     let asked = 0

@@ -103,7 +103,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       assert.match(page, /not on the list of this election.*Nobody is ticked off now/s)
     }, SECOND))
 
-  it('takes the whole file back, and keeps its own ticks', () =>
+  it('takes the whole file back, and keeps its own ticks @long', () =>
     atADesk(async (scene) => {
       const { browser } = scene
       prepare(scene)

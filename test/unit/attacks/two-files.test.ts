@@ -176,7 +176,7 @@ describe('a final file that stops the count', () => {
       assert.equal(accepted(), 2)
     }))
 
-  it('leaves no count behind if it was the only one', () =>
+  it('leaves no count behind if it was the only one @long', () =>
     withClerk('log-in', async ({ third, bring, remove, path }) => {
       await bring(third([BEN]))
       assert.match(await remove('registrar 1'), /1 of 3 voters/)
@@ -221,7 +221,7 @@ describe('two different files of one enrolment desk', () => {
     await assert.rejects(merge([own, forged, fileOf(all, 2, [ADA])]), { code: 'evidence-invalid' })
   })
 
-  it('do not stop a clerk who has signed from reaching the roll of the other one', () =>
+  it('do not stop a clerk who has signed from reaching the roll of the other one @long', () =>
     withClerk('log-in', async ({ honest, third, bring, sign, othersSign, open, accepted, path }) => {
       const [own, other] = [third([BEN, CY], FINAL + 1), third([BEN])]
       await bring(...honest, own)
@@ -239,14 +239,14 @@ describe('two different files of one enrolment desk', () => {
       assert.doesNotMatch(await readFile(join(kept.credentials, 'register.csv'), 'utf8'), /Ben/)
     }))
 
-  it('do not let the file of one desk alone give the names of an accepted roll', () =>
+  it('do not let the file of one desk alone give the names of an accepted roll @long', () =>
     withClerk('hidden', async ({ honest, third, bring, othersSign, paperPeople }) => {
       await othersSign(honest, 'registrar 2', 'registrar 3')
       await bring(third([ADA]))
       assert.equal(await paperPeople(), undefined)
     }))
 
-  it('do not make a clerk use a register of an exchange that accepted another roll', () =>
+  it('do not make a clerk use a register of an exchange that accepted another roll @long', () =>
     withClerk('hidden', async ({ honest, third, bring, othersSign, paperPeople }) => {
       const other = third([CY])
       await othersSign([...honest, other], 'registrar 2', 'registrar 3')

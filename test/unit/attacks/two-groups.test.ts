@@ -90,7 +90,7 @@ function withGroups(
 }
 
 describe('a registrar who signs the rolls of exchanges', () => {
-  it('refuses a person whom it has signed for in another group, but not in the reserve of the same group', () =>
+  it('refuses a person whom it has signed for in another group, but not in the reserve of the same group @long', () =>
     withGroups(async ({ sign, register, isAccepted }) => {
       assert.match((await sign(0, register(0, 'Ada', 'Ben'))).stderr, /NOT COMPARED: .* 2 other exchanges/)
       for (const i of [1, 3]) {
@@ -102,7 +102,7 @@ describe('a registrar who signs the rolls of exchanges', () => {
       assert.ok(isAccepted(1) && isAccepted(2))
     }))
 
-  it('refuses a ticket that it has signed for another weight', () =>
+  it('refuses a ticket that it has signed for another weight @long', () =>
     withGroups(
       async ({ sign, register, isAccepted }) => {
         await sign(0, register(0, 'Ada', 'Ben'))
@@ -112,7 +112,7 @@ describe('a registrar who signs the rolls of exchanges', () => {
       [1n, 5n].map((weight) => ({ weight, groups: 1 })),
     ))
 
-  it('compares the registers of all exchanges at once', () =>
+  it('compares the registers of all exchanges at once @long', () =>
     withGroups(async ({ sign, register, isAccepted }) => {
       // A group and its reserve have the same tickets here.
       const own = register(0, 'Ada', 'Ben')
@@ -130,7 +130,7 @@ describe('a registrar who signs the rolls of exchanges', () => {
       assert.match(stderr, /NOT COMPARED: .* 2 other exchanges.*can still be replaced/)
     }))
 
-  it('refuses a register that has the name of another voter as an address', () =>
+  it('refuses a register that has the name of another voter as an address @long', () =>
     withGroups(async ({ sign, register, write, isAccepted }) => {
       const [, ada, ben] = readFileSync(register(0, 'Ada', 'Ben'), 'utf8').split('\n')
       const withAddress = (cell: string): string =>
@@ -141,7 +141,7 @@ describe('a registrar who signs the rolls of exchanges', () => {
       assert.ok(isAccepted(0))
     }))
 
-  it("is warned at the election's roll until it has compared the accepted rolls of all groups", () =>
+  it("is warned at the election's roll until it has compared the accepted rolls of all groups @long", () =>
     withGroups(async ({ sign, register, hold, path }) => {
       const registers = [register(0, 'Ada', 'Ben'), register(1, 'Cy', 'Dora')]
       await sign(0, registers[0]!)
@@ -156,7 +156,7 @@ describe('a registrar who signs the rolls of exchanges', () => {
       assert.doesNotMatch(again.stderr, /NOT COMPARED/)
     }))
 
-  it('keeps the first register of a roll, and is warned of needlessly small groups', () =>
+  it('keeps the first register of a roll, and is warned of needlessly small groups @long', () =>
     withGroups(async ({ sign, register }) => {
       assert.match(
         (await sign(0, register(0, 'Ada', 'Ben'))).stderr,

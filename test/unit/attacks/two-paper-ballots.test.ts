@@ -75,7 +75,7 @@ describe('a voter who wants two paper ballots', () => {
       assert.match(await showCode(browser), /Ticked off: .*name="only" value="yes" checked/s)
     }))
 
-  it('gets one for two codes that reach two windows of a desk at the same moment', () =>
+  it('gets one for two codes that reach two windows of a desk at the same moment @long', () =>
     atAStation(async (browser) => {
       const pages = await Promise.all(['1', '2', '3'].map((table) => showCode(browser, 'yes', table)))
       assert.equal(pages.filter((page) => TAKEN.test(page)).length, 1)

@@ -7,7 +7,7 @@ import { ENTRY_BYTES_MAX, ENTRY_VALUES_MAX, UNFINISHED_BYTES_MAX } from '../../.
 import { startServer } from '../../../apps/enrolment/server.ts'
 
 describe('a stranger who does not finish requests to a desk', () => {
-  it('is refused when they fill their room, and small requests are still answered', async () => {
+  it('is refused when they fill their room, and small requests are still answered @long', async () => {
     const server = await startServer(
       { token: () => ({}) } as never,
       { listen: { host: '127.0.0.1', port: 0, isLoopback: true }, address: 'http://127.0.0.1/' },

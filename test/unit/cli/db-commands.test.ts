@@ -41,7 +41,7 @@ describe('psephos db', () => {
       assert.match((await runCommand(['db', 'stat', '--home', home])).stdout, /^ballots +4$/m)
     }))
 
-  it('frees the room of what was removed', () =>
+  it('frees the room of what was removed @long', () =>
     withHome(async (home) => {
       const database = await openLevelDatabase(dataPaths(home).database)
       const key = Uint8Array.of(200)

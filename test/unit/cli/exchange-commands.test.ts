@@ -111,7 +111,7 @@ describe('psephos election draft with an exchange', () => {
     )
   })
 
-  it('drafts exchanges for each electorate of a poll, and goes on after an interruption', async () => {
+  it('drafts exchanges for each electorate of a poll, and goes on after an interruption @long', async () => {
     const chain = aTown()
     const sizes = { weights: { 1: 12_000, 5: 30 } }
     const file = aFile(
@@ -287,7 +287,7 @@ describe('psephos roll exchange', () => {
     })
   })
 
-  it('signs the roll that follows from the exchanges, and another one only if asked to', async () => {
+  it('signs the roll that follows from the exchanges, and another one only if asked to @long', async () => {
     const { chain, uuid, right, ones } = heldExchanges()
     await withChainCommands(chain, async ({ run, path, write, key }) => {
       const added = [...right, ...entriesOf(exchangingVoters(ones, 1), 1n)]

@@ -184,7 +184,7 @@ describe('psephos roll strike, if the roll comes from an exchange', () => {
   const tickets = [0, 1, 2].map((voter) => toHex(ticketOf(voter)))
   const register = `name,credential\n${['Ada', 'Ben', 'Cy'].map((name, i) => `${name},${tickets[i]}`).join('\n')}\n`
 
-  it('names the tickets of voters, says what waits for what, and takes credentials, too', async () => {
+  it('names the tickets of voters, says what waits for what, and takes credentials, too @long', async () => {
     const chain = anExchangedElection({ voters: 3, without: [2] })
     openElection(chain)
     await inTown(async ({ run, file }) => {
@@ -251,7 +251,7 @@ describe('psephos roll voted', () => {
 })
 
 describe('psephos election paper', () => {
-  it('states the count of the paper ballots, and the result has them beside the electronic ones', () =>
+  it('states the count of the paper ballots, and the result has them beside the electronic ones @long', () =>
     inTown(async (town) => {
       const { run, file, chain } = town
       await vote(town)

@@ -18,6 +18,7 @@ import {
 } from '../../../core/election/index.ts'
 import { genesisFile, type Transaction } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport, type SubmitOutcome } from '../../../network/index.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type Lies, startPeer, type TestPeer, viewOf } from '../../support/client/certified-peers.ts'
 import {
@@ -37,7 +38,6 @@ import {
   VOTERS_UUID,
 } from '../../support/ledger/voters-election.ts'
 import { aPerson, type CommandRun, runCommand } from './command-line.ts'
-import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 
 interface Town {
   readonly chain: TestChain
@@ -115,20 +115,24 @@ describe('psephos vote', () => {
     // The ballot becomes final only after the second peer has taken it, too.
     const submit: Lies['submit'] = (batch) =>
       ++submissions === 1 ? [{ code: 'accepted', detail: '' }] : takeIn(chain, batch)
-    return inTown(async ({ vote, path, peers, genesis }) => {
-      const run = await vote('--receipt', path('receipt.json'), '--qr')
-      assert.equal(run.exitCode, 0, run.stderr)
-      assert.match(
-        run.stderr,
-        /encrypted; this ballot's commitment is [A-Za-z0-9+/]{43}\nsent to several peers; its tracker is [A-Za-z0-9+/]{43}\n/,
-      )
-      for (const { name } of peers) assert.ok(run.stderr.includes(`taken by ${name}`), run.stderr)
-      assert.match(run.stderr, /final at height \d+, certified by a quorum/)
-      const text = /psephos:ballot\S+/.exec(run.stdout)?.[0]
-      assert.equal(scanned(run.stdout), text)
-      const verified = await runCommand(['receipt', 'verify', path('receipt.json'), '--genesis', genesis])
-      assert.equal(verified.exitCode, 0, verified.stderr)
-    }, { submit }, chain)
+    return inTown(
+      async ({ vote, path, peers, genesis }) => {
+        const run = await vote('--receipt', path('receipt.json'), '--qr')
+        assert.equal(run.exitCode, 0, run.stderr)
+        assert.match(
+          run.stderr,
+          /encrypted; this ballot's commitment is [A-Za-z0-9+/]{43}\nsent to several peers; its tracker is [A-Za-z0-9+/]{43}\n/,
+        )
+        for (const { name } of peers) assert.ok(run.stderr.includes(`taken by ${name}`), run.stderr)
+        assert.match(run.stderr, /final at height \d+, certified by a quorum/)
+        const text = /psephos:ballot\S+/.exec(run.stdout)?.[0]
+        assert.equal(scanned(run.stdout), text)
+        const verified = await runCommand(['receipt', 'verify', path('receipt.json'), '--genesis', genesis])
+        assert.equal(verified.exitCode, 0, verified.stderr)
+      },
+      { submit },
+      chain,
+    )
   })
 
   it('does nothing where the receipt could not be written afterwards', () =>
@@ -139,7 +143,7 @@ describe('psephos vote', () => {
       assert.ok(peers.every(({ submitted }) => submitted.length === 0))
     }))
 
-  it('T27 keeps the ballot of a voter who stops waiting, and gets it final before the next one', () => {
+  it('T27 keeps the ballot of a voter who stops waiting, and gets it final before the next one @long', () => {
     const stop = new AbortController()
     let honest: TestChain | undefined
     const submit: Lies['submit'] = (batch) => {
@@ -206,7 +210,7 @@ describe('psephos vote', () => {
       assert.equal(toBase64(ballotCommitment(ballot!)), commitment)
     }))
 
-  it('takes lists and rankings in words, and opens or casts what it has repeated', () =>
+  it('takes lists and rankings in words, and opens or casts what it has repeated @long', () =>
     inTown(
       async ({ path, network, chain }) => {
         const args = ['vote', VOTERS_UUID, '--credential', path('credential.txt'), ...network]
@@ -340,7 +344,7 @@ describe('psephos challenge check', () => {
 })
 
 describe('psephos receipt check', () => {
-  it('says that the ballot counts, by its receipt and by the text of its QR code', () =>
+  it('says that the ballot counts, by its receipt and by the text of its QR code @long', () =>
     inTown(async ({ vote, path, network }) => {
       const voted = json<{ ballot: string; tracker: string }>(
         await vote('--receipt', path('r.json'), '--json'),
@@ -408,7 +412,7 @@ describe('psephos credentials check', () => {
       )
     }))
 
-  it('takes the link of a letter in place of the credential, if it is for this election', () =>
+  it('takes the link of a letter in place of the credential, if it is for this election @long', () =>
     inTown(async ({ network, path, vote }) => {
       const check = ['credentials', 'check', VOTERS_UUID, '--credential', path('credential.txt'), ...network]
       const link = letterLink('https://vote.example.org/', VOTERS_UUID, CREDENTIALS[0] ?? '')

@@ -137,7 +137,7 @@ describe('exports', () => {
     assert.equal(record.phase, 'tallied')
   })
 
-  it('T32 are read in however many pieces a peer sends them', async () => {
+  it('T32 are read in however many pieces a peer sends them @long', async () => {
     const { chain, uuid } = aTalliedElection()
     const inPieces: Lies = {
       pieces: function* (archive) {

@@ -120,7 +120,7 @@ describe('receipts', () => {
     assert.equal(verified.counts, false)
   })
 
-  it('T26 are refused with any byte of their text changed', () => {
+  it('T26 are refused with any byte of their text changed @long', () => {
     const made = aCastBallotOf(1)
     const receipt = receiptOf(made)
     // One byte in five, and others in each run: a whole text takes seconds.

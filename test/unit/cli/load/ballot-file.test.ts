@@ -118,7 +118,7 @@ describe('threads that make ballots', () => {
     program = await threadProgram('apps/cli/load/ballot-worker.ts')
   })
 
-  it('make a valid one for each credential, each thread several orders, all of them different', async () => {
+  it('make a valid one for each credential, each thread several orders, all of them different @long', async () => {
     const count = 2 * BALLOTS_PER_ORDER * 2 + 3
     const credentials = Array.from({ length: count }, (_, i) => createCredential(seededRandom(`voter ${i}`)))
     const made: Ballot[] = []

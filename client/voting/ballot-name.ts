@@ -47,7 +47,8 @@ export function parseBallotName(copied: string): Result<BallotName, Refusal<'nam
  * marks (`>`).
  */
 export function withoutBlanks(copied: string): string {
-  return copied.replace(/^[ \t]*(?:>[ \t]?)+/gm, '').replace(/[ \t\r\n\u00a0\ufeff]+/g, '')
+  // An unlimited run of blanks can overflow the stack of the engine for regular expressions.
+  return copied.replace(/^[ \t]*(?:>[ \t]?)+/gm, '').replace(/[ \t\r\n\u00a0\ufeff]{1,4096}/g, '')
 }
 
 function toBase64Url(bytes: Uint8Array): string {

@@ -10,7 +10,7 @@ const { join } = require('node:path')
 const WAITING = /^test\/(?:e2e|release)\//
 /** These files take longest, so they begin first. */
 const LONGEST =
-  /\/(?:together|town|upgrade|simulator|elections-under-attack|limits-of-a-party|long-list|log-in|founding|demo|ceremony|membership|trustees)\./
+  /^test\/(?:kernel|release\/town|scenarios\/(?:simulator|elections-under|limits-of|long-list)|e2e\/(?:founding|demo|ceremony|membership|trustees|desk-killed))/
 
 const files = readdirSync(__dirname, { recursive: true })
   .map((name) => join('test', name).replaceAll('\\', '/'))
@@ -19,14 +19,16 @@ const files = readdirSync(__dirname, { recursive: true })
   .concat('test/kernel/together.ts')
   .sort((one, other) => LONGEST.test(other) - LONGEST.test(one))
 
-const waiting = files.filter((path) => WAITING.test(path))
-const computing = files.filter((path) => !WAITING.test(path))
+/** Gives each file its place between 0 and 1 in the order of its kind. */
+const placed = (paths) => paths.map((path, index) => ({ path, place: index / paths.length }))
+const waiting = placed(files.filter((path) => WAITING.test(path)))
+const computing = placed(files.filter((path) => !WAITING.test(path)))
 
 module.exports = {
   ...require('../.mocharc.json'),
   parallel: true,
   jobs: Math.min(availableParallelism() + 2, 8),
   exit: true,
-  // The two kinds alternate, so that the processors have work while tests wait.
-  spec: computing.flatMap((path, index) => [...waiting.slice(index, index + 1), path]),
+  // The two kinds are mixed evenly, so that the processors have work while tests wait.
+  spec: [...waiting, ...computing].sort((one, other) => one.place - other.place).map(({ path }) => path),
 }

@@ -50,13 +50,12 @@ function counted(outcome: QuestionOutcome | undefined): readonly unknown[] {
   return [winners.map((answer) => outcome.question.answers[answer]).join(''), valid, blank, invalid.length]
 }
 
-describe('elections of other types than the ledger’s', function () {
-  this.timeout(600_000)
+describe('elections of other types than the ledger’s', () => {
   before(function () {
     requireBeleniosTool(this)
   })
 
-  it('are accepted from the tool: lists, with weights', () => {
+  it('are accepted from the tool: lists, with weights @long', () => {
     const lists = [
       ['List 1', 'Ada', 'Bo'],
       ['List 2', 'Cy'],
@@ -84,7 +83,7 @@ describe('elections of other types than the ledger’s', function () {
     ])
   })
 
-  it('are accepted from the tool: rankings beside homomorphic questions', () => {
+  it('are accepted from the tool: rankings beside homomorphic questions @long', () => {
     const questions = [
       { answers: ['A', 'B'], min: 0, max: 1, question: 'One?' },
       { answers: ['C', 'D'], blank: true, min: 1, max: 1, question: 'Two?' },
@@ -128,7 +127,7 @@ describe('elections of other types than the ledger’s', function () {
     assert.deepEqual(counted(third), ['Y', 6, 0, 0])
   })
 
-  it('are accepted from the tool: rankings for several seats, and grades', () => {
+  it('are accepted from the tool: rankings for several seats, and grades @long', () => {
     const value = { answers: ['A', 'B', 'C', 'D'], question: 'Who?' }
     const questions = [
       {
@@ -168,7 +167,7 @@ describe('elections of other types than the ledger’s', function () {
     ])
   })
 
-  it('are accepted from the tool when nobody voted', () => {
+  it('are accepted from the tool when nobody voted @long', () => {
     const question = { type: 'NonHomomorphic', value: { answers: ['X', 'Y'], question: 'In which order?' } }
     const [outcome] = audited([question], [], { weights: [undefined], shufflers })
     assert.deepEqual(outcome?.votes, [])

@@ -132,7 +132,7 @@ function comparePaths(election: Election, dice: number, plain: Arithmetic): void
   if (plain === PLAIN) compareRecords(election, all.slice(0, 3), 'plain', PLAIN)
 }
 
-describe('all paths that verify a ballot @long', () => {
+describe('all paths that verify a ballot', () => {
   it('T43 give the same verdicts and ids, whatever the administrator and the voters choose', () => {
     const property = fc.property(aHostileElection, fc.nat(), (election, dice) =>
       comparePaths(election, dice, PLAIN),
@@ -140,7 +140,7 @@ describe('all paths that verify a ballot @long', () => {
     fc.assert(property, { numRuns: 4, endOnFailure: true })
   })
 
-  it('give the same verdicts and ids if the uuid is a mark of the batch plan', () => {
+  it('give the same verdicts and ids if the uuid is a mark of the batch plan @long', () => {
     // This election has many answers, for which plain arithmetic is slow.
     comparePaths(aMarkedElection(), 1, [...KERNELS.values()][0]!)
   })

@@ -60,7 +60,7 @@ describe('ballots, whatever the election', () => {
       ),
       { numRuns: 15 },
     )
-  }).timeout(30_000)
+  })
 
   it('elections are read back to the same bytes', () => {
     fc.assert(

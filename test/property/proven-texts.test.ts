@@ -73,7 +73,7 @@ const WRITTEN_OTHERWISE: readonly ((text: string, dice: number) => string)[] = [
 ]
 
 describe('the exact verification of texts, on every kernel', () => {
-  it('proves every valid ballot, and adds up what the tally does', () => {
+  it('proves every valid ballot, and adds up what the tally does @long', () => {
     fc.assert(
       fc.property(aCase, fc.array(fc.nat(1_000_000), { maxLength: 4 }), ({ questions, dice }, weights) => {
         const election = anElection({ questions })
@@ -97,9 +97,9 @@ describe('the exact verification of texts, on every kernel', () => {
       }),
       { numRuns: 10 },
     )
-  }).timeout(600_000)
+  })
 
-  it('reads the record of every valid ballot, which a batch takes with its accelerator, and adds up the same', () => {
+  it('reads the record of every valid ballot, which a batch takes with its accelerator, and adds up the same @long', () => {
     fc.assert(
       fc.property(
         aCase,
@@ -136,9 +136,9 @@ describe('the exact verification of texts, on every kernel', () => {
       ),
       { numRuns: 5 },
     )
-  }).timeout(600_000)
+  })
 
-  it('T05 proves no text that is refused otherwise, and its neighbours all the same', () => {
+  it('T05 proves no text that is refused otherwise, and its neighbours all the same @long', () => {
     fc.assert(
       fc.property(aCase, ({ questions, dice }) => {
         const election = anElection({ questions })
@@ -157,7 +157,7 @@ describe('the exact verification of texts, on every kernel', () => {
       }),
       { numRuns: 15 },
     )
-  }).timeout(600_000)
+  })
 
   it('T06 proves no ballot with a component of small order, also where all of its equations hold', () => {
     const questions = [aQuestion({ answers: ['Yes'], min: 0, max: 1 })]

@@ -287,7 +287,7 @@ function overheard(transport: Transport, said: number[], height: () => number): 
 }
 
 describe('a validator that is back after 500 blocks', () => {
-  it('signs nothing before the head, though most of its peers lie, and signs there', async () => {
+  it('signs nothing before the head, though most of its peers lie, and signs there @long', async () => {
     const { network, made } = aStage(500)
     for (const what of [
       'T29 certificates of fewer than a quorum',

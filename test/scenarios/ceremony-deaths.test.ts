@@ -28,7 +28,7 @@ const MIXED = heldBy(2, [V1, V2, V3], [V4])
 describe('T20 a trustee whose daemon dies for good', () => {
   for (const step of ['certificates', 'commitments', 'dealings', 'keys'] as const) {
     const fault = `no-${step.slice(0, -1)}`
-    it(`T20 in the step of ${step} is left out by name at the deadline, and the others bring the election to its result`, async () => {
+    it(`T20 in the step of ${step} is left out by name at the deadline, and the others bring the election to its result @long`, async () => {
       const network = aNodeNetwork(4)
       const nodes = mortalNodes(network)
       for (const index of [0, 1, 2, 3]) await nodes.start(index)

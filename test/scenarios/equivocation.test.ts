@@ -214,7 +214,7 @@ describe('T30 a validator that contradicts itself', () => {
     await network.stopAll()
   })
 
-  it('T30 cannot fill blocks with its contradictions, nor keep an election from its result', async () => {
+  it('T30 cannot fill blocks with its contradictions, nor keep an election from its result @long', async () => {
     const network = await aNetworkWith('proposal', 'prepare', 'commit')
     const evidence: Transaction[] = []
     network.running.get(0)!.node.chain.onCommit(({ block }) => {

@@ -163,7 +163,7 @@ describe('an exchange of tickets for credentials, in a network', () => {
     await network.stopAll()
   })
 
-  it('makes the roll of an election although a trustee is killed while it shuffles, and another one cheats', async () => {
+  it('makes the roll of an election although a trustee is killed while it shuffles, and another one cheats @long', async () => {
     const network = aNetwork()
     const nodes = mortalNodes(network)
     await nodes.start(0, { mixer: dyingMixer(nodes) })

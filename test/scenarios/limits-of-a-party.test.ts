@@ -91,14 +91,14 @@ describe('T45 a voter who casts without end', () => {
 })
 
 describe('T45 an administrator', () => {
-  it('cannot take all places for live elections', () => {
+  it('cannot take all places for live elections @long', () => {
     const chain = aNewestChain({ administrators: 2 })
     addDrafts(chain, 3072, 100 * 365 * DAY_MS)
     assertRefused(chain, draftBy(chain, 'administrator 1', {}), 'draft-invalid', 'check', /its share/)
     extend(chain, [draftBy(chain, 'administrator 2', {})])
   })
 
-  it('cannot fill the state with elections that end at once', () => {
+  it('cannot fill the state with elections that end at once @long', () => {
     const chain = aNewestChain({ administrators: 2 })
     addDrafts(chain, 4096, 1)
     const times = { opensAt: GENESIS_TIME + 2 * DAY_MS, closesAt: GENESIS_TIME + 3 * DAY_MS }

@@ -85,7 +85,7 @@ function aBoard(chain: TestChain, client: Client): ReturnType<typeof createClien
   })
 }
 
-describe('a list with more ended elections than a client reads', () => {
+describe('a list with more ended elections than a client reads @long', () => {
   let chain: TestChain
   let uuid: string
 

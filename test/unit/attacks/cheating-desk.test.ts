@@ -135,7 +135,7 @@ describe("the voters' page, with two honest desks and a cheating one", () => {
     assert.equal(await enrol(0), 'enrolled')
   })
 
-  it('counts a registrar once, however many addresses its desk has', async () => {
+  it('counts a registrar once, however many addresses its desk has @long', async () => {
     site.push(`${cheat.address}/second/`, `${cheat.address}/third/`)
     assert.equal(await enrol(2, anOpenEntry(place), 'a.b.c'), 'token-invalid')
   })
@@ -170,7 +170,7 @@ describe("the voters' page, with two honest desks and a cheating one", () => {
     ])
   })
 
-  it('keeps an entry against an earlier log-in that the cheating desk got through the honest desk itself', async () => {
+  it('keeps an entry against an earlier log-in that the cheating desk got through the honest desk itself @long', async () => {
     const [own, taken] = [anOpenEntry(place), anOpenEntry(place)]
     const token = await logIn(own, 2)
     const body = JSON.stringify(taken.with(await logIn(taken, 0)))
@@ -178,7 +178,7 @@ describe("the voters' page, with two honest desks and a cheating one", () => {
     assert.equal((await fetch(`${site[0]}entries`, { method: 'POST', body })).status, 409)
   })
 
-  it('is not locked out of an honest desk by an earlier entry that the cheating desk sends there again and again', async () => {
+  it('is not locked out of an honest desk by an earlier entry that the cheating desk sends there again and again @long', async () => {
     const first = anOpenEntry(place)
     const token = await logIn(first, 0)
     assert.deepEqual([await enrol(0, first, token), await enrol(0)], ['enrolled', 'enrolled'])
@@ -211,7 +211,7 @@ describe("the voters' page, with two honest desks and a cheating one", () => {
     assert.deepEqual(state.keys.of(place.election), latest, 'the earlier key can belong to another person')
   })
 
-  it('needs one more log-in if the cheating desk refuses an entry that came through it', async () => {
+  it('needs one more log-in if the cheating desk refuses an entry that came through it @long', async () => {
     isRefusing = true
     assert.deepEqual([await enrol(2), await enrol(0)], ['unconfirmed', 'enrolled'])
   })
@@ -224,7 +224,7 @@ describe("the voters' page, with two honest desks and a cheating one", () => {
     assert.deepEqual([await enrol(0, own, token), await enrol(1)], ['unconfirmed', 'enrolled'])
   })
 
-  it('asks for another log-in if the cheating desk has put its own entry into one honest desk', async () => {
+  it('asks for another log-in if the cheating desk has put its own entry into one honest desk @long', async () => {
     const [own, taken] = [anOpenEntry(place), anOpenEntry(place)]
     const token = await logIn(own, 2)
     await fetch(`${site[1]}entries`, {

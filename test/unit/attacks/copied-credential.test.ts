@@ -84,7 +84,7 @@ describe('a credential that is handed in again in a reserve', () => {
     assert.deepEqual(await struckWeights(4), [30n])
   })
 
-  it('is still struck off under protocol version 3', async () => {
+  it('is still struck off under protocol version 3 @long', async () => {
     assert.deepEqual(await struckWeights(3), [1n, 30n])
   })
 })

@@ -94,7 +94,7 @@ describe('a further exchange', () => {
     })
   })
 
-  it('is found out if the list of voters has too few people of its weight', async () => {
+  it('is found out if the list of voters has too few people of its weight @long', async () => {
     const chain = aNewestChain()
     const { election, exchanges } = draftExchanges(chain, [{ weight: 1000n, groups: 1 }])
     const voters = exchangingVoters(exchanges[0]!, 2)

@@ -83,7 +83,7 @@ describe('a registrar who follows the documented commands', () => {
       assert.match(await strike('name,number\nAda,99\n'), /is Ada \(11\)\. NOT CHECKED/)
     }))
 
-  it('is told of a voter who is twice in a list or in a file of codes', () =>
+  it('is told of a voter who is twice in a list or in a file of codes @long', () =>
     signed(async (roll) => {
       const twice = await roll('strike', uuid, 'name\nBen\n12\n', '--register', REGISTER)
       assert.match(twice.stderr, /lines 2, 3 mean the same voter/)
@@ -93,7 +93,7 @@ describe('a registrar who follows the documented commands', () => {
       assert.match((await roll('strike', uuid, scans, '--station', '1')).stderr, /lines 1, 2 mean the same/)
     }))
 
-  it('lists who has voted only with the register of the signing', () =>
+  it('lists who has voted only with the register of the signing @long', () =>
     signed(async (roll, folder) => {
       const voted = ['voted', uuid, '--out', join(folder, 'voted.csv'), '--register']
       const swapped = `name,credential,number\nAda,${BEN},11\nBen,${ADA},12\n`

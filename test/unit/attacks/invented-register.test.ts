@@ -158,7 +158,7 @@ describe('a registrar without the codes', () => {
       await assert.rejects(read, /its codes cannot vote in AnotherVote27x/)
     }))
 
-  it('cannot give the commands an invented register or renamed entries without a warning', () =>
+  it('cannot give the commands an invented register or renamed entries without a warning @long', () =>
     inTemporaryDirectory(async (folder) => {
       const files = await made(folder)
       const chain = aNewestChain()

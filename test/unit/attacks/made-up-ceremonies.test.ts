@@ -143,7 +143,7 @@ describe('a trustee that has lost its record', () => {
     assert.deepEqual(await answersTo(stage.on, 'A', [view], { transactions }), [])
   })
 
-  it('neither shuffles nor decrypts under a draft with other trustees', async () => {
+  it('neither shuffles nor decrypts under a draft with other trustees @long', async () => {
     for (const [changes, kind] of [
       [{}, 'partialDecryption'],
       [{ questions: [ALL_TYPES[2]!] }, 'mixingPart'],

@@ -113,7 +113,7 @@ describe("one party's valid transactions", () => {
     assert.deepEqual(kinds, ['rollChunk', rolls[0]!.keys[0]!.kind])
   })
 
-  it('take no bytes from the ballots of the next block, if that block has no points left for them', async () => {
+  it('take no bytes from the ballots of the next block, if that block has no points left for them @long', async () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 8)
     const times = { opensAt: GENESIS_TIME + 3_600_000, closesAt: GENESIS_TIME + 7_200_000 }

@@ -126,7 +126,7 @@ describe('the desk of a second registrar', () => {
       assert.deepEqual(await PLACES.register.find(folder), [join(folder, kept[0]!)])
     }, SECOND))
 
-  it("marks another registrar's names as not checked if it has no register, and asks", () =>
+  it("marks another registrar's names as not checked if it has no register, and asks @long", () =>
     atADesk(async (scene) => {
       const addKeys = publish(scene)
       signElsewhere(scene)
@@ -141,7 +141,7 @@ describe('the desk of a second registrar', () => {
       assert.match(await strike(browser, { trust: 'yes' }), /You have struck off 1 voter/)
     }, SECOND))
 
-  it('keeps the register of an accepted roll before the opening, and not after it', async () => {
+  it('keeps the register of an accepted roll before the opening, and not after it @long', async () => {
     for (const isOpen of [false, true])
       await atADesk(async (scene) => {
         const { browser, chain } = scene
@@ -166,7 +166,7 @@ describe('the desk of a second registrar', () => {
       assert.match((await browser.open(`strike?election=${election}`)).text, warning)
     }, SECOND))
 
-  it('makes codes of its own beside a false roll, and replaces them for a newer list', () =>
+  it('makes codes of its own beside a false roll, and replaces them for a newer list @long', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       publish(scene)

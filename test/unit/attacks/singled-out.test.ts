@@ -32,7 +32,7 @@ describe('a voter whom one registrar leaves out of a list of tickets', () => {
     assert.deepEqual(batchSizes(41, 4), [[20], [21]])
   })
 
-  it('is still opened alone under protocol version 3', () => {
+  it('is still opened alone under protocol version 3 @long', () => {
     assert.deepEqual(batchSizes(21, 3), [[20], [1]])
   })
 })

@@ -59,7 +59,7 @@ describe('a party that chooses a size', () => {
     assert.equal(form.safeParse({ list: [0, 0, 0], record: { a: 0, b: 0 } }).error?.issues.length, 2)
   })
 
-  it('cannot overflow the stack with an answer in single bytes', async () => {
+  it('cannot overflow the stack with an answer in single bytes @long', async () => {
     async function* pieces(): AsyncGenerator<Uint8Array> {
       yield Uint8Array.of(0, 3, 0, 0)
       for (let i = 0; i < 3 << 16; i++) yield Uint8Array.of(1)

@@ -155,7 +155,7 @@ describe('T30 a faulty validator that serves old blocks and claims more', () => 
     await network.runUntil(hasSignedAbove(head), heartbeatMs + roundTimeoutMs + 500, 'a vote')
   })
 
-  it('does not prolong the wait of a validator that restarts', async () => {
+  it('does not prolong the wait of a validator that restarts @long', async () => {
     const { from, hasSignedAbove } = await aLaggingValidator(() => network.stop(2), 6000)
     await startKeepingAll(2)
     const { heartbeatMs, roundTimeoutMs } = network.genesis.parameters
@@ -163,7 +163,7 @@ describe('T30 a faulty validator that serves old blocks and claims more', () => 
     await network.runUntil(hasSignedAbove(from), limitMs, 'a vote')
   })
 
-  it('does not keep the trustee of a validator that restarts silent', async () => {
+  it('does not keep the trustee of a validator that restarts silent @long', async () => {
     await aLaggingValidator(async () => {
       await network.stop(2)
       const { genesis, networkId, clock } = network

@@ -81,7 +81,7 @@ describe('texts of an election in a terminal', () => {
       assert.match(asked.stderr, ORDER)
     }))
 
-  it('cannot begin a line of the commands that describe an election and its result', () =>
+  it('cannot begin a line of the commands that describe an election and its result @long', () =>
     inElection(async ({ run }, uuid, tally) => {
       tally()
       assertOwnLines(await run('election', 'list'))

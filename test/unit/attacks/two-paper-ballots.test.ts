@@ -93,7 +93,7 @@ describe('a voter who wants two paper ballots', () => {
       assert.match(await showCode(await restart()), /Voters have been ticked off by name/)
     }))
 
-  it('gets none by name after one for a code, but a list of ballots that were handed out is still taken', () =>
+  it('gets none by name after one for a code, but a list of ballots that were handed out is still taken @long', () =>
     atAStation(async (browser) => {
       const send = async (fields: Record<string, string>): Promise<string> =>
         (await browser.send('paper', { election, ...fields })).text

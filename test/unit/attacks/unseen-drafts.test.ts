@@ -78,7 +78,7 @@ describe('a clerk at the desk', () => {
       assert.match(text, /Sizes of the small groups: 2\..*Sign and publish/s)
     }, NETWORK))
 
-  it('is told that another administrator has taken the id of an exchange', () =>
+  it('is told that another administrator has taken the id of an exchange @long', () =>
     atADesk(async ({ browser, chain }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
       draftAsOther(

@@ -67,7 +67,7 @@ describe('psephos db', () => {
       /index of elections does not have block 1/,
     ],
   ] as const)
-    it(`finds ${what} that is gone, and names the command that mends it`, () =>
+    it(`finds ${what} that is gone, and names the command that mends it @long`, () =>
       withHome(async (home, { uuid }) => {
         const { database: path } = dataPaths(home)
         const database = await openLevelDatabase(path)

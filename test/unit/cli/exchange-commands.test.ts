@@ -271,7 +271,7 @@ describe('psephos roll exchange', () => {
     })
   })
 
-  it('writes the roll out of all exchanges, and of the reserve of one that was abandoned', async () => {
+  it('writes the roll out of all exchanges, and of the reserve of one that was abandoned @long', async () => {
     const { chain, uuid, right } = heldExchanges()
     await withChainCommands(chain, async ({ run, path, write }) => {
       const rows = [...'ABCDEFGH'].map((name, i) => `${name},${i < 5 ? 1 : 5}\n`)
@@ -313,7 +313,7 @@ describe('psephos roll exchange', () => {
 })
 
 describe('an exchange', () => {
-  it('is shown as what it is, and not as a vote', async () => {
+  it('is shown as what it is, and not as a vote @long', async () => {
     const { chain, uuid, ones } = heldExchanges()
     await withChainCommands(chain, async ({ run, path }) => {
       const shown = (await run('election', 'show', ones.uuid)).stdout

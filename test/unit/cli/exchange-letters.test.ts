@@ -70,7 +70,7 @@ describe('letters for an exchange', () => {
       assert.match(readFileSync(path('others.html'), 'utf8'), /Go here: [^\n]*https:\/\/vote\.example/)
     }))
 
-  it('are divided among exchanges by the votes of each voter and by the hash of the ticket, also in reserve', () =>
+  it('are divided among exchanges by the votes of each voter and by the hash of the ticket, also in reserve @long', () =>
     inTemporaryDirectory(async (directory) => {
       const path = (name: string): string => join(directory, name)
       const { uuid: election } = ENROLLED

@@ -113,7 +113,7 @@ describe('psephos governance', () => {
         assert.ok(text.includes(`address of new: ${good}`), text)
     }))
 
-  it('takes an upgrade from a proposal over approvals to a decision, and lists who is missing on the way', () =>
+  it('takes an upgrade from a proposal over approvals to a decision, and lists who is missing on the way @long', () =>
     inTown(async ({ chain, run }) => {
       const nothing = await run(undefined, 'list')
       assert.match(
@@ -175,7 +175,7 @@ describe('psephos governance', () => {
       )
     }))
 
-  it('refuses in one line whoever is no validator, what cannot be decided, and what is not there', () =>
+  it('refuses in one line whoever is no validator, what cannot be decided, and what is not there @long', () =>
     inTown(async ({ run }) => {
       const refusals: readonly (readonly [string | undefined, readonly string[], RegExp])[] = [
         [
@@ -222,7 +222,7 @@ describe('psephos governance', () => {
       }
     }))
 
-  it('takes in an institution by its card: proposed, compared, approved, and accepted by its own node', () =>
+  it('takes in an institution by its card: proposed, compared, approved, and accepted by its own node @long', () =>
     inTown(async ({ chain, file, run }) => {
       const card = file('theatre.json', encodeCard(anInstitution('Theatre', { made: justNow() })))
       const proposed = await run('validator 1', 'propose', 'join', card)

@@ -140,7 +140,7 @@ async function withDesk<T>(answers: DeskAnswers, use: (address: string) => Promi
 }
 
 describe('psephos credentials enrol --log-in', () => {
-  it('stores the credential for its owner alone, hands the entry in, and says who can see what until when', () =>
+  it('stores the credential for its owner alone, hands the entry in, and says who can see what until when @long', () =>
     inTown([], async (town) => {
       const { path, enrol, check, chain } = town
       const entries: Entry[] = []

@@ -93,7 +93,7 @@ async function vote({ run, file }: Town): Promise<string> {
 }
 
 describe('psephos roll strike', () => {
-  it('strikes off by name once enough registrars did, and the voter is told', () =>
+  it('strikes off by name once enough registrars did, and the voter is told @long', () =>
     inTown(async (town) => {
       const { run, file, chain } = town
       const receipt = await vote(town)
@@ -208,7 +208,7 @@ describe('psephos roll strike, if the roll comes from an exchange', () => {
     }, chain)
   })
 
-  it('takes the registers of all exchanges, also of those in reserve', async () => {
+  it('takes the registers of all exchanges, also of those in reserve @long', async () => {
     const chain = anExchangedElection({ voters: 3 })
     await inTown(async ({ run, file }) => {
       const registerOf = (first: number): string =>

@@ -256,7 +256,7 @@ function scanned(text: string): string {
 }
 
 describe('psephos challenge check', () => {
-  it('T39 says in words what an honest ballot would have said, with the network and without', () =>
+  it('T39 says in words what an honest ballot would have said, with the network and without @long', () =>
     inTown(async (town) => {
       const { vote, path, network, genesis } = town
       const { commitment } = json<{ commitment: string }>(await vote('--challenge', path('c.json'), '--json'))
@@ -357,7 +357,7 @@ describe('psephos receipt check', () => {
       }
     }))
 
-  it('exits with 1 when another ballot counts in its place, and names it', () =>
+  it('exits with 1 when another ballot counts in its place, and names it @long', () =>
     inTown(async ({ vote, path, network, chain }) => {
       await vote('--receipt', path('r.json'))
       const { ballot } = madeBallot(chain)
@@ -473,7 +473,7 @@ describe('psephos export', () => {
 })
 
 describe('psephos verify', () => {
-  it('runs every check of the audit on what a quorum certified, and says who certified it', () =>
+  it('runs every check of the audit on what a quorum certified, and says who certified it @long', () =>
     inTown(async ({ vote, network, chain }) => {
       await vote()
       const run = await runCommand(['verify', VOTERS_UUID, ...network])

@@ -131,7 +131,7 @@ describe('receipts', () => {
     }
   })
 
-  it('T26 are refused with any bit of the short fields changed, and where the long ones begin and end', () => {
+  it('T26 are refused with any bit of the short fields changed, and where the long ones begin and end @long', () => {
     const made = aCastBallot()
     const receipt = receiptOf(made)
     for (const value of Object.values(fieldsOf(receipt))) {

@@ -122,7 +122,7 @@ describe('voters on paper without their credentials', () => {
     assert.deepEqual(urn, { ballots: 2, leftOut: 1, struck: 2 })
   })
 
-  it('were not struck off rightly if a registrar has not signed, though validators certify it', async () => {
+  it('were not struck off rightly if a registrar has not signed, though validators certify it @long', async () => {
     const unsigned = aClosedElection((strike) =>
       strike.signature[0] === undefined ? strike : { ...strike, signature: new Uint8Array(64) },
     )

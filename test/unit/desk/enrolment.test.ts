@@ -33,7 +33,7 @@ async function bringVoters(browser: Browser, election: string): Promise<void> {
 }
 
 describe('an election whose voters log in, at the desk', () => {
-  it('says before it is published who can see what, and when', () =>
+  it('says before it is published who can see what, and when @long', () =>
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'log-in' })
       const page = await browser.open(`publish?election=${election}`)
@@ -75,7 +75,7 @@ describe('an election whose voters log in, at the desk', () => {
       { protocolVersion: 2 },
     ))
 
-  it('plans the exchanges from the list: one for each number of votes, several for many voters, and all in reserve', () =>
+  it('plans the exchanges from the list: one for each number of votes, several for many voters, and all in reserve @long', () =>
     atADesk(
       async ({ browser, chain }) => {
         const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
@@ -100,7 +100,7 @@ describe('an election whose voters log in, at the desk', () => {
       { protocolVersion: 2 },
     ))
 
-  it('shows who has enrolled and who is missing, and signs the list only with files from after the end', () =>
+  it('shows who has enrolled and who is missing, and signs the list only with files from after the end @long', () =>
     atADesk(async ({ browser, chain }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'log-in' })
       const place = { network: toHex(chain.networkId), election }
@@ -146,7 +146,7 @@ describe('an election whose voters log in, at the desk', () => {
       assert.equal(recordOf(chain, election).roll?.voters, 2)
     }))
 
-  it('goes on with the exchange in reserve if the first one was abandoned', () =>
+  it('goes on with the exchange in reserve if the first one was abandoned @long', () =>
     atADesk(
       async ({ browser, chain }) => {
         const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
@@ -184,7 +184,7 @@ describe('an election whose voters log in, at the desk', () => {
       { protocolVersion: 2 },
     ))
 
-  it('refuses the file of another election, and one that was altered', () =>
+  it('refuses the file of another election, and one that was altered @long', () =>
     atADesk(async ({ browser, chain }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'log-in' })
       await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })

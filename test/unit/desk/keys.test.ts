@@ -10,7 +10,7 @@ import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 const plain = (name: string): Uint8Array => Buffer.from(`${toHex(privateKeyOf(name))}\n`)
 
 describe("the desk's keys", () => {
-  it('are made with a name and a passphrase, and registered by a card', () =>
+  it('are made with a name and a passphrase, and registered by a card @long', () =>
     atADesk(async ({ browser, folder }) => {
       rmSync(join(folder, 'keys'), { recursive: true })
       const fields = { office: 'registrar', does: 'create', name: 'Ada <i>', passphrase: PASSPHRASE }
@@ -30,7 +30,7 @@ describe("the desk's keys", () => {
       assert.equal(JSON.parse((await browser.open('card?office=registrar')).text).name, 'Ada <i>')
     }))
 
-  it('can be brought if the network knows them for this office', () =>
+  it('can be brought if the network knows them for this office @long', () =>
     atADesk(async ({ browser, folder }) => {
       rmSync(join(folder, 'keys'), { recursive: true })
       const bring = (office: string, file: Uint8Array): ReturnType<typeof browser.send> =>

@@ -37,7 +37,7 @@ async function sendAll(browser: Browser, mailing: string): Promise<Reply> {
 const receivers = ({ mails }: TestMailServer): readonly string[] => mails.map(({ to }) => to)
 
 describe('e-mails at the desk', () => {
-  it('go out after a test and an example, and the desk knows what became of them', () =>
+  it('go out after a test and an example, and the desk knows what became of them @long', () =>
     withMail(
       LIST,
       { refuses: (address) => (address.startsWith('fay') ? refusal(550, 'no <such> user') : undefined) },
@@ -64,7 +64,7 @@ describe('e-mails at the desk', () => {
       },
     ))
 
-  it('that come back become a task, until the voter is reached or has another address', () =>
+  it('that come back become a task, until the voter is reached or has another address @long', () =>
     withMail(LIST, {}, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
       await sendAll(browser, 'notice')
@@ -91,7 +91,7 @@ describe('e-mails at the desk', () => {
       assert.match((await browser.open(`unreached?election=${election}`)).text, /All voters are reached/)
     }))
 
-  it('go to one voter again, and never to all because a name is unknown', () =>
+  it('go to one voter again, and never to all because a name is unknown @long', () =>
     withMail(LIST, {}, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
       await sendAll(browser, 'notice')
@@ -108,7 +108,7 @@ describe('e-mails at the desk', () => {
       assert.deepEqual(receivers(server).slice(length), ['ada@athens.example'])
     }))
 
-  it('bring the codes only after a warning, and to the voters whose codes they are', () =>
+  it('bring the codes only after a warning, and to the voters whose codes they are @long', () =>
     withMail(LIST, {}, async ({ browser, server, folder }) => {
       await browser.send('mail-server', settingsOf(server))
       const mailing = 'codes'
@@ -135,7 +135,7 @@ describe('e-mails at the desk', () => {
         assert.doesNotMatch(await readFile(join(place, name), 'utf8'), /\w{5}-\w{6}-\w{5}-\w{6}/, name)
     }))
 
-  it('need the password once, which never reaches the disk', () =>
+  it('need the password once, which never reaches the disk @long', () =>
     withMail(
       LIST,
       {
@@ -182,7 +182,7 @@ describe('e-mails at the desk', () => {
       },
     ))
 
-  it('remind everybody, or only those who have not voted, while people vote', () =>
+  it('remind everybody, or only those who have not voted, while people vote @long', () =>
     withMail(LIST, {}, async ({ browser, server, open }) => {
       await browser.send('mail-server', settingsOf(server))
       assert.match((await browser.open(pageOf('reminder'))).text, /once the voting has begun/)

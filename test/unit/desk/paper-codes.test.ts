@@ -54,7 +54,7 @@ async function anOpenElection(
 }
 
 describe('the desk of a polling station', () => {
-  it('ticks off whoever gives up the credential with a code for this station, once', () =>
+  it('ticks off whoever gives up the credential with a code for this station, once @long', () =>
     atADesk(async (scene) => {
       const [ada = '', ben = ''] = await anOpenElection(scene)
       const { chain } = scene
@@ -100,7 +100,7 @@ describe('the desk of a polling station', () => {
       assert.match(text, /Number of votes for this code: 2\. Hand out a paper ballot for this number only/)
     }))
 
-  it('passes a code on to the other registrars, whose desks verify it but cannot tell who made it', () =>
+  it('passes a code on to the other registrars, whose desks verify it but cannot tell who made it @long', () =>
     atADesk(async (scene) => {
       const [ada = ''] = await anOpenElection(scene)
       const place = join(scene.folder, 'elections', election)

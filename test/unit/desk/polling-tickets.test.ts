@@ -51,7 +51,7 @@ async function anOpenVote({ chain, folder }: DeskScene): Promise<void> {
 }
 
 describe('voters on paper at the desk, if their credentials are unknown', () => {
-  it('are ticked off by name, named by their tickets, and struck off by the trustees', () =>
+  it('are ticked off by name, named by their tickets, and struck off by the trustees @long', () =>
     atADesk(
       async (scene) => {
         const { chain } = scene
@@ -78,7 +78,7 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
       { protocolVersion: 3 },
     ))
 
-  it('are called late only if they are not struck off, whatever one registrar has named alone', async () => {
+  it('are called late only if they are not struck off, whatever one registrar has named alone @long', async () => {
     for (const isStruck of [true, false])
       await atADesk(
         async (scene) => {

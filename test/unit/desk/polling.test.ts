@@ -101,7 +101,7 @@ async function strike(browser: Browser, trust = ''): Promise<string> {
 }
 
 describe('the desk while people vote', () => {
-  it('shows the turnout, and says what to tell a voter whose code does not work', () =>
+  it('shows the turnout, and says what to tell a voter whose code does not work @long', () =>
     atADesk(async (scene) => {
       const { chain } = scene
       const vote = await anOpenVote(scene)
@@ -130,7 +130,7 @@ describe('the desk while people vote', () => {
       assert.match(await choose(browser, 'voting', 'cy', '14'), /The network does not answer/)
     }))
 
-  it('strikes off voters on paper together, whom the clerk has ticked by name or by list', () =>
+  it('strikes off voters on paper together, whom the clerk has ticked by name or by list @long', () =>
     atADesk(async (scene) => {
       const { chain } = scene
       const vote = await anOpenVote(scene)
@@ -233,7 +233,7 @@ describe('the desk while people vote', () => {
       { registrar: 'registrar 2' },
     ))
 
-  it('says who may have voted twice if the strike came too late', () =>
+  it('says who may have voted twice if the strike came too late @long', () =>
     atADesk(async (scene) => {
       const { chain } = scene
       const vote = await anOpenVote(scene)

@@ -50,7 +50,7 @@ function publish({ chain }: DeskScene): ReturnType<typeof aPreparation> {
 }
 
 describe('the list of voters at the desk', () => {
-  it('is shown as it was understood, and taken over when the clerk agrees', () =>
+  it('is shown as it was understood, and taken over when the clerk agrees @long', () =>
     atADesk(async (scene) => {
       publish(scene)
       const { browser, folder } = scene
@@ -80,7 +80,7 @@ describe('the list of voters at the desk', () => {
       )
     }))
 
-  it('is asked about where the file is not clear', () =>
+  it('is asked about where the file is not clear @long', () =>
     atADesk(async (scene) => {
       publish(scene)
       const { browser } = scene
@@ -162,7 +162,7 @@ async function checkLetters(browser: Browser, codes: string): Promise<void> {
 }
 
 describe('voting codes at the desk', () => {
-  it('are made and published once, also after an interruption, and lead to letters', () =>
+  it('are made and published once, also after an interruption, and lead to letters @long', () =>
     atADesk(async (scene) => {
       const { browser, chain, folder, restart } = scene
       publish(scene)

@@ -87,7 +87,7 @@ function between(sent: Omit<BallotBeside, 'election'>): string {
 
 describe('T06 accelerators with components of small order', () => {
   for (const [index, torsion] of TORSION_POINTS.entries())
-    it(`component ${index} of 8, in each point: the octuple is the same, and so is what is found`, () => {
+    it(`component ${index} of 8, in each point: the octuple is the same, and so is what is found @long`, () => {
       const changed = Array.from({ length: PLACES }, (_, place) =>
         withPoint(good.accelerator, place, (point) => point.add(torsion)),
       )
@@ -146,7 +146,7 @@ const codeOf = (ballot: Ballot): string => {
 }
 
 describe('T10 wrong accelerators of valid ballots', () => {
-  it('cost time alone, wherever the wrong point is: the ballot is valid, and its sender is named', () => {
+  it('cost time alone, wherever the wrong point is: the ballot is valid, and its sender is named @long', () => {
     const changes: readonly ((point: Point) => Point)[] = [
       (point) => point.add(GENERATOR),
       (point) => point.negate(),
@@ -157,7 +157,7 @@ describe('T10 wrong accelerators of valid ballots', () => {
         const accelerator = withPoint(good.accelerator, place, change)
         assert.equal(between({ ballot: good.ballot, accelerator }), 'valid wrong', `place ${place}`)
       }
-  }).timeout(30_000)
+  })
 
   it('are wrong where two ballots have exchanged theirs, or two points of a ballot', () => {
     const { accelerator } = good
@@ -351,7 +351,7 @@ describe('T10 floods of ballots whose hashes fit', () => {
     )
     assert.ok(asked <= MAX_SEARCH_PASSES * sent.length, `${asked}`)
     assert.ok(verifyAccelerated(asSent(sent), tools).includes('unknown'))
-  }).timeout(30_000)
+  })
 })
 
 describe('encodings', () => {

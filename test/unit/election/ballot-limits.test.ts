@@ -77,7 +77,7 @@ describe('the limits of the roll', () => {
     return parsed.error.detail
   }
 
-  it('count its lines before any point is looked at', () => {
+  it('count its lines before any point is looked at @long', () => {
     const line = `"${'f'.repeat(64)}"`
     const lines = (count: number): string => `[${`${line},`.repeat(count - 1)}${line}]`
     assert.match(detailOf(lines(MAX_ROLL_ENTRIES)), /line 1: /)

@@ -92,7 +92,7 @@ function vote(chain: TestChain, voters: readonly number[]): void {
 }
 
 describe('a voter who voted on paper, and whose credential nobody knows', () => {
-  it('waits for nineteen others, and is struck off with them', () => {
+  it('waits for nineteen others, and is struck off with them @long', () => {
     const chain = anExchangedElection({ voters: 24 })
     openElection(chain)
     vote(chain, [3])
@@ -181,7 +181,7 @@ describe('a voter who voted on paper, and whose credential nobody knows', () => 
     restart(chain)
   })
 
-  it('shares its batch evenly with many others, and each exchange has one batch at a time', () => {
+  it('shares its batch evenly with many others, and each exchange has one batch at a time @long', () => {
     const chain = anExchangedElection({ voters: MAX_BATCH_TICKETS + 4 })
     openElection(chain)
     const all = upTo(MAX_BATCH_TICKETS + 2)
@@ -195,7 +195,7 @@ describe('a voter who voted on paper, and whose credential nobody knows', () => 
     assert.equal(recordOf(chain, ELECTION).tickets?.batches, 2)
   })
 
-  it('cannot be told from others of the batch by the registrars who named the tickets', () => {
+  it('cannot be told from others of the batch by the registrars who named the tickets @long', () => {
     const chain = anExchangedElection({ voters: 24 })
     extend(chain, [aTicketStrike(chain, 'registrar 1', upTo(20))])
     extend(chain, [aTicketStrike(chain, 'registrar 2', upTo(10))])
@@ -206,7 +206,7 @@ describe('a voter who voted on paper, and whose credential nobody knows', () => 
     assert.equal(kinds.size, 2, 'those who are struck off, and the others')
   })
 
-  it('is opened by the ticket for the reserve only if the first exchange was abandoned', () => {
+  it('is opened by the ticket for the reserve only if the first exchange was abandoned @long', () => {
     const reserve = { voters: 5, stated: { isReserve: true }, number: 1 }
     const abandoned = aTicketChain()
     draftExchange(abandoned, 0)
@@ -311,7 +311,7 @@ describe('the trustees of an exchange', () => {
     return chain
   }
 
-  it('take no turns: the second of two shuffles at the same time is made again', () => {
+  it('take no turns: the second of two shuffles at the same time is made again @long', () => {
     const chain = beginning()
     const [one, other] = ['trustee 3', 'trustee 2'].map((name) => aTicketShuffle(chain, name))
     assertLastRefused(chain, [one!, other!], 'wrong-step')

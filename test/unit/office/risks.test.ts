@@ -40,7 +40,7 @@ describe('the risks of an older protocol version', () => {
   })
 
   for (const protocolVersion of [3, NEWEST_VERSION])
-    it(`are shown at the desk if version ${protocolVersion} has any`, () =>
+    it(`are shown at the desk if version ${protocolVersion} has any @long`, () =>
       atADesk(
         async ({ browser }) => {
           for (const page of ['network', `publish?election=${await aDraftAtTheDesk(browser)}`]) {

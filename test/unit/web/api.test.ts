@@ -122,7 +122,7 @@ describe('the addresses for software', () => {
     assert.equal(early.error.code, 'not-tallied')
   })
 
-  it('give a result with the electronic votes, those on paper, and the sum', async () => {
+  it('give a result with the electronic votes, those on paper, and the sum @long', async () => {
     const chain = aChain()
     const { id, uuids } = aTalliedPoll(chain, { onPaper: ['Athens'] })
     const [uuid = ''] = uuids

@@ -66,7 +66,7 @@ async function callLast(on: NodeChain, voter = 0): Promise<void> {
 const openBatch = (on: NodeChain): TicketBatch => recordOn(on, ELECTION).tickets!.open[0]!
 
 describe('the trustees of an exchange', () => {
-  it('shuffle and decrypt the tickets of voters on paper by themselves', async () => {
+  it('shuffle and decrypt the tickets of voters on paper by themselves @long', async () => {
     const { on } = await aStage(22)
     await strikeOn(
       on,
@@ -78,7 +78,7 @@ describe('the trustees of an exchange', () => {
     assert.equal(recordOn(on, ELECTION).paper?.struck, 20)
   })
 
-  it('need no dead one, and a restarted one goes on', async () => {
+  it('need no dead one, and a restarted one goes on @long', async () => {
     const { on, trustees } = await aStage(3)
     await trustees.C.stop()
     await callLast(on)
@@ -90,7 +90,7 @@ describe('the trustees of an exchange', () => {
     assert.equal(recordOn(on, ELECTION).paper?.struck, 1)
   })
 
-  it('refuse the false decryption of another one, and open the batch without it', async () => {
+  it('refuse the false decryption of another one, and open the batch without it @long', async () => {
     const { on } = await aStage(3, {
       A: {
         adversary: (corrupted) =>
@@ -131,7 +131,7 @@ describe('the trustees of an exchange', () => {
     assert.equal(recordOn(on, ELECTION).tickets?.waiting, 1)
   })
 
-  it('T22 wait for the operator of a home that was restored after the exchange', async () => {
+  it('T22 wait for the operator of a home that was restored after the exchange @long', async () => {
     const decryptions = memoryDecryptions()
     const { on, trustees } = await aStage(3, { A: { decryptions } })
     await trustees.B.stop()
@@ -146,7 +146,7 @@ describe('the trustees of an exchange', () => {
     assert.equal(recordOn(on, ELECTION).paper?.struck, 1)
   })
 
-  it('do the same without a validator', async () => {
+  it('do the same without a validator @long', async () => {
     const { on, trustees } = await aStage(3)
     await callLast(on)
     for (const trustee of Object.values(trustees)) await trustee.stop()
@@ -181,7 +181,7 @@ describe('the trustees of an exchange', () => {
     ],
   ]
   for (const [what, change, reason] of LIES)
-    it(`T22 do not open tickets that ${what}, whatever the validators say`, async () => {
+    it(`T22 do not open tickets that ${what}, whatever the validators say @long`, async () => {
       const log = aCollectedLog()
       const lying = (open: OpenBatch): OpenBatch =>
         open.batch.shuffles.length < 2 ? open : { ...open, batch: { ...open.batch, ...change(open.batch) } }

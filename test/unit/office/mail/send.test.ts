@@ -73,7 +73,7 @@ async function countsOf(path: string, recipients: readonly Recipient[]): Promise
 const receivers = ({ mails }: TestMailServer): readonly string[] => mails.map(({ to }) => to)
 
 describe('a mailing', () => {
-  it('goes to 200 voters in small batches, and keeps the reason of each refusal', () =>
+  it('goes to 200 voters in small batches, and keeps the reason of each refusal @long', () =>
     withServer(
       { refuses: (address) => (/^v\d*7@/.test(address) ? refusal(550, 'no such user') : undefined) },
       async (server, jobFor, path) => {
@@ -129,7 +129,7 @@ describe('a mailing', () => {
       },
     ))
 
-  it('goes on after its process was killed, and writes to nobody twice', () => {
+  it('goes on after its process was killed, and writes to nobody twice @long', () => {
     let kill = (): void => {}
     return withServer(
       { reacts: ({ to }) => void (to === 'v5@athens.example' && kill()) },
@@ -175,7 +175,7 @@ describe('a mailing', () => {
     })
   })
 
-  it('reaches the other voters although the server puts off the first ten in every pass', () =>
+  it('reaches the other voters although the server puts off the first ten in every pass @long', () =>
     withServer(
       { refuses: (address) => (/^v(\d|10)@/.test(address) ? refusal(450, 'no such domain') : undefined) },
       async (_server, jobFor, path) => {

@@ -41,7 +41,7 @@ describe('a text with columns', () => {
     assert.match(read.ok ? '' : read.error.detail, /^line 3: a quotation mark/)
   })
 
-  it('is refused at once past its limits', () => {
+  it('is refused at once past its limits @long', () => {
     const long = 20_000_000
     for (const [text, message] of [
       [`Ada\n"${'x'.repeat(long)}"`, /line 2: a cell has more than 32767 characters/],

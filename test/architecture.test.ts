@@ -94,8 +94,11 @@ describe('the architecture', () => {
     assert.deepEqual(checkIndexes(PRODUCT, folders), [])
   })
 
-  it('has no files that import each other in a circle', () => {
-    assert.deepEqual(checkCircles(PRODUCT), [])
+  it('has no files that import each other in a circle, also among benchmarks and scripts', () => {
+    assert.deepEqual(
+      checkCircles([...PRODUCT, ...sourceFiles(['test/bench', 'test/support', 'scripts'])]),
+      [],
+    )
   })
 
   it('has no file that nothing imports', () => {

@@ -44,8 +44,7 @@ function aRankingWithPaper(): { readonly chain: TestChain; readonly uuid: string
   return { chain, uuid }
 }
 
-describe('a ranking with paper ballots', function () {
-  this.timeout(60_000)
+describe('a ranking with paper ballots', () => {
   let made: ReturnType<typeof aRankingWithPaper>
   before(() => {
     made = aRankingWithPaper()

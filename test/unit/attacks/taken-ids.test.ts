@@ -67,7 +67,7 @@ describe('an administrator whose uuid another one has taken', () => {
     )
   })
 
-  it('is told so by the desk, which does not show the other election as published @long', () =>
+  it('is told so by the desk, which does not show the other election as published', () =>
     atADesk(
       async ({ browser, restart }) => {
         const election = await aDraftAtTheDesk(browser)
@@ -111,7 +111,7 @@ describe('a poll among whose ids another administrator drafts an election', () =
       },
     ))
 
-  it('is not published if its id was taken, and the desk names the key @long', () =>
+  it('is not published if its id was taken, and the desk names the key', () =>
     atADesk(
       async ({ browser, restart }) => {
         const election = await aDraftAtTheDesk(browser, groups)
@@ -129,7 +129,7 @@ describe('a poll among whose ids another administrator drafts an election', () =
       },
     ))
 
-  it('gains no group at the desk @long', () => {
+  it('gains no group at the desk', () => {
     let seen: Transaction | undefined
     return atADesk(
       async ({ browser, chain, restart }) => {

@@ -157,7 +157,7 @@ describe('the check of imports', () => {
   it('convicts an import against the direction', () => {
     const found = checkFolders([
       aSourceFile('core/ledger/a.ts', "import { step } from '../../consensus/index.ts'"),
-      aSourceFile('core/crypto/a.ts', "import type { Ballot } from '../core/election/index.ts'"),
+      aSourceFile('core/crypto/a.ts', "import type { Ballot } from '../election/index.ts'"),
       aSourceFile('storage/a.ts', "\nexport * from '../network/index.ts'"),
       aSourceFile('client/a.ts', "const x = await import('../node/index.ts')"),
       aSourceFile('core/base/a.ts', "import { x } from '../../test/support/x.ts'"),
@@ -173,18 +173,15 @@ describe('the check of imports', () => {
 
   it('convicts an import past an index.ts, and acquits what is allowed', () => {
     const found = checkFolders([
-      aSourceFile('core/ledger/a.ts', "import { x } from '../core/election/ballot.ts'"),
+      aSourceFile('core/ledger/a.ts', "import { x } from '../election/ballot.ts'"),
       aSourceFile(
         'apps/cli/a.ts',
         "import { x } from '../../client/voter.ts'\nimport { y } from '../../node/daemon.ts'",
       ),
-      aSourceFile(
-        'core/ledger/b.ts',
-        "import { x } from '../core/election/index.ts'\nimport { y } from './a.ts'",
-      ),
+      aSourceFile('core/ledger/b.ts', "import { x } from '../election/index.ts'\nimport { y } from './a.ts'"),
       aSourceFile('client/b.ts', "import { x } from '../network/browser.ts'"),
       aSourceFile('client/pages.ts', "import { x } from '../network/browser.ts'"),
-      aSourceFile('core/ledger/c.ts', "import { x } from '../core/base/ssz/index.ts'"),
+      aSourceFile('core/ledger/c.ts', "import { x } from '../base/ssz/index.ts'"),
     ])
     assert.deepEqual(found, [
       'core/ledger/a.ts:1: imports core/election/ballot.ts past core/election/index.ts',
@@ -260,7 +257,7 @@ describe('the check of purity', () => {
         '// Date.now() is not for us; nor is process',
         "const text = 'Date'",
         'const closingDate = block.process',
-        "import { hash } from '../core/crypto/index.ts'",
+        "import { hash } from '../crypto/index.ts'",
         'function f(options: { readonly process: boolean }): void {}',
       ].join('\n'),
     )

@@ -5,7 +5,6 @@
 import { strict as assert } from 'node:assert'
 import { exchangeDrafts } from '../../apps/office/drafts/exchange-drafts.ts'
 import { toHex, unwrap } from '../../core/base/index.ts'
-import { createExchangeBallot } from '../../core/election/any/index.ts'
 import {
   type AnyBallot,
   type ArchiveEntry,
@@ -16,6 +15,7 @@ import {
   type RollEntry,
   writeArchive,
 } from '../../core/election/index.ts'
+import { createExchangeBallot } from '../../core/election/internal.ts'
 import {
   archiveTimestamp,
   boardEntries,

@@ -1,7 +1,7 @@
 /** What pages show of a draft besides its form: the questions in full, and the warnings. */
 
-import { statedMethod } from '../../../core/election/any/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
+import { statedMethod } from '../../../core/election/internal.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { rangeValues } from '../../locales/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'

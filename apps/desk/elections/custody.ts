@@ -5,8 +5,8 @@
 
 import { methodText, tieRules } from '../../../client/counting/index.ts'
 import { custodyOf, type Drafted } from '../../../client/index.ts'
-import { exchangeIn } from '../../../core/election/any/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import { loadTexts as custodyTexts } from '../../locales/compiled/custody.ts'
 import { foreign, type Html, html, visible } from '../../office/html.ts'
 import { foundersOf } from '../../office/names.ts'

@@ -1,5 +1,5 @@
 /** What a registrar must know of the administrator's exchanges before signing a list. */
-import { exchangeIn } from '../../../core/election/any/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from '../../office/exchange/weights.ts'
 import { type Html, html } from '../../office/html.ts'

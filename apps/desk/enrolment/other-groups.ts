@@ -3,7 +3,7 @@
  * desk can move a person to another group in a later file.
  */
 import { equalBytes, toHex } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/any/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { nameKey } from '../../office/voters/names.ts'

@@ -5,7 +5,7 @@
 
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
-import { exchangeIn, isReserveOf } from '../../../core/election/any/index.ts'
+import { exchangeIn, isReserveOf } from '../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { awaitedForResult } from './after.ts'
 import { blocked, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'

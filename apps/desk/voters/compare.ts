@@ -6,7 +6,7 @@
 import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { equalBytes } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/any/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
 import { foreign, type Html, html } from '../../office/html.ts'

@@ -5,7 +5,6 @@ import { strict as assert } from 'node:assert'
 import { archiveBounds } from '../../../client/archive/pace.ts'
 import { ARCHIVE_PART_BYTES } from '../../../client/limits.ts'
 import { unwrap } from '../../../core/base/index.ts'
-import type { PlainAnswer } from '../../../core/election/any/index.ts'
 import {
   type AnyQuestion,
   createPartialDecryption,
@@ -14,6 +13,7 @@ import {
   isNumbers,
   proveFactors,
 } from '../../../core/election/index.ts'
+import type { PlainAnswer } from '../../../core/election/internal.ts'
 import { MAX_TRUSTEES_JSON } from '../../../core/election/limits.ts'
 import { electionCeremony, type Transaction } from '../../../core/ledger/index.ts'
 import { MAX_DRAFT_BYTES, MAX_TOTAL_WEIGHT } from '../../../core/ledger/limits.ts'

@@ -1,8 +1,8 @@
 /** What an administrator tries with further exchanges, in order to add votes. */
 import { strict as assert } from 'node:assert'
 import { writeRoll } from '../../../apps/office/voters/credentials.ts'
-import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
 import { publicCredential } from '../../../core/election/index.ts'
+import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { countingExchanges, electionCeremony, provenCiphertexts } from '../../../core/ledger/index.ts'
 import { aHub, aPeer, viewOf } from '../../support/client/certified-peers.ts'

@@ -12,7 +12,7 @@ import { exchangesOf } from '../../../apps/enrolment/terms.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { fromHex, toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
-import { exchangeIn, groupOf } from '../../../core/election/any/index.ts'
+import { exchangeIn, groupOf } from '../../../core/election/internal.ts'
 import {
   electionCeremony,
   elections,

@@ -3,9 +3,9 @@
 import { strict as assert } from 'node:assert'
 import { PLAIN_ENGLISH, tieRules } from '../../../client/counting/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { methodExtra } from '../../../core/election/any/index.ts'
 import type { CountSettings, Method } from '../../../core/election/counting/index.ts'
 import { type AnyQuestion, createCredential } from '../../../core/election/index.ts'
+import { methodExtra } from '../../../core/election/internal.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   aChain,

@@ -11,7 +11,7 @@ import { type Merged, mergeEvidence } from '../../../apps/enrolment/merge.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
-import { exchangeIn } from '../../../core/election/any/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   electionCeremony,
   elections,

@@ -3,7 +3,6 @@ import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
-import { exchangeUuid } from '../../../core/election/any/index.ts'
 import {
   createCredential,
   createPaperCode,
@@ -12,6 +11,7 @@ import {
   publicCredential,
   publicCredentialsJson,
 } from '../../../core/election/index.ts'
+import { exchangeUuid } from '../../../core/election/internal.ts'
 import { atADesk, type Browser, type DeskScene } from '../../support/desk/desk.ts'
 import { aRoll, extend, keyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import {

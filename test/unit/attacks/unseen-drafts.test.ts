@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { exchangeDrafts } from '../../../apps/office/drafts/exchange-drafts.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { exchangeIn, exchangeUuid } from '../../../core/election/any/index.ts'
+import { exchangeIn, exchangeUuid } from '../../../core/election/internal.ts'
 import {
   type ElectionDraft,
   electionCeremony,

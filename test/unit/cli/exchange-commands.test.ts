@@ -1,13 +1,13 @@
 /** Elections with an exchange: the commands against peers on real connections, whose chain is the test's. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { exchangeIn } from '../../../core/election/any/index.ts'
 import {
   createCredential,
   publicCredential,
   publicCredentialsJson,
   type RollEntry,
 } from '../../../core/election/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import { type ElectionDraft, elections, exchangeFault, type Transaction } from '../../../core/ledger/index.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'

@@ -5,13 +5,13 @@
 import { strict as assert } from 'node:assert'
 import type { HandedTicket, PreparedLogIn } from '../../../client/index.ts'
 import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
-import { exchangeUuid, groupOf, parseAnyBallot } from '../../../core/election/any/index.ts'
 import {
   credentialSecret,
   logInNonce,
   publicCredential,
   verifyEnrolment,
 } from '../../../core/election/index.ts'
+import { exchangeUuid, groupOf, parseAnyBallot } from '../../../core/election/internal.ts'
 import { proveElection } from '../../../core/ledger/index.ts'
 import { aHub, aPeer, type Lies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'

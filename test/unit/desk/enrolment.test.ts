@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { heldExchanges } from '../../../apps/desk/tasks/enrolment.ts'
 import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/tasks/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/any/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   type ElectionDraft,
   electionCeremony,

@@ -10,14 +10,14 @@ import {
   POINT_BYTES,
   randomScalar,
 } from '../../../core/crypto/index.ts'
+import { type EncodedCiphertext, isNumbersAnswer, publicCredential } from '../../../core/election/index.ts'
 import {
   createAnyElection,
   createExchangeBallot,
   createShuffle,
   exchangeQuestion,
   numbersRows,
-} from '../../../core/election/any/index.ts'
-import { type EncodedCiphertext, isNumbersAnswer, publicCredential } from '../../../core/election/index.ts'
+} from '../../../core/election/internal.ts'
 import { anElection, seeded } from '../../support/election/builders.ts'
 import {
   type CorruptTrustee,

@@ -11,7 +11,6 @@ import {
   pointToHex,
   randomScalar,
 } from '../../../core/crypto/index.ts'
-import { decodeRow, encodeLongDecryption, exchangeUuid } from '../../../core/election/any/index.ts'
 import {
   type AnyElection,
   type ArchiveEntry,
@@ -20,6 +19,7 @@ import {
   verifyPartialDecryption,
   writeArchive,
 } from '../../../core/election/index.ts'
+import { decodeRow, encodeLongDecryption, exchangeUuid } from '../../../core/election/internal.ts'
 import { verificationKeyOf } from '../../../core/ledger/elections/trustees.ts'
 import {
   archiveTimestamp,

@@ -4,7 +4,7 @@
 import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
-import { createAnyBallot } from '../../../../core/election/any/index.ts'
+import { createAnyBallot } from '../../../../core/election/internal.ts'
 import {
   type ElectionDraft,
   electionOf,

@@ -1,8 +1,8 @@
 /** New private credentials, also for one of several exchanges. */
 import { strict as assert } from 'node:assert'
 import { inAdvance, issueOnThreads } from '../../../../apps/office/voters/issue.ts'
-import { groupOf } from '../../../../core/election/any/index.ts'
 import { credentialSecret, publicCredentials } from '../../../../core/election/index.ts'
+import { groupOf } from '../../../../core/election/internal.ts'
 
 const [UUID, RESERVE] = ['ExchangeExchange', 'ReserveReserve11']
 const GROUPS = 3

@@ -3,8 +3,8 @@
  * again" themselves.
  */
 
+import { leftText } from './format.ts'
 import { keepTyped } from './frame/typed.ts'
-import { leftText } from './times.ts'
 import { followForm } from './trial/follow.ts'
 
 /** Milliseconds between two steps of a countdown of minutes. */

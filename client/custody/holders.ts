@@ -16,7 +16,7 @@ import type { CertifiedGenesis } from '../types.ts'
 /** An election, or a draft that is not published yet. */
 export interface Drafted {
   readonly record: { readonly draft: ElectionDraft; readonly administrator?: Uint8Array | undefined }
-  /** Without it, no trustee is left out. */
+  /** If the ceremony is missing, no trustee counts as left out. */
   readonly ceremony?: Ceremony | undefined
 }
 
@@ -85,8 +85,8 @@ function isSameHolder(a: KeyHolder, b: KeyHolder): boolean {
 }
 
 /**
- * Maximum number of characters of a name that the administrator chose, so that it cannot push its mark out of
- * sight.
+ * Maximum number of characters of a name that the administrator chose, so that it cannot push the warning
+ * beside it out of sight.
  */
 const NAME_MAX = 64
 

@@ -1,16 +1,16 @@
-/** Puts the custody of an election's key into sentences. */
+/** Explains in sentences who can decrypt an election. */
 
 import { type CustodyWords, ENGLISH_CUSTODY } from './texts.ts'
 import type { Custody, KeyHolder } from './types.ts'
 
-/** What people must know before they publish a draft, sign its roll, or vote. */
+/** The sentences that people must read before they publish a draft, sign its roll, or vote. */
 export interface CustodyLines {
   /** The ways in which one party could read every ballot. */
   readonly dangers: readonly string[]
   readonly facts: readonly string[]
 }
 
-/** Names a trustee. A name that the network has not certified never stands without its mark. */
+/** Names a trustee. An outside or former trustee is always marked as such. */
 export function holderText({ name, standing }: KeyHolder, words: CustodyWords = ENGLISH_CUSTODY): string {
   return standing === 'network' ? words.name(name) : words.texts[standing]({ name: words.name(name) })
 }

@@ -18,14 +18,14 @@ export interface Custody {
   /** Trustees that are always needed. */
   readonly mandatory: readonly KeyHolder[]
   /**
-   * Trustees of which `threshold` are needed as well. Those that were left out of the key ceremony are
-   * missing.
+   * The other trustees, of which `threshold` are needed. Excludes trustees that were left out of the key
+   * ceremony.
    */
   readonly members: readonly KeyHolder[]
   /** Trustees that were left out of the key ceremony, if any. They can hold shares of an exchange's key. */
   readonly leftOut?: readonly KeyHolder[]
   readonly threshold: number
-  /** Trustees of which each can decrypt without any other. Those that were left out count, too. */
+  /** Trustees that can each decrypt alone, including those that were left out of the key ceremony. */
   readonly alone: readonly KeyHolder[]
   /**
    * Whether the outside trustees, with those that were left out, can decrypt without the others. One person

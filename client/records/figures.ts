@@ -1,6 +1,6 @@
 /** Reads the figures of an election from its record, and adds up those of a poll. */
 import type { AnyResult } from '../../core/election/any/index.ts'
-import { type AnyQuestion, addCounts, type Counts, isNumbers } from '../../core/election/index.ts'
+import { type AnyQuestion, addCounts, isNumbers } from '../../core/election/index.ts'
 import {
   agreedTotals,
   type ElectionRecord,
@@ -9,7 +9,6 @@ import {
   votersOnPaper,
 } from '../../core/ledger/index.ts'
 import { type Figures, hasPaperBallots, type PaperFigures } from '../result/figures.ts'
-import { resultModel } from '../result/model.ts'
 import type { CertifiedPoll } from '../types.ts'
 
 /** Returns the figures that the validators certified. */
@@ -60,21 +59,6 @@ export function lacksPaperVotes(figures: Pick<Figures, 'paper' | 'questions'>): 
   return (
     hasPaperBallots(figures) && (figures.paper?.totals === undefined || figures.questions.some(isNumbers))
   )
-}
-
-/** Counts the people who voted, electronically or on paper. */
-export function allVoters({ voted, paper }: Pick<Figures, 'voted' | 'paper'>): number {
-  return voted + (paper?.struck ?? 0)
-}
-
-/** Returns the votes of everybody, electronic and on paper. Undefined if there is no result. */
-export function allVotes({ result, paper }: Pick<Figures, 'result' | 'paper'>): Counts | undefined {
-  return result && paper?.totals ? addCounts(result, paper.totals.counts) : result
-}
-
-/** Returns the votes of which shares are computed. */
-export function wholeOf(figures: Figures): bigint | undefined {
-  return resultModel(figures).base?.votes
 }
 
 /** Adds up the figures of elections with the same questions. The first one must have a result. */

@@ -3,10 +3,10 @@
  * which nodes verify them faster.
  *
  * The length of a ballot does not depend on the answers: points have one length, and that of a scalar in
- * decimal varies at random. What remains: the time to find the point for a ranking or grades depends on them
- * (`core/election/numbers/points.ts`), by microseconds on the kernel, and by milliseconds in a page that
- * could not load it. Who sees when a device sends its ballot could measure that, if the voter casts it
- * without a pause.
+ * decimal varies at random. One leak remains: the time to find the point for a ranking or grades depends on
+ * the answers (`core/election/numbers/points.ts`), by microseconds on the kernel, and by milliseconds in a
+ * page that could not load it. An observer who sees when a device sends its ballot could measure that time,
+ * if the voter casts it without a pause.
  */
 import type { Refusal, Result } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -29,8 +29,8 @@ export interface EncryptedVote {
 }
 
 /**
- * Encrypts answers as `Choice.answers` of `psephos/client` has them. Throws `answers-invalid` with the reason
- * if they are not allowed.
+ * Encrypts answers in the form of `Choice.answers` of `psephos/client`. Throws `answers-invalid` with the
+ * reason if they are not allowed.
  */
 export function encryptAnswers(
   election: AnyElection,

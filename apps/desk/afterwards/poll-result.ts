@@ -1,17 +1,15 @@
 /** The sum of the results of several groups that have voted on the same questions. */
-import { addFigures, type CertifiedPoll, recordFigures } from '../../../client/index.ts'
+import { type CertifiedPoll, lacksPaperTotals, pollFigures, recordFigures } from '../../../client/index.ts'
 import { isPollId } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { html } from '../../office/html.ts'
-import { lacksPaperTotals } from '../../office/report/figures.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
+import { formatOf } from '../format.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { readyText } from '../frame/parts.ts'
 import { votersTexts } from '../languages.ts'
-import { namesText } from '../names.ts'
 import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
-import { dateText } from '../times.ts'
 import { noticeText, resultHtml, resultTable } from './tables.ts'
 
 export const pollResultPage: Page = { path: 'poll-result', show }
@@ -26,17 +24,13 @@ export function gapsOf(
   const unfinished = electorates.filter(
     ({ read }) => read.record.result !== undefined && lacksPaperTotals(recordFigures(read.record)),
   )
-  const names = (some: typeof electorates): string =>
-    namesText(
-      texts,
-      some.map(({ name }) => name),
-    )
+  const names = (some: typeof electorates): string => formatOf(texts).names(some.map(({ name }) => name))
   return [
     ...(silent.length === 0 ? [] : [t.withoutGroups({ groups: names(silent) })]),
     ...(unfinished.length === 0 ? [] : [`${names(unfinished)}: ${t.noticeWithoutPaper}`]),
     ...(otherDescriptions === undefined
       ? []
-      : [t.otherDescriptions({ names: namesText(texts, otherDescriptions) })]),
+      : [t.otherDescriptions({ names: formatOf(texts).names(otherDescriptions) })]),
   ]
 }
 
@@ -48,10 +42,9 @@ async function show(visit: Visit): Promise<Answer> {
   const { value: poll, problem } = await town!.poll(id)
   const back = [linkTo('election', { election: id }), poll?.name ?? texts.elections.title] as const
   if (poll === undefined) return { title: t.ofAll, back, body: html`${problemHtml(texts, problem)}` }
-  const all = poll.electorates.map(({ read }) => read.record)
-  const [first, ...others] = all.filter(({ result }) => result !== undefined).map(recordFigures)
-  if (first === undefined) return { title: t.ofAll, back, body: html`<p class="panel">${t.notYet}</p>` }
-  const figures = { ...addFigures([first, ...others]), name: poll.name }
+  const sum = pollFigures(poll)
+  if (sum === undefined) return { title: t.ofAll, back, body: html`<p class="panel">${t.notYet}</p>` }
+  const figures = { ...sum, name: poll.name }
   if (query.file === 'table')
     return {
       content: await resultTable(texts, figures, gapsOf(texts, poll)),
@@ -60,7 +53,12 @@ async function show(visit: Visit): Promise<Answer> {
     }
   const { page } = await visit.folder.settings.read()
   const own = await votersTexts(visit)
-  const notice = await noticeText(own, figures, dateText(own, all[0]!.draft.closesAt), page[0])
+  const notice = await noticeText(
+    own,
+    figures,
+    formatOf(own).time(poll.electorates[0]!.read.record.draft.closesAt),
+    page[0],
+  )
   return {
     title: t.ofAll,
     back,

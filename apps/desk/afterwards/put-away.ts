@@ -11,15 +11,14 @@ import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection, whyNoRecord } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
 import type { ElectionFolder } from '../folder/election.ts'
+import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, field, form, hidden } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { CLOSED } from '../tasks/task.ts'
-import { dateText, dayText } from '../times.ts'
 import { type Afterwards, afterwardsFile, contestDay, placesLeft, stateOf } from './journal.ts'
 import { KEPT, type KeptFile, type KeptId, keptFiles, zippedFiles, zipWith } from './kept.ts'
-import { sizeText } from './numbers.ts'
 import { PLACES, type PlaceId } from './places.ts'
 import { recordHtml } from './result.ts'
 
@@ -43,7 +42,7 @@ export const keptPage: Page = {
       return {
         content: zipWith(
           texts.afterwards.putAway
-            .readMe({ election: record.draft.name, ended: dateText(texts, record.draft.closesAt) })
+            .readMe({ election: record.draft.name, ended: formatOf(texts).time(record.draft.closesAt) })
             .replaceAll('\n', '\r\n'),
           files,
         ),
@@ -124,7 +123,7 @@ function stillNeeded(visit: Visit, election: ElectionVisit): string {
   const record = election.reading.value?.record
   return record === undefined
     ? whyNoRecord(visit, election)
-    : texts.afterwards.putAway.stillNeeded({ until: dateText(texts, record.draft.closesAt) })
+    : texts.afterwards.putAway.stillNeeded({ until: formatOf(texts).time(record.draft.closesAt) })
 }
 
 async function keeping(
@@ -144,7 +143,7 @@ async function keeping(
     const file = files.find((one) => one.id === id)
     return (
       file &&
-      html`<li><a href="${linkTo('kept', { election: uuid, file: id })}">${t.kept[id].name}</a><br><span class="quiet">${t.kept[id].story} (${sizeText(texts, file.bytes)})</span></li>`
+      html`<li><a href="${linkTo('kept', { election: uuid, file: id })}">${t.kept[id].name}</a><br><span class="quiet">${t.kept[id].story} (${formatOf(texts).size(file.bytes)})</span></li>`
     )
   }
   const isArchived = after.archivedAt !== undefined
@@ -152,7 +151,7 @@ async function keeping(
 <li><a href="keys">${t.keys}</a><br><span class="quiet">${t.keysStory}</span></li></ul>
 ${zipped.length < files.length ? html`<p class="panel">${t.tooLarge}</p>` : undefined}
 <p><a class="button" href="${linkTo('kept', { election: uuid, file: 'all' })}">${t.saveAll}</a></p>
-${form('put-away', html`${hidden('election', uuid)}${isArchived ? html`<p>${t.archivedOn({ time: dateText(texts, after.archivedAt) })}</p>` : html`<p>${t.archivedStory}</p>`}${isArchived ? button(t.notArchived, 'undo', 'plain') : button(t.archived, 'archived', 'secondary')}`)}`
+${form('put-away', html`${hidden('election', uuid)}${isArchived ? html`<p>${t.archivedOn({ time: formatOf(texts).time(after.archivedAt) })}</p>` : html`<p>${t.archivedStory}</p>`}${isArchived ? button(t.notArchived, 'undo', 'plain') : button(t.archived, 'archived', 'secondary')}`)}`
 }
 
 async function destroying(
@@ -169,10 +168,10 @@ async function destroying(
     const name = texts.afterwards.places[id].name
     const deletedAt = after.destroyed[id]
     if (left.includes(id))
-      return html`<li><a href="${linkTo('destroy', { election: uuid, what: id })}">${name}</a><br><span class="quiet">${t.from({ day: dayText(texts, await dayOf(id, folder, record)) })}</span></li>`
+      return html`<li><a href="${linkTo('destroy', { election: uuid, what: id })}">${name}</a><br><span class="quiet">${t.from({ day: formatOf(texts).day(await dayOf(id, folder, record)) })}</span></li>`
     return deletedAt === undefined
       ? undefined
-      : html`<li>${name}<br><span class="quiet">${t.deletedOn({ time: dateText(texts, deletedAt) })}</span></li>`
+      : html`<li>${name}<br><span class="quiet">${t.deletedOn({ time: formatOf(texts).time(deletedAt) })}</span></li>`
   })
   return html`<p>${left.length === 0 ? t.nothingLeft : t.destroyStory}</p><ul class="rows">${await Promise.all(rows)}</ul>
 ${
@@ -221,7 +220,7 @@ async function asking(visit: Visit, election: ElectionVisit, id: PlaceId): Promi
   return {
     ...common,
     body: html`<p>${t.forGood} ${place.loss}</p>
-${now < Date.parse(day) ? html`<p class="panel">${t.early({ day: dayText(texts, day) })}</p>` : undefined}
+${now < Date.parse(day) ? html`<p class="panel">${t.early({ day: formatOf(texts).day(day) })}</p>` : undefined}
 ${form('destroy', html`${hidden('election', uuid)}${hidden('what', id)}${actions(button(place.destroy))}`)}`,
   }
 }

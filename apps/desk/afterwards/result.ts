@@ -13,6 +13,7 @@ import { keepRecord } from '../../office/report/certified.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection, whyNoRecord } from '../elections/situation.ts'
 import { awaitedHtml, unknownElection } from '../elections/tasks-page.ts'
+import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { actions, button, form, hidden, readyText } from '../frame/parts.ts'
@@ -21,10 +22,8 @@ import { votersTexts } from '../languages.ts'
 import { type Answer, linkTo, type Page, type Screen, type Visit } from '../page.ts'
 import { areTotalsDue } from '../tasks/after.ts'
 import { tasksOf } from '../tasks/index.ts'
-import { dateText } from '../times.ts'
 import { type Afterwards, afterwardsFile, stateOf } from './journal.ts'
 import { recordFiles } from './kept.ts'
-import { numberText } from './numbers.ts'
 import { noticeText, resultHtml } from './tables.ts'
 
 export const resultPage: Page = {
@@ -70,7 +69,7 @@ ${agreed === undefined || agreed.ballots === struck ? undefined : html`<p class=
 ${await resultHtml(texts, figures)}
 <p><a class="button secondary" href="${linkTo('kept', { election: uuid, file: 'table' })}">${t.saveTable}</a></p>
 <h2>${t.recount}</h2>${recordHtml(visit, uuid, record, after)}
-<h2>${t.announce}</h2>${readyText(texts, 'notice', t.notice, await noticeText(own, figures, dateText(own, record.draft.closesAt), page[0]))}
+<h2>${t.announce}</h2>${readyText(texts, 'notice', t.notice, await noticeText(own, figures, formatOf(own).time(record.draft.closesAt), page[0]))}
 ${textLanguageForm(texts, own, { page: 'result', id: 'notice', query: { election: uuid } })}
 ${actions(html`<a class="button" href="${linkTo('put-away', { election: uuid })}">${texts.elections.tasks['put-away']}</a>`)}`,
   }
@@ -80,7 +79,7 @@ ${actions(html`<a class="button" href="${linkTo('put-away', { election: uuid })}
 export function recordHtml({ texts }: Visit, uuid: string, record: ElectionRecord, after: Afterwards): Html {
   const t = texts.afterwards.result
   const kept = after.record
-  const number = numberText(texts, record.ballots - (record.paper?.leftOut ?? 0))
+  const number = formatOf(texts).number(record.ballots - (record.paper?.leftOut ?? 0))
   const recounting = (text: string, kind?: 'secondary'): Html =>
     form('result', html`${hidden('election', uuid)}${actions(button(text, 'recount', kind))}`)
   if (kept?.state !== stateOf(record))
@@ -92,7 +91,7 @@ export function recordHtml({ texts }: Visit, uuid: string, record: ElectionRecor
     html`<p><a class="button secondary" href="${linkTo('kept', { election: uuid, file })}">${text}</a></p>`
   const links = html`<p><a class="button secondary" href="${linkTo('kept', { election: uuid, file: 'report', open: 'yes' })}" target="_blank" rel="noopener">${t.openReport}</a></p>
 ${saving('record', t.saveRecord)}${proven > 0 ? saving('proofs', t.saveProofs) : undefined}`
-  const verdict = (isUnproven ? t.isUnproven : t.isSound)({ ballots: numberText(texts, kept.ballots) })
+  const verdict = (isUnproven ? t.isUnproven : t.isSound)({ ballots: formatOf(texts).number(kept.ballots) })
   if (kept.problem === undefined) return html`<p class="panel">${verdict}</p>${links}`
   return html`<section class="mistakes"><h3>${t.isNotSound}</h3><p>${t.isNotSoundStory}</p>
 <details><summary>${texts.details}</summary><p lang="en" class="exact">${kept.problem}</p></details></section>${links}${recounting(t.recountNow({ ballots: number }), 'secondary')}`

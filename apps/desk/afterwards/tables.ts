@@ -1,141 +1,115 @@
-/**
- * The result of an election, or of several groups, for people: as tables on a page, as a workbook, and as a
- * text for the notice board.
- */
+/** Draws the result of an election or a poll: as tables on a page, as a workbook, and as a public notice. */
 
-import { allVoters, allVotes, type Figures, wholeOf } from '../../../client/index.ts'
-import { choiceNames, isNumbers } from '../../../core/election/index.ts'
+import { type CountWords, explainResult, winnerLines } from '../../../client/counting/index.ts'
+import {
+  type Amounts,
+  type ElectionResult,
+  type Figures,
+  inChoiceOrder,
+  lacksPaperTotals,
+  type QuestionResult,
+  type ResultTurnout,
+  resultModel,
+  rowCells,
+  rowName,
+  type VotesResult,
+  voteRows,
+} from '../../../client/index.ts'
+import { isNumbers } from '../../../core/election/index.ts'
 import type { ElectionRecord, PaperTotals } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { partsHtml } from '../../office/report/count.ts'
-import { lacksPaperTotals } from '../../office/report/figures.ts'
+import { labelHtml } from '../../office/report/result.ts'
 import { workbook } from '../../office/spreadsheet.ts'
-import { attributesOf, facts } from '../frame/parts.ts'
-import { explained, winnerLines } from './counted.ts'
-import { numberText, shareText } from './numbers.ts'
+import { formatOf } from '../format.ts'
+import { facts } from '../frame/parts.ts'
+import { countWords } from './counted.ts'
 
-/**
- * An answer, or the blank vote, with its votes. `paper` is missing if no totals of paper ballots are agreed.
- */
-interface Line {
-  readonly answer: string
-  readonly electronic: bigint
-  readonly paper?: bigint
-  readonly sum: bigint
-}
+type TableRow = readonly [name: string | Html, ...cells: readonly string[]]
 
-interface Outcome {
-  readonly question: string
-  readonly lines: readonly Line[]
-}
-
-function outcomesOf(texts: Texts, figures: Figures): readonly Outcome[] {
-  const { questions, result = [], paper } = figures
-  const sums = allVotes(figures) ?? []
-  return questions.map((question, i) => ({
-    question: question.question,
-    lines: choiceNames(question, texts.afterwards.totals.blank).map((answer, k) => ({
-      answer,
-      electronic: result[i]?.[k] ?? 0n,
-      ...(paper?.totals && { paper: paper.totals.counts[i]?.[k] ?? 0n }),
-      sum: sums[i]?.[k] ?? 0n,
-    })),
-  }))
-}
-
-/**
- * Ballots and voters: electronic, on paper, and both. Leaves out electronic ballots of voters who are struck
- * off.
- */
-function peopleOf(texts: Texts, { ballots, voted, paper }: Figures): readonly Line[] {
-  const t = texts.afterwards.result
-  const line = (answer: string, electronic: number, onPaper: number | undefined): Line => ({
-    answer,
-    electronic: BigInt(electronic),
-    ...(onPaper !== undefined && { paper: BigInt(onPaper) }),
-    sum: BigInt(electronic + (onPaper ?? 0)),
-  })
-  const electronic = ballots - (paper?.leftOut ?? 0)
-  return [line(t.ballots, electronic, paper?.totals?.ballots), line(t.voted, voted, paper?.struck)]
-}
-
-/** A table as on the observers' page: in a narrow window, the numbers stand below their names. */
+/** Draws a table as on the observers' page: in a narrow window, the numbers stand below their row's name. */
 function table(
   caption: string | Html,
   first: string,
   columns: readonly string[],
-  rows: readonly (readonly [name: string | Html, ...cells: readonly string[]])[],
+  rows: readonly TableRow[],
 ): Html {
-  const head = (name: string, kind?: string): Html =>
-    html`<th scope="col"${kind && attributesOf({ class: kind })}>${name}</th>`
+  const layout = columns.length > 1 ? 'result wide' : 'result'
+  const heads = columns.map((name) => html`<th scope="col" class="number">${name}</th>`)
   const cell = (text: string, i: number): Html =>
     html`<td class="number" data-column="${columns[i]}">${text}</td>`
-  return html`<table class="result${columns.length > 1 ? ' wide' : ''}"><caption>${caption}</caption>
-<thead><tr>${head(first)}${columns.map((name) => head(name, 'number'))}</tr></thead>
-<tbody>${rows.map(([name, ...cells]) => html`<tr><th scope="row">${name}</th>${cells.map(cell)}</tr>`)}</tbody></table>
+  const body = rows.map(([name, ...cells]) => html`<tr><th scope="row">${name}</th>${cells.map(cell)}</tr>`)
+  return html`<table class="${layout}"><caption>${caption}</caption>
+<thead><tr><th scope="col">${first}</th>${heads}</tr></thead>
+<tbody>${body}</tbody></table>
 `
 }
 
-/** A table for each question, then the turnout. */
+/** Draws a table or an explained count for each question, and then the turnout. */
 export async function resultHtml(texts: Texts, figures: Figures): Promise<Html> {
-  const t = texts.afterwards.result
-  const counts = await explained(texts, figures)
-  const { roll, paper } = figures
-  const whole = wholeOf(figures)
-  const cells = (line: Line, withPaper: boolean): readonly string[] =>
-    (withPaper ? [line.electronic, line.paper, line.sum] : [line.sum]).map((value) =>
-      value === undefined ? '–' : numberText(texts, value),
-    )
-  const heads = (withPaper: boolean): readonly string[] =>
-    withPaper ? [t.electronic, t.paper, t.sum] : [t.votes]
-  const hasVotes = paper?.totals !== undefined
-  const questions = outcomesOf(texts, figures).map(({ question, lines }, i) => {
-    const parts = counts.get(i)
-    if (parts !== undefined) return html`<h2>${foreign(question)}</h2>${partsHtml(parts)}`
-    return table(
-      foreign(question),
-      t.answer,
-      [...heads(hasVotes), ...(whole === undefined ? [] : [t.share])],
-      lines.map((line) => {
-        const share = whole === undefined ? [] : [shareText(texts, line.sum, whole)]
-        return [foreign(line.answer), ...cells(line, hasVotes), ...share]
-      }),
-    )
+  const result = resultModel(figures)
+  const words = await countWords(texts)
+  const questions = result.questions.map((one) => {
+    if (one.kind === 'votes') return votesTable(texts, one, result)
+    return html`<h2>${foreign(one.question.question)}</h2>${partsHtml(explainResult(one, words))}`
   })
-  const people = peopleOf(texts, figures).map((line) => [line.answer, ...cells(line, true)] as const)
-  return html`${questions}
-${paper === undefined ? undefined : table(t.turnout, t.people, heads(true), people)}
-${facts([
-  ...(paper === undefined
-    ? peopleOf(texts, figures).map(({ answer, sum }) => [answer, numberText(texts, sum)] as const)
-    : []),
-  [t.voters, numberText(texts, roll?.voters ?? 0)],
-  [t.turnout, turnoutText(texts, figures)],
-])}`
+  return html`${questions}\n${turnoutHtml(texts, result.turnout)}`
 }
 
-/** The totals of the paper ballots alone. */
+function votesTable(texts: Texts, { question, rows }: VotesResult, { columns, base }: ElectionResult): Html {
+  const t = texts.afterwards.result
+  const format = formatOf(texts)
+  const headings = [...columns.map((column) => t[column]), ...(base === undefined ? [] : [t.share])]
+  const lines = rows.map((row): TableRow => {
+    const numbers = rowCells(row).map((votes) => format.number(votes))
+    const share = base === undefined ? [] : [format.share(row.sum, base.votes)]
+    return [labelHtml(row, texts.afterwards.totals.blank), ...numbers, ...share]
+  })
+  return table(foreign(question.question), t.answer, headings, lines)
+}
+
+function turnoutHtml(texts: Texts, turnout: ResultTurnout): Html {
+  const t = texts.afterwards.result
+  const { number } = formatOf(texts)
+  const people = peopleOf(texts, turnout)
+  const ofRoll = [
+    [t.voters, number(turnout.roll ?? 0)],
+    [t.turnout, turnoutShare(texts, turnout)],
+  ] as const
+  if (turnout.voters.paper === undefined)
+    return facts([...people.map(([name, { sum }]) => [name, number(sum)] as const), ...ofRoll])
+  const rows = people.map(([name, { electronic, paper, sum }]): TableRow => {
+    return [name, number(electronic), paper === undefined ? '–' : number(paper), number(sum)]
+  })
+  return html`${table(t.turnout, t.people, [t.electronic, t.paper, t.sum], rows)}\n${facts(ofRoll)}`
+}
+
+/** Returns the numbers of ballots and of voters, each with its name. */
+function peopleOf(texts: Texts, { ballots, voters }: ResultTurnout): readonly (readonly [string, Amounts])[] {
+  const t = texts.afterwards.result
+  return [
+    [t.ballots, ballots],
+    [t.voted, voters],
+  ]
+}
+
+function turnoutShare(texts: Texts, { voters, roll = 0 }: ResultTurnout): string {
+  return formatOf(texts).share(voters.sum, roll)
+}
+
+/** Draws the totals of the paper ballots alone, in the order in which clerks type them. */
 export function totalsHtml(texts: Texts, { draft }: ElectionRecord, { ballots, counts }: PaperTotals): Html {
   const t = texts.afterwards
-  // Rankings and grades on paper are counted apart.
-  const added = [...draft.questions.entries()].filter(([, question]) => !isNumbers(question))
-  const tables = added.map(([i, question]) =>
-    table(
-      foreign(question.question),
-      t.result.answer,
-      [t.result.paper],
-      choiceNames(question, t.totals.blank).map((answer, k) => [
-        foreign(answer),
-        numberText(texts, counts[i]?.[k] ?? 0n),
-      ]),
-    ),
-  )
-  return html`<p>${t.totals.ballots}: <strong>${numberText(texts, ballots)}</strong></p>${tables}`
-}
-
-function turnoutText(texts: Texts, figures: Figures): string {
-  return shareText(texts, allVoters(figures), figures.roll?.voters ?? 0)
+  const { number } = formatOf(texts)
+  const tables = draft.questions.map((question, i) => {
+    // Rankings and grades on paper are counted separately.
+    if (isNumbers(question)) return undefined
+    const rows = inChoiceOrder(voteRows(question, [], counts[i]))
+    const lines = rows.map((row): TableRow => [labelHtml(row, t.totals.blank), number(row.sum)])
+    return table(foreign(question.question), t.result.answer, [t.result.paper], lines)
+  })
+  return html`<p>${t.totals.ballots}: <strong>${number(ballots)}</strong></p>${tables}`
 }
 
 /** Says that the votes on paper are missing, if they are. */
@@ -143,39 +117,45 @@ function paperNotes(texts: Texts, figures: Figures): readonly string[] {
   return lacksPaperTotals(figures) ? [texts.afterwards.result.noticeWithoutPaper] : []
 }
 
-/** Returns the same as an .xlsx file. `notes` say what the result lacks. */
+/** Returns the result as an .xlsx file. `notes` say what the result lacks. */
 export async function resultTable(
   texts: Texts,
   figures: Figures,
   notes: readonly string[] = paperNotes(texts, figures),
 ): Promise<Uint8Array> {
   const t = texts.afterwards.result
-  const counts = await explained(texts, figures)
-  const row = (question: string, { answer, electronic, paper, sum }: Line): readonly (string | number)[] => [
-    question,
-    answer,
+  const { questions, turnout } = resultModel(figures)
+  const words = await countWords(texts)
+  const cells = ({ electronic, paper, sum }: Amounts): readonly (string | number)[] => [
     Number(electronic),
     paper === undefined ? '' : Number(paper),
     Number(sum),
   ]
+  const votes = questions.flatMap((one) => {
+    const { question } = one.question
+    if (one.kind === 'numbers')
+      return winnerLines(explainResult(one, words)).map((line) => [question, line, '', '', ''])
+    return inChoiceOrder(one.rows).map((row) => [
+      question,
+      rowName(row, texts.afterwards.totals.blank),
+      ...cells(row),
+    ])
+  })
   return workbook(
     [t.question, t.answer, t.electronic, t.paper, t.sum],
     [
-      ...outcomesOf(texts, figures).flatMap(({ question, lines }, i) => [
-        ...winnerLines(counts.get(i) ?? []).map((line) => [question, line, '', '', '']),
-        ...lines.map((line) => row(question, line)),
-      ]),
-      ...peopleOf(texts, figures).map((line) => row('', line)),
-      ['', t.voters, '', '', figures.roll?.voters ?? 0],
-      ['', t.turnout, '', '', turnoutText(texts, figures)],
+      ...votes,
+      ...peopleOf(texts, turnout).map(([name, amounts]) => ['', name, ...cells(amounts)]),
+      ['', t.voters, '', '', turnout.roll ?? 0],
+      ['', t.turnout, '', '', turnoutShare(texts, turnout)],
       ...notes.map((note) => [note, '', '', '', '']),
     ],
   )
 }
 
 /**
- * A short text for the notice board and newspapers. `page` is the address of the voters' page, beside which
- * is the observers' page.
+ * Returns a short text for the notice board and newspapers. `page` is the address of the voters' page; the
+ * text links to the observers' page beside it.
  */
 export async function noticeText(
   texts: Texts,
@@ -183,31 +163,36 @@ export async function noticeText(
   ended: string,
   page?: string,
 ): Promise<string> {
-  const counts = await explained(texts, figures)
   const t = texts.afterwards.result
-  const whole = wholeOf(figures)
-  const { roll } = figures
-  const questions = outcomesOf(texts, figures).map(({ question, lines }, i) =>
-    [
-      question,
-      ...winnerLines(counts.get(i) ?? []).map((line) => `  ${line}`),
-      ...lines.map(({ answer, sum }) => {
-        const share = whole === undefined ? '' : shareText(texts, sum, whole)
-        return `  ${answer}: ${numberText(texts, sum)}${share === '' ? '' : ` (${share})`}`
-      }),
-    ].join('\n'),
-  )
+  const { number } = formatOf(texts)
+  const { questions, base, turnout } = resultModel(figures)
+  const words = await countWords(texts)
+  const paragraphs = questions.map((one) => {
+    const lines = noticeLines(texts, words, one, base?.votes)
+    return [one.question.question, ...lines.map((line) => `  ${line}`)].join('\n')
+  })
   const people = t.noticeTurnout({
-    voted: numberText(texts, allVoters(figures)),
-    voters: numberText(texts, roll?.voters ?? 0),
-    share: turnoutText(texts, figures),
+    voted: number(turnout.voters.sum),
+    voters: number(turnout.roll ?? 0),
+    share: turnoutShare(texts, turnout),
   })
   return [
     t.noticeBegin({ election: figures.name, ended }),
     ...paperNotes(texts, figures),
-    ...questions,
+    ...paragraphs,
     people,
     t.noticeEnd,
     ...(page === undefined ? [] : [t.noticeRecount({ address: new URL('results.html', page).href })]),
   ].join('\n\n')
+}
+
+/** Returns the winners of a question, or a line for each row. Candidates are indented below their list. */
+function noticeLines(texts: Texts, words: CountWords, one: QuestionResult, whole = 0n): readonly string[] {
+  if (one.kind === 'numbers') return winnerLines(explainResult(one, words))
+  const format = formatOf(texts)
+  return one.rows.map((row) => {
+    const margin = row.kind === 'candidate' ? '  ' : ''
+    const share = whole === 0n ? '' : ` (${format.share(row.sum, whole)})`
+    return `${margin}${rowName(row, texts.afterwards.totals.blank)}: ${format.number(row.sum)}${share}`
+  })
 }

@@ -13,10 +13,10 @@ import {
 } from '../../office/drafts/exchange-plan.ts'
 import { type Html, html } from '../../office/html.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../office/limits.ts'
+import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { choices } from '../frame/parts.ts'
 import type { Mistakes } from '../page.ts'
-import { zonedText } from '../times.ts'
 import { ACCESSES, accessOf, type DraftContent } from './content.ts'
 
 export function accessField(texts: Texts, draft: DraftContent, mistakes: Mistakes): Html {
@@ -63,7 +63,7 @@ export function accessFacts(
   const hint = isForGroups && access === 'hidden' ? t.oneVoteEach : t.access[access].hint
   const row = [t.howToEnter, html`${t.access[access].text}<br>${hint}`] as const
   if (access === 'letters') return []
-  const at = (time: number): string => zonedText(texts, time, content.timeZone)
+  const at = (time: number): string => formatOf(texts).timeInZone(time, content.timeZone)
   if (plan === undefined) return [row, [t.schedule, html`${t.enrolBefore({ time: at(draft.opensAt) })}`]]
   const { first, reserve, sizes, safeOpensAt, safeExchangeAt, signingMs } = plan
   const few = sizes.flatMap(({ voters = EXCHANGE_VOTERS_MIN }) =>

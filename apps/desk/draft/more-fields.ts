@@ -3,10 +3,10 @@
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
+import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { choices, field } from '../frame/parts.ts'
 import type { Mistakes } from '../page.ts'
-import { zoneName } from '../times.ts'
 import type { DraftContent } from './content.ts'
 import { groupNames } from './groups.ts'
 
@@ -41,7 +41,7 @@ export function zoneField(texts: Texts, chosen: string): Html {
   const options = zones
     .map((zone) => [zone, placeText(zone)] as const)
     .sort(([, one], [, other]) => one.localeCompare(other))
-  const name = zoneName(texts, chosen)
+  const name = formatOf(texts).zone(chosen)
   return html`<p id="clocks">${chosen === machineTimeZone() ? t.ownClocks({ zone: name }) : t.otherClocks({ town: townOf(chosen), zone: name })}</p>
 <details><summary>${t.changeZone}</summary><label class="field" for="zone">${t.zone}</label>
 <select id="zone" name="zone">${options.map(

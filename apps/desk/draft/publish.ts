@@ -16,13 +16,13 @@ import { custodySection } from '../elections/custody.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
 import type { ElectionFolder } from '../folder/election.ts'
+import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, facts, field, form, hidden, passphraseField } from '../frame/parts.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { risksHtml } from '../network/risks.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
-import { zonedText } from '../times.ts'
 import { keepProofreader } from '../trial/record.ts'
 import { viewList } from '../voters/list.ts'
 import { accessFacts, planOf } from './access.ts'
@@ -149,8 +149,8 @@ function factsOf(
       ? []
       : [[t.groups, html`${listed(groups)}<br>${t.groupsStory({ count: groups.length })}`] as const]),
     ...accessFacts(texts, content, draft, plan),
-    [t.opens, zonedText(texts, opensAt, timeZone)],
-    [t.closes, zonedText(texts, closesAt, timeZone)],
+    [t.opens, formatOf(texts).timeInZone(opensAt, timeZone)],
+    [t.closes, formatOf(texts).timeInZone(closesAt, timeZone)],
     [t.registrars, registrarRule(texts, registrarThreshold, registrars.length)],
   ])
 }

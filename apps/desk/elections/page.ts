@@ -6,10 +6,10 @@ import { foreign, type Html, html } from '../../office/html.ts'
 import { foundersOf, nameOf } from '../../office/names.ts'
 import { publishedPoll } from '../draft/groups.ts'
 import { ElectionFolder, electionsIn } from '../folder/election.ts'
+import { formatOf } from '../format.ts'
 import type { Listed, NetworkCache } from '../network/network-cache.ts'
 import { linkTo, type Page, type Visit } from '../page.ts'
 import { dueLists } from '../polling/attendance-file.ts'
-import { timeText } from '../times.ts'
 import { membersAmong } from './members.ts'
 import { type Entry, entriesOf, phaseText } from './poll.ts'
 
@@ -37,7 +37,7 @@ export const electionsPage: Page = {
     const shown = groups.filter(([, rows]) => rows.some((one) => one !== undefined))
     return {
       title: t.title,
-      body: html`${reading.problem && html`<p class="panel">${reading.readAt ? t.asOf({ time: timeText(texts, reading.readAt, now) }) : t.ownFiles}</p>`}
+      body: html`${reading.problem && html`<p class="panel">${reading.readAt ? t.asOf({ time: formatOf(texts).recentTime(reading.readAt, now) }) : t.ownFiles}</p>`}
 ${due.map((uuid) => html`<p class="nag">${texts.attendance.reminder({ election: titleOf(uuid) })} <a href="${linkTo('attendance', { election: uuid })}">${texts.attendance.title}</a></p>`)}
 <p><a class="button" href="new">${t.new}</a></p>
 ${shown.length === 0 && reading.problem === undefined ? html`<p>${t.none}</p>` : undefined}

@@ -5,9 +5,9 @@
 import { type ElectionSummary, pollIdIn } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
+import { formatOf } from '../format.ts'
 import { linkTo, type Screen, type Visit } from '../page.ts'
 import { tasksOf } from '../tasks/index.ts'
-import { dateText } from '../times.ts'
 import { membersOf } from './members.ts'
 import { visitElection } from './situation.ts'
 
@@ -69,10 +69,10 @@ export function entriesOf(
 export function phaseText(texts: Texts, { phase, opensAt, closesAt }: ElectionSummary): string {
   const t = texts.elections
   if (phase === 'abandoned') return t.abandoned
-  if (phase === 'draft' || phase === 'frozen') return t.from({ time: dateText(texts, opensAt) })
+  if (phase === 'draft' || phase === 'frozen') return t.from({ time: formatOf(texts).time(opensAt) })
   return phase === 'open'
-    ? t.until({ time: dateText(texts, closesAt) })
-    : t.ended({ time: dateText(texts, closesAt) })
+    ? t.until({ time: formatOf(texts).time(closesAt) })
+    : t.ended({ time: formatOf(texts).time(closesAt) })
 }
 
 /** Returns the page of a poll; undefined if the network has none with this id. */

@@ -1,13 +1,12 @@
 /** One page says what to do next for an election, what is done, and who is awaited until when. */
 import { isPollId } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
+import { formatOf } from '../format.ts'
 import { button, form, hidden, readyText } from '../frame/parts.ts'
-import { namesText } from '../names.ts'
 import { linkTo, type Page, type Screen, type Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
 import { mayLogIn } from '../tasks/enrolment.ts'
 import { type DeskFiles, type Task, type TaskId, tasksOf } from '../tasks/index.ts'
-import { dateText, timeText } from '../times.ts'
 import { filesHtml } from '../voters/files.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { newId } from './new.ts'
@@ -84,7 +83,7 @@ function screenOf(visit: Visit, election: ElectionVisit): Screen {
   return {
     title,
     back,
-    body: html`${reading.problem && html`<p class="panel">${reading.readAt ? t.asOf({ time: timeText(texts, reading.readAt, now) }) : t.ownFiles}</p>`}
+    body: html`${reading.problem && html`<p class="panel">${reading.readAt ? t.asOf({ time: formatOf(texts).recentTime(reading.readAt, now) }) : t.ownFiles}</p>`}
 ${outdatedListHtml(texts, election)}
 ${next === undefined ? html`<p>${t.nothing}</p>` : html`<p><a class="button" href="${linkTo(PAGES[next.id]!, { election: uuid })}">${t.next}: ${t.tasks[next.id]}</a></p>`}
 ${mayLogIn(situation) ? html`<p>${texts.enrolment.ifLogIn} ${evidence}</p>` : undefined}
@@ -114,7 +113,7 @@ export function awaitedHtml(
   if (awaited === undefined) return undefined
   const t = texts.elections
   const { names, needed, mandatory = 0, until } = awaited
-  const time = until === 0 ? '' : dateText(texts, until)
+  const time = until === 0 ? '' : formatOf(texts).time(until)
   if (names.length === 0) {
     if (id === 'result') return undefined
     if (id === 'exchange') return html`<p class="quiet">${texts.enrolment.exchangeUntil({ time })}</p>`
@@ -135,7 +134,7 @@ export function awaitedHtml(
   const files = id === 'signatures' && situation.files.roll !== undefined ? filesHtml(texts, uuid) : undefined
   const sentence = (some: readonly string[], count: number): Html | undefined => {
     if (some.length === 0) return undefined
-    const who = { names: namesText(texts, some), needed: count, isSome: count < some.length }
+    const who = { names: formatOf(texts).names(some), needed: count, isSome: count < some.length }
     return html`<p class="quiet">${t.awaits({ ...who, until: time, hasUntil: time !== '' })}</p>`
   }
   const apart = needed < names.length ? mandatory : 0

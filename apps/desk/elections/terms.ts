@@ -8,8 +8,8 @@ import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { isShortElection } from '../../office/records/terms.ts'
 import { questionsHtml } from '../draft/preview.ts'
+import { formatOf } from '../format.ts'
 import { facts } from '../frame/parts.ts'
-import { lengthText, zonedText } from '../times.ts'
 
 /** `administrator` is the certified name of the key that signed the draft. */
 export function termsSection(
@@ -28,8 +28,11 @@ ${questionsHtml(texts, questions)}</div>
 ${facts([
   [texts.keys.offices.administrator, foreign(administrator)],
   [texts.elections.id, draft.uuid],
-  [t.opens, zonedText(texts, opensAt, timeZone)],
-  [t.closes, html`${zonedText(texts, closesAt, timeZone)}<br>${lengthText(texts, closesAt - opensAt)}`],
+  [t.opens, formatOf(texts).timeInZone(opensAt, timeZone)],
+  [
+    t.closes,
+    html`${formatOf(texts).timeInZone(closesAt, timeZone)}<br>${formatOf(texts).duration(closesAt - opensAt)}`,
+  ],
 ])}
 <p>${texts.elections.compareTerms}</p>
 ${hasTranslations ? html`<p class="panel">${texts.elections.readTranslations} ${place}</p>` : undefined}

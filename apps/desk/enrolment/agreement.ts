@@ -7,8 +7,8 @@ import { ENROLMENTS_BYTES_MAX } from '../../office/limits.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
 import { versionOf } from '../folder/json-file.ts'
+import { formatOf } from '../format.ts'
 import { actions, button, choices, form, hidden } from '../frame/parts.ts'
-import { namesText } from '../names.ts'
 import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { acceptedRolls, enrolledIn } from '../tasks/enrolment.ts'
 import { type Counted, countedIn, evidencePath, matchingRolls, rollHashes } from './counted.ts'
@@ -91,7 +91,9 @@ ${isUsed ? undefined : html`<strong>${t.unused}</strong>`}
 <a href="${linkTo('evidence', { election: uuid, file: fingerprint })}">${t.saveFile}</a></li>`,
   )
   const panel = (text: typeof t.leftOut, names: readonly string[]): Html | undefined =>
-    names.length === 0 ? undefined : html`<p class="panel">${text({ names: namesText(texts, names) })}</p>`
+    names.length === 0
+      ? undefined
+      : html`<p class="panel">${text({ names: formatOf(texts).names(names) })}</p>`
   const list = html`<h2>${t.filesTitle}</h2><p>${t.filesStory}</p><ul>${rows}</ul>`
   return html`${panel(t.leftOut, leftOut.map(nameOf))}${panel(t.otherSigned, differing)}
 ${rows.length === 0 ? undefined : list}`

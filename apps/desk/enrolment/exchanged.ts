@@ -8,6 +8,7 @@ import { type Html, html } from '../../office/html.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
+import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, form, hidden, passphraseField } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
@@ -15,7 +16,6 @@ import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { heldExchanges, livingExchanges } from '../tasks/enrolment.ts'
 import { tasksOf } from '../tasks/index.ts'
-import { dateText } from '../times.ts'
 import { countedIn } from './counted.ts'
 import { gapsHtml } from './gaps.ts'
 import { signOnce } from './signing.ts'
@@ -62,8 +62,8 @@ function sizesOf({ texts }: Visit, { situation }: ElectionVisit): Html {
     const { draft, roll, voted } = record
     const weight = Number(exchangeIn(draft.questions)!.weight)
     const times = t.shortExchange({
-      from: dateText(texts, draft.opensAt),
-      to: dateText(texts, draft.closesAt),
+      from: formatOf(texts).time(draft.opensAt),
+      to: formatOf(texts).time(draft.closesAt),
     })
     const warning = isShortExchange(record) ? html`<p class="panel">${times}</p>` : undefined
     return html`<li>${t.exchangeSizes({ weight, tickets: roll?.voters ?? 0, ballots: voted })}${warning}</li>`

@@ -13,6 +13,7 @@ import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
+import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
@@ -27,10 +28,8 @@ import {
 } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
-import { namesText } from '../names.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { enrolledIn } from '../tasks/enrolment.ts'
-import { dateText, timeText } from '../times.ts'
 import { agreementOf, filesHtml, otherListHtml, removalHtml } from './agreement.ts'
 import { type Counted, countedIn, missingPath, rollHashes } from './counted.ts'
 import {
@@ -83,7 +82,7 @@ ${counted === undefined ? undefined : countedHtml(visit, election, counted)}
 ${await otherListHtml(visit, election)}
 ${agreement?.isSigned ? html`<p class="panel">${t.signed}</p>` : undefined}
 ${counted && agreement && filesHtml(visit, election, counted, agreement)}
-${overlap?.twice.length ? html`<p class="panel">${t.twice({ names: namesText(texts, overlap.twice) })}</p>` : undefined}
+${overlap?.twice.length ? html`<p class="panel">${t.twice({ names: formatOf(texts).names(overlap.twice) })}</p>` : undefined}
 ${overlap && (await gapsHtml(texts, election, counted?.rolls))}
 ${counted && (overlap ? signing(visit, election, counted, overlap, mistakes) : awaitedHtml(texts, election, counted))}
 ${
@@ -115,17 +114,17 @@ function countedHtml(
   const { enrolled, eligible, desks, at, closesAt, faults, hasMissing } = counted
   if (counted.standing === 'few' && desks.length === 0) return html``
   if (counted.standing === 'differing') return html`<p class="panel">${texts.errors['terms-differ']}</p>`
-  const until = dateText(texts, closesAt)
+  const until = formatOf(texts).time(closesAt)
   const isOpen = now < closesAt
   const asOf = t.asOf({
-    desks: namesText(texts, desks),
+    desks: formatOf(texts).names(desks),
     hasDesks: desks.length > 0,
-    time: timeText(texts, at, now),
+    time: formatOf(texts).recentTime(at, now),
   })
   const undated = (counted.undated ?? []).map((key) => situation.nameOf(fromHex(key)!))
   return html`<p class="lead">${t.counted({ enrolled, eligible })}</p>
 <p class="quiet">${asOf} ${isOpen ? t.until({ time: until }) : t.over({ time: until })}</p>
-${undated.length === 0 ? undefined : html`<p class="panel">${t.undated({ names: namesText(texts, undated) })}</p>`}
+${undated.length === 0 ? undefined : html`<p class="panel">${t.undated({ names: formatOf(texts).names(undated) })}</p>`}
 ${hasMissing ? html`<p><a class="button secondary" href="${linkTo('missing', { election: uuid })}">${t.saveMissing}</a></p>` : undefined}
 ${hasMissing && isOpen ? html`<details><summary>${t.remind}</summary>${readyText(texts, 'reminder', t.remind, t.reminder({ election: name, until }))}</details>` : undefined}
 ${faults.length === 0 ? undefined : html`<div class="panel"><h2>${t.faults}</h2>${faultList(faults)}</div>`}`
@@ -178,7 +177,7 @@ function awaitedHtml(
   const names = awaited.map((key) => situation.nameOf(fromHex(key)!))
   return names.length === 0
     ? undefined
-    : html`<p>${texts.enrolment.awaited({ names: namesText(texts, names) })}</p>`
+    : html`<p>${texts.enrolment.awaited({ names: formatOf(texts).names(names) })}</p>`
 }
 
 function signing(
@@ -211,7 +210,7 @@ function signing(
     html`${custody}<h2>${t.signTitle}</h2><p>${t.signStory({ count: enrolled })}</p>${hidden('election', uuid)}
 ${isUnknown ? html`<p class="panel">${t.groupUnknown}</p>` : undefined}
 ${missing}${isUnknown || isDoubtful(election, counted) ? choices(question, mistakes) : undefined}
-${isLastResort ? html`<p class="panel">${t.twice({ names: namesText(texts, twice) })}</p>` : undefined}
+${isLastResort ? html`<p class="panel">${t.twice({ names: formatOf(texts).names(twice) })}</p>` : undefined}
 ${passphraseField(texts, 'registrar', mistakes)}
 ${actions(button(t.sign, 'sign'), isLastResort ? button(t.signTwice, 'twice', 'secondary') : undefined)}`,
   )

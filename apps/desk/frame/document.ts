@@ -2,10 +2,10 @@
 
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
+import { formatOf } from '../format.ts'
 import type { HeldOffice } from '../keys/offices.ts'
 import { languageOf } from '../languages.ts'
 import { linkTo, type Screen } from '../page.ts'
-import { timeText } from '../times.ts'
 import { languageForm } from './language.ts'
 import { button, form, mistakeSummary } from './parts.ts'
 
@@ -86,6 +86,6 @@ function silenceOf({ texts, silentSince, now, place }: Surroundings): Html {
   const t = texts.network
   const isHidden = silentSince === undefined ? html` hidden` : undefined
   return html`<div role="status">
-<p class="panel" id="silence"${isHidden}>${silentSince ? t.silentSince({ time: timeText(texts, silentSince, now) }) : t.silent}</p>
+<p class="panel" id="silence"${isHidden}>${silentSince ? t.silentSince({ time: formatOf(texts).recentTime(silentSince, now) }) : t.silent}</p>
 <p class="panel" id="answers" hidden>${t.answersAgain} <a href="${place}">${texts.lookAgain}</a></p></div>`
 }

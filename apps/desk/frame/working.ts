@@ -1,8 +1,8 @@
 /** How pages show work that goes on, and work that failed. */
 import { type Html, html } from '../../office/html.ts'
+import { formatOf } from '../format.ts'
 import type { Screen, Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
-import { timeText } from '../times.ts'
 import { attributesOf } from './parts.ts'
 
 /** A page that is loaded again when the work at `place` has ended; undefined if none is running. */
@@ -23,7 +23,7 @@ export function workingScreen({ texts, work }: Visit, place: string): Screen | u
 export function workReport({ texts, work, now }: Visit, place: string): Html | undefined {
   const standing = work.at(place)
   if (standing?.state === 'failed')
-    return html`<section class="mistakes" tabindex="-1"><h2>${texts.failedAt({ time: timeText(texts, standing.since, now) })}</h2>${problemHtml(texts, standing.error)}</section>`
+    return html`<section class="mistakes" tabindex="-1"><h2>${texts.failedAt({ time: formatOf(texts).recentTime(standing.since, now) })}</h2>${problemHtml(texts, standing.error)}</section>`
   if (standing === undefined || standing.warnings.length === 0) return undefined
   // Two steps of one piece of work can warn of the same thing.
   const warnings = [...new Set(standing.warnings)].map((warning) => html`<p>${warning}</p>`)

@@ -12,10 +12,10 @@ import {
   withoutFields,
 } from '../../office/mail/text.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
+import { formatOf } from '../format.ts'
 import { votersTexts } from '../languages.ts'
 import type { Visit } from '../page.ts'
 import { type Obstacle, tasksOf } from '../tasks/index.ts'
-import { zonedText } from '../times.ts'
 import { bookOf, type MailSettings, mailFile, type ServerSettings, serverFile } from './store.ts'
 
 /** The room of e-mails of one election. */
@@ -98,7 +98,7 @@ export async function textOf(visit: Visit, room: MailRoom, mailing: Mailing): Pr
   const draft = election.reading.value?.record.draft
   const { timeZone } = await election.folder.draft.read()
   const texts = await votersTexts(visit, election.journal.letters)
-  const time = (ms = 0): string => zonedText(texts, ms, timeZone)
+  const time = (ms = 0): string => formatOf(texts).timeInZone(ms, timeZone)
   const [safePage, safeContact] = [withoutFields(page), withoutFields(contact)]
   const facts = {
     election: quotedName(election.name),

@@ -9,12 +9,11 @@ import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { html } from '../../office/html.ts'
 import { readSite } from '../../office/site.ts'
 import { idText } from '../../office/text.ts'
+import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, facts, field, fileForm } from '../frame/parts.ts'
-import { namesText } from '../names.ts'
 import type { Answer, Mistakes, Page, Screen, Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
-import { timeText } from '../times.ts'
 import { risksHtml } from './risks.ts'
 
 export const networkPage: Page = { path: 'network', needsNoNetwork: true, show, take }
@@ -48,11 +47,11 @@ async function chosen({ texts, town, folder, now }: Visit): Promise<Screen> {
   const parties = reading.value?.next ?? trust.genesis
   const names = (all: readonly { readonly name: string }[]): string => {
     const own = all.map(({ name }) => name)
-    return namesText(texts, own)
+    return formatOf(texts).names(own)
   }
   return {
     title: t.title,
-    body: html`${reading.value && reading.problem === undefined ? html`<p>${t.reachable({ time: timeText(texts, reading.value.time, now) })}</p>` : undefined}
+    body: html`${reading.value && reading.problem === undefined ? html`<p>${t.reachable({ time: formatOf(texts).recentTime(reading.value.time, now) })}</p>` : undefined}
 ${risks}
 ${facts([
   [t.name, trust.genesis.network],

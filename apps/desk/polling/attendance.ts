@@ -13,13 +13,13 @@ import { contestDay } from '../afterwards/journal.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
+import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, facts, field, form, hidden, passphraseField } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { CLOSED, isRegistrar } from '../tasks/task.ts'
-import { dateText, dayText } from '../times.ts'
 import {
   attendanceFile,
   attendanceUntil,
@@ -71,7 +71,7 @@ async function printed({ texts }: Visit, { name, folder }: ElectionVisit, list: 
   const { reason, until } = await attendanceFile(folder).read()
   const width = heading?.cells.length ?? 0
   return html`${pageHead({ language: texts.tag, direction: LANGUAGES[texts.tag].direction, title: t.title, style: PRINT_STYLE })}
-<body><main><h1>${t.title}: ${foreign(name)}</h1><p>${t.reason}: ${foreign(reason)}</p><p><strong>${t.deleteOn({ day: dayText(texts, until) })}</strong></p>
+<body><main><h1>${t.title}: ${foreign(name)}</h1><p>${t.reason}: ${foreign(reason)}</p><p><strong>${t.deleteOn({ day: formatOf(texts).day(until) })}</strong></p>
 <table><thead><tr>${heading?.cells.map((cell) => html`<th scope="col">${cell}</th>`)}</tr></thead>
 <tbody>${rows.map(
     ({ cells }) =>
@@ -104,7 +104,9 @@ async function screenOf(
     return { ...common, body: html`<p class="panel">${t.notYet}</p>` }
   const { deletedAt } = await attendanceFile(folder).read()
   const gone =
-    deletedAt === undefined ? undefined : html`<p>${t.deletedOn({ time: dateText(texts, deletedAt) })}</p>`
+    deletedAt === undefined
+      ? undefined
+      : html`<p>${t.deletedOn({ time: formatOf(texts).time(deletedAt) })}</p>`
   if (!isRegistrar(situation) || (await registerOf(election)) === undefined)
     return { ...common, body: html`${gone}<p class="panel">${t.noRegister}</p>` }
   return {
@@ -128,7 +130,7 @@ async function madeHtml(
 ): Promise<Html> {
   const t = texts.attendance
   const { reason } = await attendanceFile(folder).read()
-  const day = dayText(texts, until)
+  const day = formatOf(texts).day(until)
   return html`${isDue(until, now) ? html`<p class="nag">${t.isDue}</p>` : undefined}
 ${facts([
   [t.reason, foreign(reason)],

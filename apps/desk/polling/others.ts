@@ -7,13 +7,12 @@ import { readHolders } from '../../office/voters/credentials-file.ts'
 import { CREDENTIAL_BYTES } from '../../office/voters/register.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
+import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, field, fileForm, form, hidden, readyText } from '../frame/parts.ts'
-import { namesText } from '../names.ts'
 import type { NetworkCache } from '../network/network-cache.ts'
 import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
-import { dateText } from '../times.ts'
 import { checkLines, NAMES_SHOWN } from './checked.ts'
 import { digestOf, type PaperFile, paperFileOf, sourcesIn, ticked } from './paper-file.ts'
 import type { DeskElectorate } from './people.ts'
@@ -49,10 +48,10 @@ export function othersHtml(
   if (count === 0 || sent.length === 0) return undefined
   const t = texts.paper
   const others = draft.registrars.filter((key) => !equalBytes(key, situation.registrar!))
-  const names = namesText(texts, others.map(situation.nameOf))
+  const names = formatOf(texts).names(others.map(situation.nameOf))
   return html`<h2>${t.others}</h2><p>${t.othersStory({ count, needed: draft.registrarThreshold - 1, names })}</p>
 <p><a class="button" href="${linkTo('paper-file', { election: uuid })}">${t.saveFile}</a></p><p>${t.fileStory}</p>
-${readyText(texts, 'ask', t.askThem, t.askText({ election: name, until: dateText(texts, draft.closesAt) }))}`
+${readyText(texts, 'ask', t.askThem, t.askText({ election: name, until: formatOf(texts).time(draft.closesAt) }))}`
 }
 
 /** The form that takes over a file. */
@@ -117,7 +116,8 @@ export async function takeOver(
     kinds.set(credential, kind)
   }
   const { voters: checked, contradicting } = checkLines(texts, uuid, voters, people, absent)
-  if (contradicting.length > 0) return { file: t.contradicts({ names: namesText(texts, contradicting) }) }
+  if (contradicting.length > 0)
+    return { file: t.contradicts({ names: formatOf(texts).names(contradicting) }) }
   const source = sourceOf(file.name, voters)
   const imported = checked.map((voter) => {
     const isTicket = voter.code === undefined && kinds.get(voter.credential) === 'ticket'

@@ -7,12 +7,12 @@ import { foreign, type Html, html } from '../../office/html.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
 import { otherListHtml } from '../enrolment/agreement.ts'
+import { formatOf, leftText } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { actions, attributesOf, button, facts, field, form, hidden } from '../frame/parts.ts'
 import { workingScreen } from '../frame/working.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { CLOSED, isRegistrar } from '../tasks/task.ts'
-import { dateText, leftText, timeText } from '../times.ts'
 import { comparingOf } from '../voters/compare.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
 import { lateHtml, lookForTwice } from './late.ts'
@@ -103,10 +103,10 @@ async function screenOf(visit: Visit, election: ElectionVisit, outcome: Outcome 
   const undecided = undecidedStrikes(record)
   return {
     ...common,
-    body: html`${reading.problem && html`<p class="panel">${texts.elections.asOf({ time: timeText(texts, reading.readAt!, now) })}</p>`}
+    body: html`${reading.problem && html`<p class="panel">${texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })}</p>`}
 <p>${t.story}</p>${rankingsHtml(texts, record)}
 ${facts([
-  [t.until, dateText(texts, closesAt)],
+  [t.until, formatOf(texts).time(closesAt)],
   ...(left < COUNTDOWN_MS
     ? [[t.left, html`<span${attributesOf({ 'data-until': closesAt })}>${leftText(left)}</span>`] as const]
     : []),

@@ -1,7 +1,7 @@
 /** How many people have voted until now, as the network certifies it. */
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { numberText, shareText } from '../afterwards/numbers.ts'
+import { formatOf } from '../format.ts'
 
 export interface TurnoutFigures {
   /** People with an electronic ballot that counts. */
@@ -22,10 +22,10 @@ export function turnoutOf({
 /** Returns `1,204 of 2,320 voters (51.9%)`. */
 export function turnoutText(texts: Texts, { electronic, paper, voters }: TurnoutFigures): string {
   const voted = electronic + paper
-  const percent = shareText(texts, voted, voters)
+  const percent = formatOf(texts).share(voted, voters)
   return texts.voting.share({
-    part: numberText(texts, voted),
-    whole: numberText(texts, voters),
+    part: formatOf(texts).number(voted),
+    whole: formatOf(texts).number(voters),
     percent,
     hasPercent: percent !== '',
   })

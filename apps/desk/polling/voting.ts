@@ -4,17 +4,16 @@
  */
 
 import { type Html, html } from '../../office/html.ts'
-import { numberText } from '../afterwards/numbers.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
+import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { facts, readyText } from '../frame/parts.ts'
 import { votersTexts } from '../languages.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { CLOSED, isRegistrar } from '../tasks/task.ts'
-import { dateText, timeText } from '../times.ts'
 import { helpHtml, takeHelp } from './look-up.ts'
 import { registerOf } from './people.ts'
 import { turnoutOf, turnoutText } from './turnout.ts'
@@ -52,7 +51,7 @@ async function screenOf(
   return {
     ...common,
     ...(isOver && { title: texts.paper.lateTitle }),
-    body: html`${reading.problem && html`<p class="panel">${texts.elections.asOf({ time: timeText(texts, reading.readAt!, now) })}</p>`}
+    body: html`${reading.problem && html`<p class="panel">${texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })}</p>`}
 ${await turnoutHtml(visit, election, value)}
 ${isOver ? undefined : await helpHtml(visit, election, help)}
 ${mayList || situation.files.attendance !== undefined ? html`<p><a href="${linkTo('attendance', { election: uuid })}">${texts.attendance.title}</a></p>` : undefined}`,
@@ -70,22 +69,25 @@ async function turnoutHtml(
   const { name, opensAt, closesAt } = record.draft
   const figures = turnoutOf(record)
   const { electronic, paper } = figures
-  const until = dateText(texts, closesAt)
+  const until = formatOf(texts).time(closesAt)
   const [page = ''] = (await folder.settings.read()).page
   const isComing = record.phase === 'frozen'
   const own = await votersTexts(visit, journal.letters)
-  const news = { election: name, until: dateText(own, closesAt), page, hasPage: page !== '' }
+  const news = { election: name, until: formatOf(own).time(closesAt), page, hasPage: page !== '' }
   const text = isComing
-    ? own.voting.newsBefore({ ...news, from: dateText(own, opensAt) })
+    ? own.voting.newsBefore({ ...news, from: formatOf(own).time(opensAt) })
     : CLOSED.includes(record.phase)
       ? own.voting.newsAfter({ election: name, share: turnoutText(own, figures) })
-      : own.voting.news({ ...news, share: turnoutText(own, figures), time: dateText(own, time) })
+      : own.voting.news({ ...news, share: turnoutText(own, figures), time: formatOf(own).time(time) })
   return html`${facts([
     ...(isComing
-      ? [[t.begins, dateText(texts, opensAt)] as const]
+      ? [[t.begins, formatOf(texts).time(opensAt)] as const]
       : [[t.voted, html`<strong>${turnoutText(texts, figures)}</strong>`] as const]),
     ...(paper > 0
-      ? [[t.electronic, numberText(texts, electronic)] as const, [t.paper, numberText(texts, paper)] as const]
+      ? [
+          [t.electronic, formatOf(texts).number(electronic)] as const,
+          [t.paper, formatOf(texts).number(paper)] as const,
+        ]
       : []),
     [CLOSED.includes(record.phase) ? t.ended : t.ends, until],
   ])}

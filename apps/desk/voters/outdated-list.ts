@@ -5,8 +5,8 @@ import { type Html, html } from '../../office/html.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import type { Voter } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
+import { formatOf } from '../format.ts'
 import { facts } from '../frame/parts.ts'
-import { namesText } from '../names.ts'
 import { linkTo } from '../page.ts'
 import { differencesOf, viewList } from './list.ts'
 
@@ -32,7 +32,7 @@ export async function outdatedPeopleHtml(
   const newest = list.value.voters
   const t = texts.elections
   const some = (names: readonly string[]): string => {
-    const shown = namesText(texts, names.slice(0, NAMES_SHOWN))
+    const shown = formatOf(texts).names(names.slice(0, NAMES_SHOWN))
     return names.length === 0 ? '0' : `${names.length}: ${shown}${names.length > NAMES_SHOWN ? ', …' : ''}`
   }
   const people = facts([

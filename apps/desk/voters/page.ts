@@ -15,11 +15,11 @@ import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
 import { versionOf } from '../folder/json-file.ts'
+import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, facts, field, fileForm, form, hidden, passphraseField } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
-import { namesText } from '../names.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { isCosigned, mayReplaceRoll, type Situation } from '../tasks/index.ts'
 import { optionsForm, optionsFrom } from './choices.ts'
@@ -134,7 +134,7 @@ function understood(
   const left = weightsWithoutExchange(exchanges, voters)
   const differences = earlier && differencesOf(earlier.voters, voters)
   const some = (names: readonly string[]): Html =>
-    html`${names.length}${names.length > 0 ? ': ' : ''}${namesText(texts, names.slice(0, NAMES_SHOWN))}${names.length > NAMES_SHOWN ? ', …' : ''}`
+    html`${names.length}${names.length > 0 ? ': ' : ''}${formatOf(texts).names(names.slice(0, NAMES_SHOWN))}${names.length > NAMES_SHOWN ? ', …' : ''}`
   return html`${facts([
     [t.count, voters.length],
     ...(isWeighted ? [[t.votes, votes] as const] : []),
@@ -158,7 +158,7 @@ function understood(
         ]),
   ])}
 ${firstRows(visit, list)}
-${foreignNames.length === 0 ? undefined : html`<p class="panel">${t.spelling({ names: namesText(texts, foreignNames) })}</p>`}
+${foreignNames.length === 0 ? undefined : html`<p class="panel">${t.spelling({ names: formatOf(texts).names(foreignNames) })}</p>`}
 ${warning === undefined ? undefined : html`<p class="panel" lang="en">${warning}.</p>`}
 ${left.length === 0 ? undefined : html`<p class="panel">${texts.enrolment.noExchange({ votes: left.join(', ') })}</p>`}
 ${form(

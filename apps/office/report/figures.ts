@@ -11,8 +11,6 @@ import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { type Html, html } from '../html.ts'
 import type { ArchiveFacts } from './archive.ts'
 
-export { lacksPaperTotals } from '../../../client/index.ts'
-
 export interface ReportContent {
   /** The network's records with every act, if a network was asked. */
   readonly chain?: { readonly records: ElectionRecords; readonly trust: Trust }

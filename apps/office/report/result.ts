@@ -19,7 +19,7 @@ import { FORMAT } from './style.ts'
 const BLANK = 'Blank'
 const HEADINGS: Readonly<Record<VoteColumn, string>> = {
   votes: 'Votes',
-  weightedVotes: 'Votes (by weight)',
+  weightedVotes: 'Votes by weight',
   electronic: 'Electronic',
   paper: 'On paper',
   sum: 'Sum',

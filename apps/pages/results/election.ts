@@ -12,6 +12,7 @@ import {
   lacksPaperVotes,
   readDescription,
   recordFigures,
+  resultModel,
   ticketSteps,
   trusteeViews,
 } from '../../../client/index.ts'
@@ -30,7 +31,7 @@ import { rangeValues } from '../../locales/index.ts'
 import { type Child, element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import { countOf } from './counting/place.ts'
-import { resultTables, shareNote, turnoutTable } from './result.ts'
+import { resultTables, turnoutTable } from './result.ts'
 import { translationsSection } from './translations.ts'
 import { section, table, votingAddress, type Words, ways } from './words.ts'
 
@@ -47,6 +48,7 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
   const { draft, phase, reason } = read.record
   const isMixing = phase === 'decrypting' && read.record.mixing !== undefined
   const figures = recordFigures(read.record)
+  const result = resultModel(figures)
   const description = readDescription(draft.description).text
   const exchange = exchangeIn(draft.questions)
   const isPartial = phase === 'tallied' && lacksPaperVotes(figures)
@@ -66,11 +68,11 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
       exchange && element('p', {}, element('a', { href: `#${exchange.election}` }, texts.toElection)),
       reason !== undefined && element('p', {}, texts.reason({ reason })),
       section(texts.awaited, ...awaitedOf(words, view)),
-      figures.result && section(texts.result, ...resultTables(words, figures), shareNote(words, figures)),
+      figures.result && section(texts.result, ...resultTables(words, result)),
       actionsOf(words, read.record, exchange !== undefined),
       section(
         texts.turnout,
-        turnoutTable(words, figures, exchange === undefined && read.record.board !== undefined),
+        turnoutTable(words, result.turnout, exchange === undefined && read.record.board !== undefined),
       ),
       figures.result === undefined && questionsSection(words, draft.questions),
       exchange === undefined && translationsSection(words, read.record),
@@ -79,10 +81,15 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
         times(
           exchange === undefined
             ? [
-                [texts.begins, format.time(draft.opensAt)],
-                [texts.ends, format.time(draft.closesAt)],
+                [texts.begins, format.timeWithZone(draft.opensAt)],
+                [texts.ends, format.timeWithZone(draft.closesAt)],
               ]
-            : [[texts.exchange, `${format.time(draft.opensAt)} – ${format.time(draft.closesAt)}`]],
+            : [
+                [
+                  texts.exchange,
+                  `${format.timeWithZone(draft.opensAt)} – ${format.timeWithZone(draft.closesAt)}`,
+                ],
+              ],
         ),
       ),
       section(texts.key, ...keyHolders(words, view)),
@@ -90,7 +97,7 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
       element(
         'p',
         { class: 'quiet' },
-        texts.certified({ height: format.number(read.height), time: format.time(read.time) }),
+        texts.certified({ height: format.number(read.height), time: format.timeWithZone(read.time) }),
       ),
       ways(words, draft.uuid),
     ],
@@ -139,7 +146,7 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
     const isTimed = places.some((place) => place >= ceremony.mandatory.length)
     const until = isTimed ? ceremony.deadline : draft.opensAt
     if (places.length > 0)
-      lines.push(texts.awaitsKey({ names: format.all(names(places)), until: format.time(until) }))
+      lines.push(texts.awaitsKey({ names: format.all(names(places)), until: format.timeWithZone(until) }))
     const registrars = registrarNames(draft.registrars, genesis)
     if (roll === undefined)
       lines.push(
@@ -149,7 +156,7 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
   const { turn = 0, deadline = 0 } = record.mixing ?? {}
   if (turn !== 0) {
     const name = format.all(names([placeOfOwner(draft, ceremony, turn)]))
-    lines.push(texts.awaitsShuffle({ name, until: format.time(deadline) }))
+    lines.push(texts.awaitsShuffle({ name, until: format.timeWithZone(deadline) }))
   } else if (phase === 'decrypting') {
     const { mandatory, members, needed } = missingDecryptions(record, ceremony)
     if (mandatory.length > 0) lines.push(texts.awaitsMandatory({ names: format.all(names(mandatory)) }))

@@ -148,10 +148,10 @@ function itemOf({ texts, format }: Words, entry: Entry): HTMLElement {
   const { id, name, group, first, electorates, exchanges } = entry
   const { opensAt, closesAt } = first
   const times: Readonly<Record<Group, string | undefined>> = {
-    coming: texts.votingFrom({ time: format.time(opensAt) }),
-    open: texts.votingUntil({ time: format.time(closesAt) }),
-    counting: texts.votingEnded({ time: format.time(closesAt) }),
-    tallied: texts.votingEnded({ time: format.time(closesAt) }),
+    coming: texts.votingFrom({ time: format.timeWithZone(opensAt) }),
+    open: texts.votingUntil({ time: format.timeWithZone(closesAt) }),
+    counting: texts.votingEnded({ time: format.timeWithZone(closesAt) }),
+    tallied: texts.votingEnded({ time: format.timeWithZone(closesAt) }),
     abandoned: undefined,
   }
   const several = electorates > 1 && ` (${texts.electorates({ count: format.number(electorates) })})`

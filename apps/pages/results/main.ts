@@ -5,16 +5,17 @@
  */
 
 import { CUSTODY_TEXTS } from '../../../client/custody/index.ts'
+import { createFormat } from '../../../client/format/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { loadTexts as loadCustodyTexts } from '../../locales/compiled/custody.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/results.ts'
+import { localeOf } from '../../locales/index.ts'
 import { custodyWords } from '../parts/custody-words.ts'
 import { button, element } from '../parts/element.ts'
 import { createFrame, type Screen } from '../parts/frame.ts'
 import { connectEarly, loadSite } from '../parts/opening.ts'
 import { errorDetails, errorText, PageError } from '../parts/problem.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
-import { createFormat } from './format.ts'
 import type { Network } from './network.ts'
 import type { Words } from './words.ts'
 
@@ -32,7 +33,7 @@ const words = (): Words => {
   return {
     language,
     texts: translation.texts(),
-    format: createFormat(language),
+    format: createFormat(localeOf(language)),
     custody: custodyWords(language, custodyTexts()),
   }
 }

@@ -1,7 +1,6 @@
 /** A poll over several electorates: the sum of their results, and how each of them stands. */
 import { loneRegistrarLines } from '../../../client/custody/index.ts'
 import {
-  allVoters,
   type CertifiedGenesis,
   type CertifiedPoll,
   custodyOf,
@@ -9,11 +8,13 @@ import {
   pollFigures,
   readDescription,
   recordFigures,
+  resultModel,
+  turnoutOf,
 } from '../../../client/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import { questionsSection } from './election.ts'
-import { resultTables, shareNote, turnoutTable } from './result.ts'
+import { resultTables, turnoutTable } from './result.ts'
 import { section, table, type Words, ways } from './words.ts'
 
 /** Draws the page of a poll. */
@@ -21,7 +22,8 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
   const { texts, format } = words
   const { name, electorates, isComplete, otherDescriptions } = poll
   const { record } = electorates[0]!.read
-  const sum = pollFigures(poll)
+  const figures = pollFigures(poll)
+  const sum = figures && resultModel(figures)
   const missing = electorates.filter((one) => one.result === undefined || isPaperMissing(one))
   const rows = electorates.map(({ name, read }) => {
     const { draft, phase, roll, board } = read.record
@@ -31,7 +33,7 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
       texts.phases[phase],
       isKnown
         ? texts.numberOf({
-            number: format.number(allVoters(recordFigures(read.record))),
+            number: format.number(turnoutOf(recordFigures(read.record)).voters.sum),
             all: format.number(roll.voters),
           })
         : '',
@@ -58,8 +60,7 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
             !isComplete &&
               element('p', {}, texts.withoutSome({ names: format.all(missing.map((one) => one.name)) })),
             ...resultTables(words, sum),
-            shareNote(words, sum),
-            turnoutTable(words, sum, true),
+            turnoutTable(words, sum.turnout, true),
           ),
       section(texts.electoratesHeading, table([texts.electorate, texts.phase, texts.turnout], rows)),
       sum === undefined && questionsSection(words, record.draft.questions),

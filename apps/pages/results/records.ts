@@ -18,7 +18,7 @@ export function recordsScreen(words: Words, { read, genesis, acts, blocks, days 
   // Many acts happen within a minute, whose time then stands only before the first one.
   let last = ''
   const items = actsForPeople(acts).map((act) => {
-    const time = timeText(words, act, format.time(times.get(act.height) ?? 0))
+    const time = timeText(words, act, format.timeWithZone(times.get(act.height) ?? 0))
     const isNew = time !== last
     last = time
     return element('li', {}, isNew && element('span', { class: 'quiet' }, time), sentence(words, act))

@@ -2,10 +2,10 @@
  * What every screen needs to write in the language of the page, and small parts that several screens have.
  */
 import type { CustodyWords } from '../../../client/custody/index.ts'
+import type { Format } from '../../../client/format/index.ts'
 import type { Texts } from '../../locales/compiled/results.ts'
 import type { Language } from '../../locales/index.ts'
 import { type Child, element } from '../parts/element.ts'
-import type { Format } from './format.ts'
 
 /** The texts and formats of one language. */
 export interface Words {

@@ -1,6 +1,6 @@
 /**
- * What other software gets below `api/`. docs/pages.md lists the fields. They are a promise: new ones may
- * come, and none goes.
+ * The JSON that other software gets below `api/`. docs/pages.md lists the fields. Releases may add fields,
+ * but never remove one.
  */
 
 import { numbersView } from '../../../client/counting/index.ts'
@@ -30,8 +30,8 @@ import { decodeCertifiedAnswer, encodeElectionsRequest, encodeUuid } from '../..
 import { ApiError, type Read } from './reading.ts'
 
 /**
- * What proves an answer: the header of a block, the validators' signatures on it, and a proof that the answer
- * belongs to the state that the header names.
+ * The proof of an answer: the header of a block, the validators' signatures on it, and a proof that the
+ * answer belongs to the state that the header names.
  */
 interface Certificate {
   readonly header: string
@@ -39,7 +39,7 @@ interface Certificate {
   readonly proof: string
 }
 
-/** All elections, in the order of their drafts. */
+/** Lists all elections, in the order of their drafts. */
 export function electionsView(
   read: Read<{
     readonly elections: readonly ElectionSummary[]
@@ -61,8 +61,8 @@ export function electionsView(
 }
 
 /**
- * The elections of the list. `exchangeFor` names the election for whose roll one exchanges credentials:
- * nobody votes there.
+ * Summarises each election. An exchange of credentials has `exchangeFor`, the id of the election that it
+ * serves.
  */
 function summaryViews(
   elections: readonly ElectionSummary[],
@@ -103,7 +103,7 @@ export const ELECTIONS_HEADING: readonly string[] = [
   'ballots',
 ]
 
-/** The rows of the list as a table. */
+/** Returns the rows of the list as a table. */
 export function electionRows(elections: readonly ElectionSummary[]): readonly (readonly string[])[] {
   return summaryViews(elections).map((view) => {
     const cells = view as Readonly<Record<string, unknown>>
@@ -111,7 +111,7 @@ export function electionRows(elections: readonly ElectionSummary[]): readonly (r
   })
 }
 
-/** One election, without its result. */
+/** Describes one election, without its result. */
 export function electionView(read: Read<CertifiedElection>): object {
   const { record, height, time } = read.value
   const { uuid, name, description, questions, opensAt, closesAt } = record.draft
@@ -134,7 +134,7 @@ export function electionView(read: Read<CertifiedElection>): object {
   }
 }
 
-/** The result of an election. */
+/** Describes the result of an election. */
 export function resultView(read: Read<CertifiedElection & { readonly result: Counts }>): object {
   const { record, height, time } = read.value
   const { uuid, name } = record.draft
@@ -150,7 +150,7 @@ export function resultView(read: Read<CertifiedElection & { readonly result: Cou
   }
 }
 
-/** The file of factor proofs, which `psephos audit` takes with the archive. */
+/** Returns the file of factor proofs, which `psephos audit` takes with the archive. */
 export function proofsView(record: ElectionRecord): object {
   const proofs = factorProofsOf(record)
   if (proofs === undefined)
@@ -161,7 +161,7 @@ export function proofsView(record: ElectionRecord): object {
   return proofsJson(proofs)
 }
 
-/** A poll with its electorates and the sum of their results. */
+/** Describes a poll with its electorates and the sum of their results. */
 export function pollView(read: Read<CertifiedPoll>): object {
   const { id, name, electorates, isComplete, otherDescriptions } = read.value
   const figures = publishedPollFigures(read.value)
@@ -185,7 +185,8 @@ export function pollView(read: Read<CertifiedPoll>): object {
         certificate: electionCertificate(read, uuid),
       }
     }),
-    // Proves that the next number has no election, or shows a stray one. The id decides where a poll ends.
+    // Proves that the next number has no election, or has one that is not part of the poll. The poll's id
+    // decides where it ends.
     end: electionCertificate(read, electorateUuid(id, electorates.length)),
   }
 }
@@ -225,10 +226,7 @@ function electionCertificate(read: Read<unknown>, uuid: string): Certificate | u
   return chunk && certificateIn(chunk)
 }
 
-/**
- * The list comes in pieces, each under a header of its own. In each, the first proof stands in the
- * certificate, and the others follow.
- */
+/** Returns a certificate for each piece of the list, because each piece has its own header. */
 function listCertificates(read: Read<unknown>, length: number): readonly object[] {
   const found: object[] = []
   let from = 0

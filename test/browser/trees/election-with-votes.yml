@@ -15,12 +15,12 @@
       - row "Voters on the list 4":
         - rowheader "Voters on the list"
         - cell "4"
-      - row "Voters who voted 3 (75%)":
+      - row "Voters who voted 3 (75.0%)":
         - rowheader "Voters who voted"
-        - cell "3 (75%)"
-      - row "Voters who voted electronically 1 (25%)":
+        - cell "3 (75.0%)"
+      - row "Voters who voted electronically 1 (25.0%)":
         - rowheader "Voters who voted electronically"
-        - cell "1 (25%)"
+        - cell "1 (25.0%)"
       - row "Voters who voted on paper 2":
         - rowheader "Voters who voted on paper"
         - cell "2"

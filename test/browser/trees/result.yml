@@ -13,18 +13,18 @@
         - columnheader "Sum"
         - columnheader "Share"
     - rowgroup:
-      - row "Yes 1 2 3 100%":
+      - row "Yes 1 2 3 100.0%":
         - rowheader "Yes"
         - cell "1"
         - cell "2"
         - cell "3"
-        - cell "100%"
-      - row "No 0 0 0 0%":
+        - cell "100.0%"
+      - row "No 0 0 0 0.0%":
         - rowheader "No"
         - cell "0"
         - cell "0"
         - cell "0"
-        - cell "0%"
+        - cell "0.0%"
   - paragraph: Shares are of all who voted.
   - paragraph:
     - link "Recount here":
@@ -37,12 +37,12 @@
       - row "Voters on the list 4":
         - rowheader "Voters on the list"
         - cell "4"
-      - row "Voters who voted 3 (75%)":
+      - row "Voters who voted 3 (75.0%)":
         - rowheader "Voters who voted"
-        - cell "3 (75%)"
-      - row "Voters who voted electronically 1 (25%)":
+        - cell "3 (75.0%)"
+      - row "Voters who voted electronically 1 (25.0%)":
         - rowheader "Voters who voted electronically"
-        - cell "1 (25%)"
+        - cell "1 (25.0%)"
       - row "Voters who voted on paper 2":
         - rowheader "Voters who voted on paper"
         - cell "2"

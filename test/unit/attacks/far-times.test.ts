@@ -3,7 +3,7 @@
  */
 
 import { strict as assert } from 'node:assert'
-import { dateText, zonedText } from '../../../apps/desk/times.ts'
+import { formatOf } from '../../../apps/desk/format.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { readLanguage, timeWriter } from '../../../apps/office/letters/language.ts'
 import { clockTime, localTime } from '../../../apps/office/local-time.ts'
@@ -66,9 +66,9 @@ describe('a draft with the time 9e15', () => {
 
   it('is written as a time by commands, the desk and letters, in every time zone', () => {
     for (const time of Object.values(FAR)) {
-      const texts = [isoTime(time), localTime(time), clockTime(time), dateText(TEXTS, time)]
+      const texts = [isoTime(time), localTime(time), clockTime(time), formatOf(TEXTS).time(time)]
       for (const zone of ['Pacific/Kiritimati', 'Pacific/Pago_Pago'])
-        texts.push(zonedText(TEXTS, time, zone), timeWriter(readLanguage('en'), zone)(time))
+        texts.push(formatOf(TEXTS).timeInZone(time, zone), timeWriter(readLanguage('en'), zone)(time))
       for (const text of texts) assert.match(text, /9999|10000/)
     }
   })

@@ -4,6 +4,7 @@ import { learn, speak } from '../../../apps/pages/parts/original.ts'
 import { countElements } from '../../../apps/pages/results/counting/elements.ts'
 import type { Words } from '../../../apps/pages/results/words.ts'
 import { COUNT_TEXTS } from '../../../client/counting/index.ts'
+import { createFormat } from '../../../client/format/index.ts'
 import { createChallenge, verifyChallenge } from '../../../client/voting/challenge.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { recorded } from '../../../core/election/index.ts'
@@ -40,16 +41,18 @@ describe('an administrator who writes misleading texts', () => {
     const texts: unknown[] = []
     const node = { setAttribute: () => {}, append: (...all: readonly unknown[]) => texts.push(...all) }
     Object.assign(globalThis, { document: { createElement: () => node } })
-    const hasNavigator = 'navigator' in globalThis
-    if (!hasNavigator) Object.assign(globalThis, { navigator: { languages: [] } })
     learn({ en: { Ada: 'Ben', Ben: 'Ada' } })
     speak('en')
     try {
-      const words = { language: 'en' } as Words
-      countElements({ words, texts: COUNT_TEXTS, question: APPROVAL, ballots: [[1, 0]], hasPaper: false })
+      const words = { format: createFormat('en') } as Words
+      countElements(words, COUNT_TEXTS, {
+        kind: 'numbers',
+        question: APPROVAL,
+        ballots: [[1, 0]],
+        hasPaper: false,
+      })
     } finally {
       Reflect.deleteProperty(globalThis, 'document')
-      if (!hasNavigator) Reflect.deleteProperty(globalThis, 'navigator')
       learn({})
     }
     assert.match(texts.map(String).find((text) => text.startsWith('Winner')) ?? '', /Ada/)

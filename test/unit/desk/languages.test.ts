@@ -1,7 +1,6 @@
 /** The pages of the desk use the chosen language. */
 import { strict as assert } from 'node:assert'
 import { textsFor, votersTexts } from '../../../apps/desk/languages.ts'
-import { dateText, dayText } from '../../../apps/desk/times.ts'
 import { TEXTS as ENGLISH, type Texts } from '../../../apps/locales/compiled/desk.ts'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
 import { ask, atADesk } from '../../support/desk/desk.ts'
@@ -50,14 +49,5 @@ describe('the languages of the desk', () => {
     assert.equal(await tagOf({}), 'en')
     assert.equal(await tagOf({}, { language: 'de' }), 'de')
     assert.equal(await tagOf({ language: 'en' }, { language: 'de' }), 'en')
-  })
-
-  it('write times as people of the language do', async () => {
-    const time = new Date(2027, 4, 2, 8).getTime()
-    assert.equal(dateText(ENGLISH, time), 'Sunday, 2 May 2027 at 08:00')
-    assert.equal(dateText(await textsFor('de'), time), 'Sonntag, 2. Mai 2027 um 08:00 Uhr')
-    assert.equal(dateText(await textsFor('es'), time), 'domingo, 2 de mayo de 2027, 08:00')
-    assert.equal(dateText(await textsFor('ru'), time), 'воскресенье, 2 мая 2027 года в 08:00')
-    assert.equal(dayText(await textsFor('ru'), '2027-05-02'), 'воскресенье, 2 мая 2027 года')
   })
 })

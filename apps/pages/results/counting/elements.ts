@@ -2,54 +2,28 @@
 import {
   type CountPart,
   type CountTexts,
-  explainNumbers,
+  explainResult,
   methodText,
   type PicturePart,
   type TablePart,
   tieRules,
 } from '../../../../client/counting/index.ts'
-import { exchangeIn, type NumbersQuestion } from '../../../../core/election/any/index.ts'
-import { localeOf } from '../../../locales/index.ts'
+import type { NumbersResult } from '../../../../client/index.ts'
+import type { NumbersQuestion } from '../../../../core/election/any/index.ts'
 import { type Attributes, element, inOrder } from '../../parts/element.ts'
 import { translationOf } from '../../parts/original.ts'
 import type { Words } from '../words.ts'
 
-export interface Counting {
-  readonly words: Words
-  readonly texts: CountTexts
-  readonly question: NumbersQuestion
-  /** Undefined as long as there is no result: then only the method is shown. */
-  readonly ballots: readonly (readonly number[])[] | undefined
-  /** Undefined if only an archive is known, which does not say it. */
-  readonly hasPaper: boolean | undefined
-}
-
-export function countElements({
-  words,
-  texts,
-  question,
-  ballots,
-  hasPaper,
-}: Counting): readonly HTMLElement[] {
-  const locale = localeOf(words.language)
-  const number = (value: number, places = 0): string =>
-    new Intl.NumberFormat(locale, { minimumFractionDigits: places, maximumFractionDigits: places }).format(
-      value,
-    )
-  const names = new Intl.ListFormat(locale)
-  const all = (some: readonly string[]): string => names.format(some)
-  const counting = { texts, number, name: translated, all }
-  if (ballots === undefined) {
-    const lines = [methodText(question, counting) ?? texts.noMethod, ...tieRules(question, counting)]
-    return lines.map((line) => element('p', {}, line))
-  }
-  const parts = explainNumbers(question, ballots, counting, hasPaper)
-  return [
-    ...parts.flatMap((part) => partElements(part, texts)),
-    ...(hasPaper === undefined && exchangeIn([question]) === undefined
-      ? [element('p', {}, texts.paperUnknown)]
-      : []),
-  ]
+/** Explains a result. Given only a question, says how it will be counted and how ties will be decided. */
+export function countElements(
+  { format }: Words,
+  texts: CountTexts,
+  shown: NumbersResult | NumbersQuestion,
+): readonly HTMLElement[] {
+  const words = { texts, number: format.number, name: translated, all: format.all }
+  if ('kind' in shown) return explainResult(shown, words).flatMap((part) => partElements(part, texts))
+  const lines = [methodText(shown, words) ?? texts.noMethod, ...tieRules(shown, words)]
+  return lines.map((line) => element('p', {}, line))
 }
 
 /** A name as it was voted on, after its translation if there is one. Marks keep its direction of writing. */

@@ -2,35 +2,28 @@
  * The place of an explained count on a page. The code that counts, and its texts, are only loaded for
  * elections with rankings or grades.
  */
+import type { NumbersResult } from '../../../../client/index.ts'
 import type { NumbersQuestion } from '../../../../core/election/any/index.ts'
 import { element, foreign } from '../../parts/element.ts'
 import { errorText, PageError } from '../../parts/problem.ts'
 import { commonTexts } from '../../parts/translation.ts'
 import type { Words } from '../words.ts'
 
-/** Shows a question with its count. `hasPaper`: whether people also voted on paper, if that is known. */
-export function countPlace(
-  words: Words,
-  question: NumbersQuestion,
-  ballots: readonly (readonly number[])[],
-  hasPaper: boolean | undefined,
-): HTMLElement {
-  const heading = element('h3', {}, foreign(question.question))
-  return element('div', { class: 'count' }, heading, countOf(words, question, ballots, hasPaper))
+/** Shows a question with its count. */
+export function countPlace(words: Words, result: NumbersResult): HTMLElement {
+  const heading = element('h3', {}, foreign(result.question.question))
+  return element('div', { class: 'count' }, heading, countOf(words, result))
 }
 
-/** The count of a question, or without ballots only its method. It fills in as soon as the code is there. */
-export function countOf(
-  words: Words,
-  question: NumbersQuestion,
-  ballots?: readonly (readonly number[])[],
-  hasPaper?: boolean,
-): HTMLElement {
+/**
+ * Shows the count of a result, or only the method of a question. The element fills once the code has loaded.
+ */
+export function countOf(words: Words, shown: NumbersResult | NumbersQuestion): HTMLElement {
   const place = element('div', {}, element('p', { class: 'waiting' }, words.texts.counting))
   Promise.all([import('./elements.ts'), import('../../../locales/compiled/counting.ts')])
     .then(async ([{ countElements }, { loadTexts }]) => {
       const texts = await loadTexts(words.language)
-      place.replaceChildren(...countElements({ words, texts, question, ballots, hasPaper }))
+      place.replaceChildren(...countElements(words, texts, shown))
     })
     .catch((cause: unknown) => {
       const error = new PageError('no-peer', 'a part of the page did not arrive', cause)

@@ -1,0 +1,235 @@
+/** Terminal, desk, report, observers' page, spreadsheet and API show the same result. */
+import { strict as assert } from 'node:assert'
+import { noticeText, resultHtml, resultTable } from '../../../../apps/desk/afterwards/tables.ts'
+import { TEXTS as DESK_TEXTS } from '../../../../apps/locales/compiled/desk.ts'
+import { TEXTS as PAGE_TEXTS } from '../../../../apps/locales/compiled/results.ts'
+import { readList } from '../../../../apps/office/reading/read.ts'
+import { turnout } from '../../../../apps/office/records/election-text.ts'
+import { votesText } from '../../../../apps/office/records/votes-text.ts'
+import { questionSection, turnoutSection } from '../../../../apps/office/report/result.ts'
+import { resultTables, turnoutTable } from '../../../../apps/pages/results/result.ts'
+import { resultRows } from '../../../../client/counting/index.ts'
+import { ENGLISH_CUSTODY } from '../../../../client/custody/index.ts'
+import { createFormat } from '../../../../client/format/index.ts'
+import { recordFigures, resultModel } from '../../../../client/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { resultView } from '../../../../node/web/api/views.ts'
+import { aTalliedStage, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
+
+const QUESTIONS = [
+  { question: 'Build it?', answers: ['Yes', 'No'], blank: true, min: 1, max: 1 },
+  {
+    type: 'Lists',
+    question: 'Council',
+    answers: [
+      ['Red', 'Ada', 'Ben'],
+      ['Blue', 'Cy'],
+    ],
+  },
+] as const
+const ELECTRONIC = [
+  [100n, 1000n, 900n],
+  [1200n, 1100n, 300n, 800n, 800n],
+]
+const ON_PAPER = [
+  [50n, 333n, 17n],
+  [150n, 1n, 149n, 250n, 250n],
+]
+
+/** The rows that people see, in order: name, electronic votes, paper votes and sum. */
+const ROWS = [
+  ['Yes', '1,000', '333', '1,333'],
+  ['No', '900', '17', '917'],
+  ['Blank', '100', '50', '150'],
+  ['Red', '1,200', '150', '1,350'],
+  ['Ada', '1,100', '1', '1,101'],
+  ['Ben', '300', '149', '449'],
+  ['Blue', '800', '250', '1,050'],
+  ['Cy', '800', '250', '1,050'],
+] as const
+const LISTS: readonly string[] = ['Red', 'Blue']
+const CANDIDATES: readonly string[] = ['Ada', 'Ben', 'Cy']
+
+interface Case {
+  readonly title: string
+  readonly isWeighted: boolean
+  readonly hasPaper: boolean
+  /** The headings above the numbers. */
+  readonly headings: readonly string[]
+  /** The share of each row, if there are shares. */
+  readonly shares?: readonly string[]
+  /** All voters who voted, and their share of the roll. */
+  readonly voted: readonly [voters: string, share: string]
+}
+
+const CASES: readonly Case[] = [
+  {
+    title: 'weights and paper',
+    isWeighted: true,
+    hasPaper: true,
+    headings: ['Electronic', 'On paper', 'Sum'],
+    voted: ['1,500', '37.5%'],
+  },
+  {
+    title: 'weights',
+    isWeighted: true,
+    hasPaper: false,
+    headings: ['Votes by weight', 'Share'],
+    shares: ['50.0%', '45.0%', '5.0%', '60.0%', '55.0%', '15.0%', '40.0%', '40.0%'],
+    voted: ['1,100', '27.5%'],
+  },
+  {
+    title: 'paper',
+    isWeighted: false,
+    hasPaper: true,
+    headings: ['Electronic', 'On paper', 'Sum', 'Share'],
+    shares: ['55.5%', '38.2%', '6.3%', '56.3%', '45.9%', '18.7%', '43.8%', '43.8%'],
+    voted: ['2,400', '60.0%'],
+  },
+]
+
+/** Returns a tallied record. The electronic ballots weigh 2,000, and 400 of 4,000 voters vote on paper. */
+function aResult({ isWeighted, hasPaper }: Case): ElectionRecord {
+  const { safeguards: _, ...record } = stageRecord(aTalliedStage())
+  const totals = { ballots: 400, counts: ON_PAPER }
+  const paper = {
+    strikesRoot: new Uint8Array(32),
+    lists: [],
+    named: 400,
+    struck: 400,
+    withdrawn: 0,
+    leftOut: 0,
+    totals: record.draft.registrars.map((_, registrar) => ({ registrar, number: 1, totals })),
+  }
+  return {
+    ...record,
+    draft: { ...record.draft, questions: QUESTIONS },
+    roll: { ...record.roll!, voters: 4000, totalWeight: isWeighted ? 9000n : 4000n, isWeighted },
+    ballots: 2100,
+    voted: isWeighted ? 1100 : 2000,
+    votedWeight: 2000n,
+    result: ELECTRONIC,
+    ...(hasPaper && { paper }),
+  }
+}
+
+/** An element that writes itself as HTML, without attributes. */
+function anElement(tag: string): object {
+  const children: unknown[] = []
+  return {
+    style: {},
+    setAttribute: () => {},
+    append: (...more: unknown[]) => children.push(...more),
+    toString: () => `<${tag}>${children.join('')}</${tag}>`,
+  }
+}
+
+/** Returns the HTML of the result on the desk, in the report and on the observers' page. */
+async function documentsOf(record: ElectionRecord): Promise<readonly (readonly [string, string])[]> {
+  const figures = recordFigures(record)
+  const result = resultModel(figures)
+  const desk = await resultHtml(DESK_TEXTS, figures)
+  const report = questionSection(result).text + turnoutSection(result.turnout, figures.paper).text
+  const format = createFormat('en')
+  const words = { language: 'en', texts: PAGE_TEXTS, format, custody: ENGLISH_CUSTODY } as const
+  Object.assign(globalThis, { document: { createElement: anElement } })
+  try {
+    const page = [...resultTables(words, result), turnoutTable(words, result.turnout, true)].join('')
+    return Object.entries({ desk: desk.text, report, page })
+  } finally {
+    Reflect.deleteProperty(globalThis, 'document')
+  }
+}
+
+/** Returns the texts of the cells in each row of the tables in a document. */
+function cellsIn(html: string): readonly (readonly string[])[] {
+  return [...html.matchAll(/<tr>(.*?)<\/tr>/gs)].map(([, row = '']) =>
+    row
+      .split(/<\/t[hd]>/)
+      .map((cell) => cell.replace(/<[^>]*>/g, '').replace('Blank vote', 'Blank'))
+      .filter((cell) => cell !== ''),
+  )
+}
+
+const plain = (number: string): string => number.replaceAll(',', '')
+
+for (const one of CASES)
+  describe(`a result with lists, blank votes, ${one.title}`, () => {
+    const { hasPaper, headings, shares, voted } = one
+    const record = aResult(one)
+    const figures = recordFigures(record)
+    const rows = ROWS.map(([name, electronic, paper, sum], i) => ({
+      name,
+      electronic,
+      paper: hasPaper ? paper : '',
+      sum: hasPaper ? sum : electronic,
+      numbers: hasPaper ? [electronic, paper, sum] : [electronic],
+      share: shares?.[i],
+    }))
+
+    it("has the same tables at the desk, in the report and on the observers' page", async () => {
+      const heading = ['Answer', ...headings]
+      const lines = rows.map(({ name, numbers, share }) => [name, ...numbers, ...(share ? [share] : [])])
+      const expected = [heading, ...lines.slice(0, 3), heading, ...lines.slice(3)]
+      for (const [drawer, html] of await documentsOf(record)) {
+        assert.deepEqual(cellsIn(html).slice(0, expected.length), expected, drawer)
+        const bold = [...html.matchAll(/<th(?: [^>]*)?><(?:b|strong)><\w+[^>]*>(\w+)/g)].map(
+          ([, name]) => name,
+        )
+        assert.deepEqual(bold, LISTS, drawer)
+        for (const figure of [...voted, '4,000']) assert.ok(html.includes(figure), `${drawer}: ${figure}`)
+      }
+    })
+
+    it('has the same rows in a terminal and in the notice', async () => {
+      const margin = (name: string): string => (CANDIDATES.includes(name) ? '    ' : '  ')
+      const terminal = votesText(figures)
+        .split('\n')
+        .filter((line) => /\d$/.test(line))
+        .map((line) => line.replace('(blank)', 'Blank').replace(/(?<=\S) +/g, ' '))
+      assert.deepEqual(
+        terminal,
+        rows.map(({ name, numbers }) => `${margin(name)}${name} ${plain(numbers.join(' '))}`),
+      )
+      assert.ok(turnout(record).startsWith(`${plain(voted[0])} of 4000 voters voted`))
+      const notice = await noticeText(DESK_TEXTS, figures, 'May')
+      assert.deepEqual(
+        notice.split('\n').filter((line) => line.startsWith(' ')),
+        rows.map(({ name, sum, share }) => `${margin(name)}${name}: ${sum}${share ? ` (${share})` : ''}`),
+      )
+      assert.ok(notice.includes(`${voted[0]} of 4,000`) && notice.includes(voted[1]))
+    })
+
+    it('has the same numbers in CSV and in the workbook, with the blank vote first', async () => {
+      const lines = rows.map(({ name, electronic, paper, sum }) => [name, electronic, paper, sum].map(plain))
+      const expected = [lines[2], ...lines.slice(0, 2), ...lines.slice(3)]
+      const csv = resultRows(record, ELECTRONIC).map((row) =>
+        row.map((cell) => cell.replace('(blank)', 'Blank')),
+      )
+      const [sheet] = unwrap(readList(await resultTable(DESK_TEXTS, figures))).sheets
+      for (const table of [csv, sheet!.rows.slice(1).map(({ cells }) => cells)]) {
+        assert.deepEqual(
+          table.slice(0, rows.length).map((row) => row.slice(1)),
+          expected,
+        )
+        assert.equal(table[rows.length + 1]?.at(-1), plain(voted[0]))
+      }
+    })
+
+    it('has the same numbers in the API', () => {
+      const amounts = rows.map(({ electronic, paper, sum }) => ({
+        electronic: Number(plain(electronic)),
+        ...(hasPaper && { paper: Number(paper) }),
+        sum: Number(plain(sum)),
+      }))
+      const answers = rows.map(({ name }, i) => ({ answer: name, ...amounts[i] }))
+      const value = { record, result: ELECTRONIC, height: 1, time: 0 }
+      const view = resultView({ value, answerTo: () => [] } as never) as Record<string, unknown>
+      assert.deepEqual(view.questions, [
+        { question: 'Build it?', answers: answers.slice(0, 2), blank: amounts[2] },
+        { question: 'Council', answers: answers.slice(3) },
+      ])
+      assert.equal(Number(view.voted) + Number(view.votedOnPaper), Number(plain(voted[0])))
+    })
+  })

@@ -8,6 +8,7 @@ import {
   checkLinks,
   checkScripts,
   checkTestTitles,
+  checkWidth,
   type MarkdownFile,
 } from './support/source/document-rules.ts'
 import { filesBelow, ROOT, SOURCE_FOLDERS } from './support/source/source-files.ts'
@@ -50,6 +51,10 @@ describe('the documents', () => {
     assert.deepEqual(checkFileNames(DOCUMENTS, FOLDERS, exists), [])
   })
 
+  it('are wrapped at the width of the code', () => {
+    assert.deepEqual(checkWidth(DOCUMENTS), [])
+  })
+
   it('give the commands of the first screen, one of which CI runs', () => {
     const firstScreen = readFileSync(join(ROOT, 'README.md'), 'utf8').split('\n').slice(0, 25).join('\n')
     assert.match(firstScreen, /^ {4}npm ci && npm run demo\b/m)
@@ -86,6 +91,16 @@ describe('the checks of the documents', () => {
       checkTestTitles([{ path: 'docs/b.md', text }], () => "it('holds')"),
       ['docs/b.md: a.test.ts has no test "is gone"'],
     )
+  })
+
+  it('convict long lines of text, also in lists, but not tables, code and link definitions', () => {
+    const long = 'x'.repeat(111)
+    const exempt = ['x'.repeat(110), `| ${long} |`, `[a]: ${long}`, '```', long, '```', '', `    ${long}`, '']
+    const text = [...exempt, long, '  - item', `    ${long}`, ''].join('\n')
+    assert.deepEqual(checkWidth([{ path: 'a.md', text }]), [
+      'a.md:10: 111 columns, at most 110',
+      'a.md:12: 115 columns, at most 110',
+    ])
   })
 
   it('acquit links that are only quoted', () => {

@@ -75,6 +75,33 @@ export function checkFileNames(
   )
 }
 
+/** Maximum length of a line of text, as in the source. */
+const MAX_COLUMNS = 110
+
+/** Finds lines that are too long. Tables, code and link definitions cannot be wrapped, and are exempt. */
+export function checkWidth(documents: readonly MarkdownFile[]): readonly string[] {
+  return documents.flatMap(({ path, text }) =>
+    text
+      .replace(FENCED_CODE, emptyLines)
+      .replace(INDENTED_CODE, emptyLines)
+      .split('\n')
+      .flatMap((line, index) => {
+        const columns = [...line].length
+        if (columns <= MAX_COLUMNS || TABLE_OR_DEFINITION.test(line)) return []
+        return [`${path}:${index + 1}: ${columns} columns, at most ${MAX_COLUMNS}`]
+      }),
+  )
+}
+
+const FENCED_CODE = /^(```|~~~)[\s\S]*?^\1/gm
+/** Code begins after an empty line. Other indented lines continue an item of a list. */
+const INDENTED_CODE = /(?<=\n\n)(?: {4}.*\n)+/g
+const TABLE_OR_DEFINITION = /^\s*(?:\||\[[^\]]+\]: )/
+
+function emptyLines(text: string): string {
+  return text.replace(/[^\n]/g, '')
+}
+
 function linksOf(text: string): readonly string[] {
   const prose = withoutFences(text).replace(/`[^`\n]*`/g, '')
   const inline = [...prose.matchAll(/\]\(\s*<?([^)\s>]+)>?[^)]*\)/g)]
@@ -93,5 +120,5 @@ function headingsOf(text: string): readonly string[] {
 }
 
 function withoutFences(text: string): string {
-  return text.replace(/^(```|~~~)[\s\S]*?^\1/gm, '')
+  return text.replace(FENCED_CODE, '')
 }

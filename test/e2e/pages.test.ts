@@ -10,10 +10,12 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { unwrap } from '../../core/base/index.ts'
 import { aTownWithPages } from '../browser/town.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { expectRefusal, requireBuild, until } from './processes.ts'
-import { anOpenElection, DRAFT, someOffices } from './town.ts'
+import { anOpenElection, someOffices } from './town.ts'
 
 const run = promisify(execFile)
 
@@ -28,25 +30,21 @@ function aProject(directory: string): string {
   return join(directory, 'verify.ts')
 }
 
-describe('the web pages of a node @long', function () {
-  this.timeout(240_000)
+describe('the web pages of a node @long', () => {
   before(requireBuild)
 
   it('give software a result that the program in the manual verifies', () =>
-    inTemporaryDirectory(async (directory) => {
+    withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       try {
         const [site = ''] = town.pages
-        const { uuid, credentials } = await anOpenElection(town, 1, DRAFT, 15)
-        unwrap(await town.client.vote(uuid, credentials[0] ?? '', [[1, 0]]))
-        const result = await until(
-          'the result',
-          async () => {
-            const answer = await fetch(`${site}api/elections/${uuid}/result.json`)
-            return answer.ok ? ((await answer.json()) as { questions: unknown }) : undefined
-          },
-          120_000,
-        )
+        const { uuid, credentials, closesAt } = await anOpenElection(town, 1)
+        unwrap(await town.client.vote(uuid, credentials[0] ?? '', [[1, 0]], MAX_WAIT_MS))
+        skipTo(closesAt)
+        const result = await until('the result', async () => {
+          const answer = await fetch(`${site}api/elections/${uuid}/result.json`)
+          return answer.ok ? ((await answer.json()) as { questions: unknown }) : undefined
+        })
         const [yes, no] = [1, 0].map((votes) => ({ electronic: votes, sum: votes }))
         const answers = [
           { answer: 'Yes', ...yes },
@@ -56,7 +54,7 @@ describe('the web pages of a node @long', function () {
         const loader = pathToFileURL(join(ROOT, 'node_modules/tsx/dist/loader.mjs')).href
         const program = aProject(join(directory, 'project'))
         const words = ['--import', loader, program, site, uuid, town.genesis]
-        const { stdout } = await run(process.execPath, words, { timeout: 60_000 })
+        const { stdout } = await run(process.execPath, words, { timeout: MAX_WAIT_MS })
         assert.equal(stdout, 'The bridge: 1,0\n')
       } finally {
         await town.close()

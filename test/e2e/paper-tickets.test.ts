@@ -4,21 +4,14 @@
  */
 import { strict as assert } from 'node:assert'
 import { readdirSync, writeFileSync } from 'node:fs'
-import { mkdtemp } from 'node:fs/promises'
 import { join } from 'node:path'
 import { unwrap } from '../../core/base/index.ts'
 import { exchangeUuid } from '../../core/election/any/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { inTime } from './in-time.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { psephos, psephosJson, requireBuild } from './processes.ts'
-import { aTown, DRAFT, draft, publish, type Town } from './town.ts'
-
-/**
- * How much longer everything takes than on a quiet machine, tried one after the other: if a roll is late, an
- * election is abandoned.
- */
-const PATIENCE: readonly number[] = [1, 3, 9]
+import { aTown, DRAFT, draft, publish, type Town, untilFrozen } from './town.ts'
 
 /** Waits until voting begins, or for the result. Fails if the election was abandoned, or is already over. */
 async function reaches({ client }: Town, uuid: string, phase: 'open' | 'tallied'): Promise<ElectionRecord> {
@@ -27,35 +20,33 @@ async function reaches({ client }: Town, uuid: string, phase: 'open' | 'tallied'
     'frozen',
     ...(phase === 'open' ? [] : ['open', 'sorting', 'decrypting']),
   ]
-  const { record } = unwrap(await client.waitFor(uuid, (now) => !before.includes(now.phase), 300_000))
-  assert.equal(record.phase, phase, `too late: it is ${record.phase}`)
+  const { record } = unwrap(await client.waitFor(uuid, (now) => !before.includes(now.phase), MAX_WAIT_MS))
+  assert.equal(record.phase, phase, record.reason)
   return record
 }
 
-describe('a voter on paper whose credential nobody knows @long', function () {
-  this.timeout(900_000)
+describe('a voter on paper whose credential nobody knows @long', () => {
   before(requireBuild)
 
   it('is struck off by name, and the count waits for that', () =>
-    inTemporaryDirectory(async (directory) => {
+    withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTown(join(directory, 'town'), 1)
       try {
-        await inTime(PATIENCE, async (patience) => {
-          await holdElection(town, await mkdtemp(join(directory, 'office-')), patience)
-          return true
-        })
+        await holdElection(town, directory, skipTo)
       } finally {
         await town.close()
       }
     }))
 })
 
-async function holdElection(town: Town, directory: string, patience: number): Promise<void> {
+async function holdElection(town: Town, directory: string, skipTo: SkipTo): Promise<void> {
   const path = (name: string): string => join(directory, name)
-  const at = (seconds: number): string => `+${seconds * patience}s`
+  const start = Date.now()
+  const hour = (count: number): number => start + count * 3_600_000
+  const at = (count: number): string => new Date(hour(count)).toISOString()
   const network = ['--home', town.homes[0] ?? '']
-  const exchange = { opensAt: at(15), closesAt: at(25), voters: 3, reserve: false }
-  const uuid = await draft(town, { ...DRAFT, opensAt: at(45), closesAt: at(60), exchange })
+  const exchange = { opensAt: at(1), closesAt: at(2), voters: 3, reserve: false }
+  const uuid = await draft(town, { ...DRAFT, opensAt: at(3), closesAt: at(4), exchange })
   const first = exchangeUuid(uuid, 0)
   writeFileSync(path('voters.csv'), 'Ada\nBen\nCy\n')
   const voters = ['--voters', path('voters.csv')]
@@ -63,6 +54,8 @@ async function holdElection(town: Town, directory: string, patience: number): Pr
   const tickets = await psephosJson<{ roll: string }>(generate)
   await publish(town, first, tickets.roll)
 
+  await untilFrozen(town, first)
+  skipTo(hour(1))
   await reaches(town, first, 'open')
   const letters = readdirSync(path('tickets/voters')).sort()
   const credentials = letters.map((_, i) => path(`credential-${i}.txt`))
@@ -70,10 +63,13 @@ async function holdElection(town: Town, directory: string, patience: number): Pr
     const files = ['--letter', path(`tickets/voters/${letter}`), '--out', credentials[i] ?? '']
     await psephosJson(['credentials', 'exchange', first, ...files, ...network])
   }
+  skipTo(hour(2))
   await reaches(town, first, 'tallied')
   const made = ['roll', 'exchange', uuid, '--out', path('roll'), ...network]
   await publish(town, uuid, (await psephosJson<{ file: string }>(made)).file)
 
+  await untilFrozen(town, uuid)
+  skipTo(hour(3))
   await reaches(town, uuid, 'open')
   for (const [voter, answers] of ['[[1,0]]', '[[0,1]]'].entries()) {
     const vote = ['--credential', credentials[voter] ?? '', '--answers', answers]
@@ -83,6 +79,7 @@ async function holdElection(town: Town, directory: string, patience: number): Pr
   const strike = ['roll', 'strike', uuid, path('paper.csv'), '--register', path('tickets/register.csv')]
   for (const key of town.registrarKeys) await psephosJson([...strike, '--yes', '--key', key, ...network])
 
+  skipTo(hour(4))
   const { result, paper, tickets: opened } = await reaches(town, uuid, 'tallied')
   assert.deepEqual([result, paper?.struck, paper?.leftOut, opened?.opened], [[[0n, 1n]], 1, 1, 1])
   const verified = await psephos(['verify', uuid, ...network])

@@ -34,7 +34,8 @@ export function termsDiffer(heads: readonly EvidenceHead[]): OfficeError {
   const other = heads.find(({ terms }) => termsText(terms) !== termsText(first.terms))!
   return new OfficeError(
     'terms-differ',
-    `the desks do not have the same settings: ${differenceText(first, other)}. Ask the registrars which is right; ` +
+    `the desks do not have the same settings: ${differenceText(first, other)}. ` +
+      'Ask the registrars which is right; ' +
       'at least one desk must be corrected and export again',
   )
 }

@@ -45,13 +45,15 @@ export function completenessWarnings(
   if (early.length > 0)
     warnings.push(
       `The files of these desks were exported while entries could still come: ${namesOf(early)}. ` +
-        'The roll can lack voters, or have keys that they have replaced. Before you publish or sign it, get files ' +
+        'The roll can lack voters, or have keys that they have replaced. ' +
+        'Before you publish or sign it, get files ' +
         `that were exported after ${isoTime(Math.max(0, end - 1))}.`,
     )
   const undated = heads.filter(({ exportedAt }) => exportedAt === undefined)
   if (undated.length > 0)
     warnings.push(
-      `The files of these desks are from an earlier release, and have no time of export: ${namesOf(undated)}. ` +
+      'The files of these desks are from an earlier release, and have no time of export: ' +
+        `${namesOf(undated)}. ` +
         'They count. Get each from its own registrar, and ask whether it is the last one.',
     )
   return warnings

@@ -1,7 +1,7 @@
 /**
- * The HTTP server of an enrolment desk. Pages of any origin may send requests (CORS), because an entry goes
- * to the desks of all registrars. There are no cookies, and no log of requests. Limits apply to work and not
- * to IP addresses, because a whole office can share one.
+ * The HTTP server of an enrolment server. Pages of any origin may send requests (CORS), because an entry goes
+ * to the servers of all registrars. There are no cookies, and no log of requests. Limits apply to work and
+ * not to IP addresses, because a whole office can share one.
  */
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
@@ -19,7 +19,7 @@ import {
 } from '../../node/web/index.ts'
 import { OfficeError } from '../office/error.ts'
 import type { DayCount } from './day-count.ts'
-import type { EnrolmentDesk } from './desk.ts'
+import type { EnrolmentServer } from './enrolment-server.ts'
 import { RefusedEntry, STATUS } from './error.ts'
 import {
   CONNECTIONS_MAX,
@@ -53,7 +53,7 @@ const HEADERS = {
 }
 
 export async function startServer(
-  desk: EnrolmentDesk,
+  enrolment: EnrolmentServer,
   options: ServerOptions,
   { count, logger }: { readonly count: DayCount; readonly logger: Logger },
 ): Promise<RunningServer> {
@@ -71,7 +71,7 @@ export async function startServer(
       return server
     },
   })
-  defineAddresses(app, desk, count, logger)
+  defineAddresses(app, enrolment, count, logger)
   try {
     await app.listen({ host: listen.host, port: listen.port })
   } catch (error) {
@@ -92,7 +92,12 @@ export async function startServer(
   }
 }
 
-function defineAddresses(app: FastifyInstance, desk: EnrolmentDesk, count: DayCount, logger: Logger): void {
+function defineAddresses(
+  app: FastifyInstance,
+  enrolment: EnrolmentServer,
+  count: DayCount,
+  logger: Logger,
+): void {
   const refuse = (reply: FastifyReply, refused: RefusedEntry): FastifyReply => {
     const { code, message } = refused
     count.add(code)
@@ -130,34 +135,36 @@ function defineAddresses(app: FastifyInstance, desk: EnrolmentDesk, count: DayCo
       .send(),
   )
   app.get('/', (_request, reply) => {
-    const { registrar, provider } = desk.notice
+    const { registrar, provider } = enrolment.notice
     const text = `This is an enrolment desk of ${registrar}. Voters log in with ${provider} on the voters' page of their election.\n`
     return reply.type('text/plain; charset=utf-8').send(text)
   })
-  app.get('/enrolment.json', (_request, reply) => reply.send(desk.notice))
+  app.get('/enrolment.json', (_request, reply) => reply.send(enrolment.notice))
   app.get('/log-in', async (request, reply) => {
     const { nonce = '', return: to = '', by } = request.query as Readonly<Record<string, unknown>>
-    const returnTo = desk.returnAddress(String(to))
+    const returnTo = enrolment.returnAddress(String(to))
     if (returnTo === undefined)
       throw new RefusedEntry('malformed', 'a log-in returns to a page that the settings of this desk name')
-    const address = await desk.logIn(String(nonce), returnTo, by === 'reference').catch((error: unknown) => {
-      if (!(error instanceof RefusedEntry)) throw error
-      count.add(error.code)
-      return `${returnTo}#log-in-refused=${error.code}`
-    })
+    const address = await enrolment
+      .logIn(String(nonce), returnTo, by === 'reference')
+      .catch((error: unknown) => {
+        if (!(error instanceof RefusedEntry)) throw error
+        count.add(error.code)
+        return `${returnTo}#log-in-refused=${error.code}`
+      })
     return reply.redirect(address, 303)
   })
   app.get('/logged-in', async (request, reply) => {
     const { url } = request
-    return reply.redirect(await desk.loggedIn(url.slice(url.indexOf('?')), hostOf(request)), 303)
+    return reply.redirect(await enrolment.loggedIn(url.slice(url.indexOf('?')), hostOf(request)), 303)
   })
-  app.post('/token', async (request) => desk.token(request.body))
+  app.post('/token', async (request) => enrolment.token(request.body))
   app.post('/entries', async (request) => {
-    const receipt = await desk.enter(request.body, hostOf(request))
+    const receipt = await enrolment.enter(request.body, hostOf(request))
     count.add('entries')
     return receipt
   })
-  app.post('/standing', (request) => desk.standing(request.body, hostOf(request)))
+  app.post('/standing', (request) => enrolment.standing(request.body, hostOf(request)))
 }
 
 function hostOf({ socket }: FastifyRequest): string {

@@ -8,7 +8,7 @@ import type { VoterList } from '../office/index.ts'
 import { Book } from './book.ts'
 import { BallotSubmitter, type SubmitterOptions } from './caster.ts'
 import { DayCount } from './day-count.ts'
-import { EnrolmentDesk, type EnrolmentSigner } from './desk.ts'
+import { EnrolmentServer, type EnrolmentSigner } from './enrolment-server.ts'
 import { EntryCheck } from './entry.ts'
 import { KeyWatch } from './key-watch.ts'
 import { LogInStates } from './log-in-state.ts'
@@ -95,7 +95,7 @@ export async function startEnrolmentServer(
     return place === undefined ? undefined : people.all[place]
   }
   const messenger = messages && new Messenger(messages, book, addressee, logger)
-  const enrolment = new EnrolmentDesk({
+  const enrolment = new EnrolmentServer({
     notice: {
       version: 1,
       network: terms.network,
@@ -161,7 +161,7 @@ export async function startEnrolmentServer(
 
 /** Listens for voters, and for readers of the metrics if the settings name an address for them. */
 async function serve(
-  enrolment: EnrolmentDesk,
+  enrolment: EnrolmentServer,
   { listen, address, certificate, certificateKey, metrics }: EnrolmentSettings,
   metered: MeteredServer,
   logger: Logger,

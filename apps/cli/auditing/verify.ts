@@ -21,11 +21,14 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
   if (problem === undefined)
     context.say(
       `\n${verifiedText(audit.report)}. No peer had to be trusted.`,
-      `At height ${height} (${localTime(time)}), a quorum of the ${genesis.validators.length} validators of "${genesis.network}" certified that this is the record of the election.`,
+      `At height ${height} (${localTime(time)}), a quorum of the ${genesis.validators.length} ` +
+        `validators of "${genesis.network}" certified that this is the record of the election.`,
     )
   if (problem === undefined && urn !== undefined)
     context.say(
-      `${urn.ballots} ballots were cast. ${urn.leftOut} of them are not in the record, because their voters voted on paper. The command has checked each of these ballots: enough registrars have signed that its voter was struck off. They struck off ${urn.struck} voters in all.`,
+      `${urn.ballots} ballots were cast. ${urn.leftOut} of them are not in the record, ` +
+        'because their voters voted on paper. The command has checked each of these ballots: enough ' +
+        `registrars have signed that its voter was struck off. They struck off ${urn.struck} voters in all.`,
     )
   context.end({
     ...audit.summary,
@@ -42,7 +45,10 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
 
 function verifiedText({ result, unproven }: AuditReport): string {
   if (unproven !== undefined)
-    return 'Everything published was verified here, but decryptions from before protocol version 4 have no full proof'
+    return (
+      'Everything published was verified here, ' +
+      'but decryptions from before protocol version 4 have no full proof'
+    )
   return result === undefined
     ? 'Everything published so far was verified here'
     : 'Everything was verified here: roll, keys, every ballot, the tally, every decryption and the result'
@@ -72,6 +78,7 @@ export async function runCompare(
   const others = more.length === 0 ? '' : ', and there are more differences'
   throw new OfficeError(
     'board-changed',
-    `${first}${others}; keep both files: if both are from the same election, they are evidence that its record was changed`,
+    `${first}${others}; keep both files: ` +
+      'if both are from the same election, they are evidence that its record was changed',
   )
 }

@@ -33,7 +33,8 @@ export function sayEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: Context):
     warn(`too few desks have confirmed that the entry is in your name. To be sure, ${again}`)
   else if (enrolledAs !== undefined)
     say(
-      `Your entry is in the name of ${oneLine(enrolledAs.name)}. Number of votes: ${oneLine(enrolledAs.votes)}.`,
+      `Your entry is in the name of ${oneLine(enrolledAs.name)}. ` +
+        `Number of votes: ${oneLine(enrolledAs.votes)}.`,
       `If that is not you, another person may have your vote. Do not vote with this credential: ${again}.`,
       '',
     )
@@ -66,7 +67,8 @@ export function sayHandedIn(out: string, file: EnrolmentFile, context: Context):
   const { election, hidesWhoVotes, closesAt, receipts } = file
   if (file.isInDoubt) context.warn(`a desk has refused your entry, so you may not be enrolled. ${IN_DOUBT}`)
   context.say(
-    `The credential in ${out} was handed in before, and ${count(registrarsIn(receipts), 'desk')} stored it. ` +
+    `The credential in ${out} was handed in before, ` +
+      `and ${count(registrarsIn(receipts), 'desk')} stored it. ` +
       'Nothing was sent now.',
     'This run cannot tell in whose name. If the first run did not show your own name, or gave a warning, ' +
       'another person may have your vote.',

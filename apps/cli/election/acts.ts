@@ -26,7 +26,8 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
       ...(own && { exchanges: listedExchanges(own) }),
     }))
     context.say(
-      `Poll ${id} is drafted: an election for each electorate, all of which open on ${localTime(draft.opensAt)} and close on ${localTime(draft.closesAt)}.`,
+      `Poll ${id} is drafted: an election for each electorate, ` +
+        `all of which open on ${localTime(draft.opensAt)} and close on ${localTime(draft.closesAt)}.`,
       '',
       table([['uuid', 'electorate'], ...electorates.map(({ name, election }) => [election, name])]),
       '',
@@ -38,8 +39,10 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
           ])
         : []),
       hasExchange
-        ? 'Each exchange needs its own roll before it opens, and each election the one that psephos roll exchange UUID writes afterwards. Their trustees make the keys by themselves.'
-        : 'Before they open, each of them needs its own roll (psephos credentials, psephos roll publish). Their trustees make the keys by themselves.',
+        ? 'Each exchange needs its own roll before it opens, and each election the one that ' +
+            'psephos roll exchange UUID writes afterwards. Their trustees make the keys by themselves.'
+        : 'Before they open, each of them needs its own roll (psephos credentials, psephos roll publish). ' +
+            'Their trustees make the keys by themselves.',
       `  psephos election show ${id} ...     shows how far they are`,
     )
     return context.end({ ok: true, poll: id, ...times, electorates, ...(weights && { weights }) })
@@ -54,7 +57,8 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
       tableOf(views),
       '',
       `Their trustees make the keys by themselves. Make sure that they are running: ${trustees.join(', ')}.`,
-      'Each exchange needs its own roll before it opens, with the tickets of the voters who logged in. When all are decrypted:',
+      'Each exchange needs its own roll before it opens, with the tickets of the voters who logged in. ' +
+        'When all are decrypted:',
       `  psephos roll exchange ${draft.uuid} --out ./roll ...     writes the roll of the election`,
       `  psephos election show ${draft.uuid} ...     shows how far they are`,
     )
@@ -70,7 +74,8 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
   context.say(
     `Election ${draft.uuid} is drafted (final at height ${height}).`,
     `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`,
-    `Before it opens, its trustees make its key by themselves. Make sure that they are running: ${trustees.join(', ')}.`,
+    'Before it opens, its trustees make its key by themselves. ' +
+      `Make sure that they are running: ${trustees.join(', ')}.`,
     `  psephos election show ${draft.uuid} ...     shows their progress, and who has to act next`,
     'Its roll must also be published before it opens:',
     `  psephos credentials generate --voters voters.csv --election ${draft.uuid} --out ./letters`,

@@ -48,7 +48,8 @@ function parameterRows(parameters: Parameters): readonly (readonly [string, stri
     ['blocks', `at least ${seconds(blockIntervalMs)} apart, and one every ${seconds(heartbeatMs)} at rest`],
     [
       'rounds',
-      `a proposer has ${seconds(roundTimeoutMs)}, each next one ${seconds(roundTimeoutStepMs)} more, up to ${seconds(roundTimeoutCapMs)}`,
+      `a proposer has ${seconds(roundTimeoutMs)}, ` +
+        `each next one ${seconds(roundTimeoutStepMs)} more, up to ${seconds(roundTimeoutCapMs)}`,
     ],
     ['decisions', `take effect at least ${parameters.noticeBlocks ?? NOTICE_BLOCKS} blocks later`],
   ]

@@ -132,7 +132,8 @@ export async function runLightCheck(
     const checked = ofFile(file, verifyForkFile(await readText(file, FORK_CHARACTERS_MAX), trust, store))
     const { height, blocks, signedBoth } = checked
     context.say(
-      `The file proves a fork of "${trust.genesis.network}" at height ${height}. A quorum of its validators signed each of`,
+      `The file proves a fork of "${trust.genesis.network}" at height ${height}. ` +
+        'A quorum of its validators signed each of',
       '',
       ...blocks.map((id) => `  ${id}`),
       '',
@@ -173,7 +174,8 @@ async function withStore(
   if (files.length > 0 && !files.includes('CURRENT'))
     throw new OfficeError(
       'store-foreign',
-      `${directory} has something else in it than a store; name an empty directory, or one that does not exist yet`,
+      `${directory} has something else in it than a store; ` +
+        'name an empty directory, or one that does not exist yet',
     )
   await makePrivateDirectory(directory)
   const database = await openLevelDatabase(directory)
@@ -212,7 +214,8 @@ function tellDoubts({ head, peers }: Followed, now: number, context: Context): v
     context.warn('only one peer was asked; name a second one with --peer, so that the two can be compared')
   if (now - head.time > STALE_AFTER_MS)
     context.warn(
-      `the newest head is ${durationText(now - head.time)} old: either the network makes no new blocks, or these peers withhold them; ask other peers with --peer`,
+      `the newest head is ${durationText(now - head.time)} old: ` +
+        'either the network makes no new blocks, or these peers withhold them; ask other peers with --peer',
     )
 }
 
@@ -240,7 +243,11 @@ function headJson({ height, time, blockId, validators }: LightHead): object {
 }
 
 function forkText({ first, second }: Fork): string {
-  return `a quorum signed two blocks at height ${first.header.height}: ${first.id} and ${second.id}; more than a third of the validators are faulty. Ask the institutions which chain continues, then follow it with a new store`
+  return (
+    `a quorum signed two blocks at height ${first.header.height}: ${first.id} and ${second.id}; ` +
+    'more than a third of the validators are faulty. ' +
+    'Ask the institutions which chain continues, then follow it with a new store'
+  )
 }
 
 function wordsOf(store: LightStore): string {

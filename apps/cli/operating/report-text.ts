@@ -61,7 +61,8 @@ function contradictionLine({ name, contradiction }: Report['validators'][number]
   if (contradiction === undefined) return []
   const { kind, height, round, since } = contradiction
   return [
-    `${name} contradicted itself at height ${height}, round ${round} (two different statements of kind ${kind}); on the chain since height ${since}`,
+    `${name} contradicted itself at height ${height}, ` +
+      `round ${round} (two different statements of kind ${kind}); on the chain since height ${since}`,
   ]
 }
 
@@ -71,12 +72,15 @@ export function words(report: Report): string {
   const role = report.isTrustee ? `${report.role} and trustee` : report.role
   const clients = report.clients === 0 ? '' : ` and ${count(report.clients, 'client')}`
   const health = `${report.name} (${role}) is ${healthLine(report)}.`
-  const where = `${health} It stands at height ${report.height}, finalised ${age} s ago, with ${count(report.peers.length, 'peer')}${clients}`
+  const where =
+    `${health} It stands at height ${report.height}, finalised ${age} s ago, ` +
+    `with ${count(report.peers.length, 'peer')}${clients}`
   const doing = report.isCatchingUp
     ? 'It is catching up with the others and signs nothing yet.'
     : report.consensus === undefined
       ? 'It signs nothing at this moment.'
-      : `At height ${report.consensus.height} it is in round ${report.consensus.round}, ${report.consensus.phase.replaceAll('-', ' ')}.`
+      : `At height ${report.consensus.height} it is in round ${report.consensus.round}, ` +
+        `${report.consensus.phase.replaceAll('-', ' ')}.`
   return [`${where}. ${doing}`, ...problemLines(report)].join('\n')
 }
 

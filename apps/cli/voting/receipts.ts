@@ -50,7 +50,8 @@ function nameOf(text: string, { networkId }: Trust): BallotName {
   if (toHex(name.networkId) !== toHex(networkId))
     throw new OfficeError(
       'wrong-network',
-      `the ballot is of network ${toHex(name.networkId)}, but the genesis file is of another one; use the genesis file of that network`,
+      `the ballot is of network ${toHex(name.networkId)}, but the genesis file is of another one; ` +
+        'use the genesis file of that network',
     )
   return name
 }
@@ -67,21 +68,27 @@ function failureOf(
   if (isOnBoard && isStruckOff)
     return new OfficeError(
       'struck-off',
-      'the registrars recorded that you voted on paper and struck you off, so no electronic ballot of this credential counts. If you did not vote on paper, tell the registrars, then vote on paper. psephos records shows who struck you off',
+      'the registrars recorded that you voted on paper and struck you off, ' +
+        'so no electronic ballot of this credential counts. If you did not vote on paper, ' +
+        'tell the registrars, then vote on paper. psephos records shows who struck you off',
     )
   if (isOnBoard)
     return new OfficeError(
       'ballot-replaced',
-      `another ballot of the same credential counts now, ${replacedBy}. If you did not vote again, somebody else has your credential: vote again, and tell the registrars`,
+      `another ballot of the same credential counts now, ${replacedBy}. ` +
+        'If you did not vote again, somebody else has your credential: vote again, and tell the registrars',
     )
   if (receipt !== undefined && height >= receipt.height)
     return new OfficeError(
       'board-changed',
-      `the receipt proves that the ballot was on the board at height ${receipt.height}, but a quorum certified the board without it at height ${height}. Keep the receipt: it is evidence against more than a third of the validators`,
+      `the receipt proves that the ballot was on the board at height ${receipt.height}, ` +
+        `but a quorum certified the board without it at height ${height}. ` +
+        'Keep the receipt: it is evidence against more than a third of the validators',
     )
   return new OfficeError(
     'ballot-missing',
-    'the ballot is not on the certified board. If you cast it a moment ago, check again soon; otherwise vote again',
+    'the ballot is not on the certified board. ' +
+      'If you cast it a moment ago, check again soon; otherwise vote again',
   )
 }
 
@@ -101,7 +108,10 @@ function phaseText({ phase, isStruckOff }: Standing, { closesAt }: ElectionDraft
   switch (phase) {
     case 'open':
       if (isStruckOff) return `The election is open until ${localTime(closesAt)}.`
-      return `The election is open until ${localTime(closesAt)}: a later ballot of this credential would count in its place.`
+      return (
+        `The election is open until ${localTime(closesAt)}: ` +
+        'a later ballot of this credential would count in its place.'
+      )
     case 'abandoned':
       return 'The election was abandoned: no ballot of it is counted.'
     case 'draft':

@@ -22,7 +22,8 @@ export async function withTemporaryFile<T>(use: (file: TemporaryFile) => Promise
     const reason = reasonOf(error)
     throw new OfficeError(
       'file-unwritable',
-      `the archive does not fit into ${tmpdir()} (${reason}); set the environment variable TMPDIR to a directory with more space`,
+      `the archive does not fit into ${tmpdir()} (${reason}); ` +
+        'set the environment variable TMPDIR to a directory with more space',
     )
   }
   const directory = await mkdtemp(join(tmpdir(), 'psephos-')).catch(failed)

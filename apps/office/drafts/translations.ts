@@ -1,6 +1,6 @@
 /**
- * The translations in a draft file: for each language, texts by their originals. The draft certifies their
- * hash (`client/questions/translations.ts`).
+ * Handles the translations in a draft file: for each language, a map from original to translated texts. The
+ * draft certifies their hash (`client/questions/translations.ts`).
  */
 
 import { mkdir } from 'node:fs/promises'
@@ -11,7 +11,7 @@ import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import { replaceFile } from '../../../node/file-system.ts'
 
-/** The field of a draft file. */
+/** The schema of the field `translations`. */
 export const TRANSLATIONS_FIELD: z.ZodType<Translations | undefined> = z
   .record(z.string(), z.record(z.string(), z.string()))
   .optional()
@@ -47,7 +47,8 @@ export function certifiedDescription(
       if (!texts.has(original))
         return refuse(
           'draft-invalid',
-          `"translations.${language}": the election has no text "${original}"; write the original exactly as it stands in the draft`,
+          `"translations.${language}": the election has no text "${original}"; ` +
+            'write the original exactly as it stands in the draft',
         )
       if (text.trim() === '')
         return refuse(

@@ -7,10 +7,10 @@ import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { clockTime } from '../local-time.ts'
 import { table, toInteger } from '../text.ts'
 
-/** What commands print of an exchange with `--json`. */
+/** An exchange in the output of `--json`. */
 export interface ExchangeView {
   readonly weight: number
-  /** From 0. */
+  /** The index of the group, from 0. */
   readonly group: number
   readonly groups: number
   readonly isReserve: boolean
@@ -20,7 +20,7 @@ export function exchangeView({ weight, group, groups, isReserve }: Exchange): Ex
   return { weight: toInteger(weight), group, groups, isReserve }
 }
 
-/** Says for which election and voters an exchange is. Undefined for other elections. */
+/** Says which election and voters an exchange serves. Undefined if the draft is no exchange. */
 export function exchangeText({ questions }: Pick<ElectionDraft, 'questions'>): string | undefined {
   const exchange = exchangeIn(questions)
   if (exchange === undefined) return undefined
@@ -34,7 +34,7 @@ export function exchangeText({ questions }: Pick<ElectionDraft, 'questions'>): s
   return `${parts.join(', ')}. Nobody votes here`
 }
 
-/** How an exchange stands, with the numbers of its tickets and ballots. */
+/** Returns the state of an exchange, with the numbers of its tickets and ballots. */
 export function standingView({ read, ...exchange }: CertifiedExchange): ListedExchange & {
   readonly phase: string
   readonly tickets: number
@@ -53,8 +53,9 @@ export function exchangesTable(exchanges: readonly CertifiedExchange[]): string 
     ...exchanges.map((one) => {
       const { uuid, group, groups, opensAt, closesAt, phase, tickets, ballots } = standingView(one)
       const isNeeded = !exchanges.some((first) => isReserveOf(one, first) && hasResult(first))
+      const reserveMark = one.isReserve ? ' (in reserve)' : ''
       return [
-        `${uuid}${one.isReserve ? ' (in reserve)' : ''}`,
+        `${uuid}${reserveMark}`,
         toInteger(one.weight),
         `${group + 1} of ${groups}`,
         clockTime(Date.parse(opensAt)),
@@ -67,7 +68,7 @@ export function exchangesTable(exchanges: readonly CertifiedExchange[]): string 
   ])
 }
 
-/** An exchange in a list of those of one election. */
+/** An exchange in the list of an election's exchanges. */
 export interface ListedExchange extends ExchangeView {
   readonly uuid: string
   readonly opensAt: string

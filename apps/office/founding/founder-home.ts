@@ -1,6 +1,6 @@
 /**
- * The home of an institution that founds or joins a network. It has keys and a card before there is a genesis
- * file.
+ * Creates the home of an institution that founds or joins a network. The home has keys and a card before
+ * there is a genesis file.
  */
 
 import { readFile } from 'node:fs/promises'
@@ -81,8 +81,8 @@ function withPeerId(addresses: readonly string[], peerId: string): readonly stri
 }
 
 /**
- * Stores the genesis file if it contains the home's own card unchanged, or with `isNewcomer`, if the network
- * already runs.
+ * Stores the genesis file in a home. The file must contain the home's card unchanged, unless `isNewcomer`
+ * says that the network already runs.
  */
 export async function joinNetwork(
   directory: string,
@@ -96,7 +96,9 @@ export async function joinNetwork(
   if (difference !== undefined)
     throw new NodeError(
       'genesis-foreign',
-      `the genesis file was not made with ${cardPath(directory)}: ${difference}; send that card to the founder who made the file, and do not start a node with this file. If the network runs already, add --newcomer`,
+      `the genesis file was not made with ${cardPath(directory)}: ${difference}; ` +
+        'send that card to the founder who made the file, and do not start a node with this file. ' +
+        'If the network runs already, add --newcomer',
     )
   const path = genesisPath(directory)
   if (await exists(path)) {
@@ -104,7 +106,8 @@ export async function joinNetwork(
     if (present !== toHex(networkId))
       throw new NodeError(
         'wrong-network',
-        `${directory} already belongs to network ${present}, and the genesis file is of network ${toHex(networkId)}`,
+        `${directory} already belongs to network ${present}, ` +
+          `and the genesis file is of network ${toHex(networkId)}`,
       )
   } else await createFile(path, genesisFile, 0o644)
   return { genesis, networkId, card }

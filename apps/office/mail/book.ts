@@ -125,7 +125,8 @@ export class MailBook {
     if (!entry.success)
       throw new OfficeError(
         'desk-damaged',
-        `${this.#path} is damaged, or a newer release of psephos wrote it: restore it from a backup, or install the newer release`,
+        `${this.#path} is damaged, or a newer release of psephos wrote it: ` +
+          'restore it from a backup, or install the newer release',
       )
     this.#record.add(entry.data)
   }

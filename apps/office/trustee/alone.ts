@@ -59,11 +59,13 @@ export async function startTrustee(given: Options): Promise<TrusteeProcess> {
       `there is no ${homeKeyFiles(home.directory).trusteeSeed.path}: this is not the home of a trustee`,
     )
   const names = new Set(peers.map((address) => /\/p2p\/([^/]+)$/.exec(address)?.[1] ?? address))
-  if (names.size < Math.min(2, home.genesis.validators.length))
+  if (names.size < Math.min(2, home.genesis.validators.length)) {
+    const known = names.size === 1 ? 'only one is' : 'none is'
     throw new NodeError(
       'too-few-peers',
-      `a trustee reads from at least two peers, and ${names.size === 1 ? 'only one is' : 'none is'} known; name more with --peer, or in node.yaml`,
+      `a trustee reads from at least two peers, and ${known} known; name more with --peer, or in node.yaml`,
     )
+  }
   const { data, database } = dataPaths(home.directory)
   await mkdir(data, { recursive: true, mode: 0o700 })
   const lock = await openLevelDatabase(database).catch(throwNodeError)
@@ -109,8 +111,8 @@ async function run(
   const publicKey = trusteePublicKey(seed)
   let closing: Promise<void> | undefined
   /**
-   * Stops in the reverse order of starting, with one exception: the transport stops before the trustee, to
-   * end requests to peers that do not answer.
+   * Stops in the reverse order of starting, with one exception: the transport stops before the trustee, in
+   * order to end requests to silent peers.
    */
   const close = async (): Promise<void> => {
     stopPolling()

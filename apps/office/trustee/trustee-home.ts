@@ -1,7 +1,7 @@
 /**
- * The home of a trustee that is not a validator (for example a notary or a university), and moving a trustee
- * to another machine. Two machines with the same seed would both act as this trustee, so
- * `psephos trustee restore` asks the operator to confirm that the first one has stopped for good.
+ * Creates the home of a trustee that is not a validator, such as a notary, and moves a trustee to another
+ * machine. Two machines with the same seed would both act as this trustee, so `psephos trustee restore` asks
+ * the operator to confirm that the first one has stopped for good.
  */
 
 import { readFile } from 'node:fs/promises'
@@ -141,7 +141,8 @@ export async function restoreTrustee(
   }
   const card = trusteeCard(name, seed)
   const { path, purpose } = homeKeyFiles(directory).trusteeSeed
-  // A card without a seed belongs to an earlier trustee of this home, or to an interrupted restoration.
+  // Replace any card: without a seed, it is from an earlier trustee of this home, or from an interrupted
+  // restore.
   await replaceFile(cardPath(directory), encodeCard(card), 0o644)
   await saveKey(path, seed, purpose, protection)
   return card

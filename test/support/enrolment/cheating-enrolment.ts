@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { decodeJwt } from 'jose'
 import { withAcceptedRolls } from '../../../apps/enrolment/accepted.ts'
 import { Book } from '../../../apps/enrolment/book.ts'
-import { EnrolmentDesk, type EnrolmentSigner } from '../../../apps/enrolment/desk.ts'
+import { EnrolmentServer, type EnrolmentSigner } from '../../../apps/enrolment/enrolment-server.ts'
 import { EntryCheck } from '../../../apps/enrolment/entry.ts'
 import { RefusedEntry } from '../../../apps/enrolment/error.ts'
 import { writeEvidence } from '../../../apps/enrolment/evidence.ts'
@@ -121,7 +121,7 @@ class World {
   readonly #tries: (Omit<Try, 'isKept'> & { readonly entry: Entry })[] = []
   readonly #ofVoters: Entry[] = []
   readonly #seen: Entry[] = []
-  #honest: { readonly book: Book; readonly desk: EnrolmentDesk }[] = []
+  #honest: { readonly book: Book; readonly desk: EnrolmentServer }[] = []
   #seconds = 2000
   #drawn = 0
 
@@ -145,7 +145,7 @@ class World {
       const { book } = await Book.open(database, placeOf)
       await book.keepKeys(keys.all)
       const parts = { check, book, now, keys: { keys }, key: this.#signers[i], clientId: 'ab'[i] }
-      this.#honest.push({ book, desk: new EnrolmentDesk(parts as never) })
+      this.#honest.push({ book, desk: new EnrolmentServer(parts as never) })
     }
   }
 

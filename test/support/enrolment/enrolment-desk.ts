@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { freePorts } from '../../../apps/cli/ports.ts'
-import type { EnrolmentSigner } from '../../../apps/enrolment/desk.ts'
+import type { EnrolmentSigner } from '../../../apps/enrolment/enrolment-server.ts'
 import {
   type EnrolmentDependencies,
   type EnrolmentOptions,

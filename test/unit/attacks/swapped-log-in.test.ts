@@ -4,7 +4,7 @@
 import { strict as assert } from 'node:assert'
 import { sayEnrolledAs } from '../../../apps/cli/credentials/hand-in.ts'
 import { Book } from '../../../apps/enrolment/book.ts'
-import { EnrolmentDesk } from '../../../apps/enrolment/desk.ts'
+import { EnrolmentServer } from '../../../apps/enrolment/enrolment-server.ts'
 import { EntryCheck } from '../../../apps/enrolment/entry.ts'
 import { People } from '../../../apps/enrolment/people.ts'
 import { ProviderKeys } from '../../../apps/enrolment/token.ts'
@@ -24,7 +24,7 @@ const LIST = 'name,votes,email\nAda,5,ada@x.example\nMax,1,max@x.example\n'
 describe('a device whose log-in a desk can have swapped', () => {
   let handIn: (answers: readonly unknown[]) => Promise<HandedIn>
   /** The answers of the three desks to the device's entry, which has Max's token. */
-  let honest: Awaited<ReturnType<EnrolmentDesk['enter']>>[]
+  let honest: Awaited<ReturnType<EnrolmentServer['enter']>>[]
   /** The same with Ada's token. */
   let forAda: typeof honest
   /** The answers to an entry with other tickets, as if the device's token had been made for it. */
@@ -43,7 +43,7 @@ describe('a device whose log-in a desk can have swapped', () => {
           const people = new People(unwrap(readVoterList(utf8(list))), terms.person)
           const { book } = await Book.open(memoryDatabase(), () => undefined)
           const parts = { check: new EntryCheck(terms, people, keys), book, key, keys: { keys } }
-          return new EnrolmentDesk({ ...parts, now: () => 2_002_000, clientId: 'a' } as never).enter(entry)
+          return new EnrolmentServer({ ...parts, now: () => 2_002_000, clientId: 'a' } as never).enter(entry)
         }),
       )
     const tickets = [town.ticket(0), town.ticket(4)]

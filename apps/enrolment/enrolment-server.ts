@@ -80,7 +80,7 @@ const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> 
   'ticket-taken': new RefusedEntry('ticket-invalid', 'another person has handed in this ticket'),
 }
 
-export class EnrolmentDesk {
+export class EnrolmentServer {
   readonly #parts: EnrolmentParts
   /**
    * The log-ins that already count towards their person's rate limit. Another enrolment server sees all

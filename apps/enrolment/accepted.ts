@@ -1,8 +1,8 @@
 /**
- * Finds the people on rolls that the network has accepted, because the network holds no names. The module
- * looks for a choice of files that gives each accepted roll. Such a choice never decides a roll that is still
- * unsigned, because a cheating registrar picks which roll is accepted first. It only keeps the people of an
- * accepted group out of the other groups.
+ * Finds out who is on the rolls that the network has accepted; the network itself holds no names. For each
+ * accepted roll, the module searches for a choice of evidence files that reproduces it. That choice is only
+ * used to keep the people of an accepted group out of the other groups. It never decides an unsigned roll,
+ * because a cheating registrar can pick which roll is accepted first.
  */
 import { fromHex } from '../../core/base/index.ts'
 import type { Count } from './counts.ts'
@@ -15,7 +15,7 @@ import { exchangesOf } from './terms.ts'
 interface Named {
   /** One entry for each key of the roll. */
   readonly entries: readonly Found[]
-  /** Everyone whose name a signer may have seen on the roll. */
+  /** All people whose names a signer may have seen on the roll. */
   readonly claimants: ReadonlySet<Listed>
 }
 
@@ -41,8 +41,8 @@ export function withAcceptedRolls(
   const own = all[0]!.entries
   const nonces = new Map(own.map(({ person, nonce }) => [person, nonce]))
   /**
-   * Whether an entry has its key only because the count omits an enrolment server that holds the owner's
-   * claim.
+   * Whether an entry got its key only because the count omits the enrolment server that holds the true
+   * owner's entry.
    */
   const hasTakenKey = (entries: readonly Found[], { held }: Count): boolean => {
     const others = entries.filter(({ person, nonce }) => nonces.get(person) !== nonce)
@@ -51,7 +51,7 @@ export function withAcceptedRolls(
   const rolls = new Map(merged.rolls)
   const named = new Map<string, Named>()
   const groupOf = (uuid: string): string => `${exchanges.get(uuid)?.weight} ${exchanges.get(uuid)?.group}`
-  /** Leaves out the people of accepted groups, as the signers of a later group did. */
+  /** Removes the people who are already on another group's accepted roll, as this roll's signers did. */
   const withoutOtherGroups = (election: string, entries: readonly Found[]): readonly Found[] => {
     const others = [...named].filter(([uuid]) => groupOf(uuid) !== groupOf(election))
     return entries.filter(({ person }) => !others.some(([, { claimants }]) => claimants.has(person)))

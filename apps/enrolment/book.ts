@@ -222,7 +222,8 @@ export class Book {
   }
 
   /**
-   * Notes whether the person has had an entry with another nonce. Late proofs keep the first time of arrival.
+   * Adds whether the person has had an entry with another nonce. An entry that is sent again, for example
+   * with its proofs, keeps its first time of arrival.
    */
   #withHistory(entry: NewEntry): NewEntry {
     const { place, nonce, at } = entry
@@ -280,7 +281,8 @@ export class Book {
   }
 
   /**
-   * Whether another person has the ticket. A ticket with a proof yields only to a proof for another nonce.
+   * Whether another person keeps the ticket. The new entry can take it only with a proof, and only if the
+   * present owner has no proof or has a proof for the same nonce.
    */
   #isTaken({ credential, proof }: HandedTicket, place: number, nonce: string): boolean {
     const owner = this.#owners.get(credential)

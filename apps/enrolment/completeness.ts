@@ -66,7 +66,7 @@ export function completenessWarnings(
 function absentRegistrars(heads: readonly EvidenceHead[]): readonly string[] {
   const keys = new Set(heads.flatMap(({ registrars = [] }) => registrars))
   for (const { key } of heads) keys.delete(key.registrar)
-  // The warning names only the first few, so keys that one enrolment server invents come last.
+  // The warning names only the first few registrars. Sort by mentions, so that invented keys come last.
   const lists = heads.map(({ registrars }) => new Set(registrars))
   const times = (key: string): number => lists.filter((list) => list.has(key)).length
   return [...keys]

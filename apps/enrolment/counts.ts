@@ -26,8 +26,9 @@ export interface Count {
 }
 
 /**
- * Yields the count of the files in use. Then yields each count of at least two enrolment servers in which one
- * or two servers have another file or none. `fitting` returns the entries for which the rolls have room.
+ * Yields the count of the files in use. Then yields the count of each variation in which one or two enrolment
+ * servers have another file or none, if at least two servers remain. `fitting` returns the entries for which
+ * the rolls have room.
  */
 export function* countsOf(
   valid: readonly Found[],

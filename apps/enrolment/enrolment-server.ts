@@ -188,8 +188,8 @@ export class EnrolmentServer {
     if (!book.has(place, nonce, at)) {
       const isFromElsewhere = client !== clientId
       const logIn = `${place} ${client} ${nonce} ${at}`
-      // Another enrolment server can use up only its own share of the limit. The person then learns that
-      // another entry may count.
+      // The limit is per person and per server of the log-in, so a cheating enrolment server cannot use up
+      // the person's limit at other servers. `log-in-used` tells the person that another entry may count.
       if (!this.#charged.has(logIn) && !this.#ofPersons.take(`${place} ${client}`, 1, now()))
         throw isFromElsewhere && book.standing(place) !== undefined
           ? new RefusedEntry(
@@ -274,7 +274,8 @@ export class EnrolmentServer {
 }
 
 /**
- * Creates a queue in which one host, such as a proxy, may use all places. If it is full, hosts take turns.
+ * Creates a queue in which one host, such as a proxy, may use all places. When the queue is full, hosts take
+ * turns.
  */
 function queueOf(places: number): RequestQueue {
   return new RequestQueue({ atOnce: places, atOncePerHost: places, waiting: places, waitingPerHost: places })

@@ -124,8 +124,8 @@ export class EntryCheck {
       return refuse('ticket-invalid', 'there is no ticket for the number of votes that the list has')
     if (new Set(own.map(({ exchange }) => exchange?.isReserve)).size < own.length)
       return refuse('ticket-invalid', 'a voter has one ticket, and one in reserve')
-    // One group's reserve can be held beside another group's first exchange, and each would give a
-    // credential.
+    // Both tickets must be of one group. Otherwise the first exchange of one group and the reserve of another
+    // could both be held, and the person would get two credentials.
     if (new Set(own.map(({ exchange }) => `${exchange?.group}/${exchange?.groups}`)).size > 1)
       return refuse('ticket-invalid', 'the ticket in reserve belongs to another group than the first one')
     for (const { ticket, exchange } of own) {

@@ -28,11 +28,10 @@ export class Judge {
   }
 
   /**
-   * Returns a function that judges the entries of one file. Its verdicts do not depend on other files.
-   *
-   * An entry counts towards the limit of the person whom its token names, before anything is verified. A
-   * limit on false signatures would instead hit an honest file with a provider's key that most enrolment
-   * servers lack.
+   * Returns a function that judges the entries of one file. Its verdicts do not depend on other files. The
+   * work is limited per person: each entry counts for the person named in its token, before anything is
+   * verified. A limit on false signatures would be unfair, because an honest file can use a provider's key
+   * that most enrolment servers lack.
    */
   forFile(): (value: unknown) => Promise<Verdict> {
     const counts = new Map<Listed | undefined, number>()

@@ -6,18 +6,21 @@ export const SETTINGS_BYTES_MAX: number = 64 * 1024
  * Maximum size of an entry: 64 tickets, each with a ballot of two kilobytes, and a token with many claims.
  */
 export const ENTRY_BYTES_MAX: number = 256 * 1024
-/** Maximum bytes of all large requests that are being read. One address may use them all until others ask. */
+/**
+ * Maximum total bytes of the large requests that are being read. One address may use all of it while no other
+ * address needs any.
+ */
 export const UNFINISHED_BYTES_MAX: number = 128 << 20
 /**
- * Maximum size of a request that is exempt from {@link UNFINISHED_BYTES_MAX}. All of these take 160 MB at
- * most.
+ * Maximum size of a request that is exempt from {@link UNFINISHED_BYTES_MAX}. Together, such requests take at
+ * most 160 MB.
  */
 export const SMALL_REQUEST_BYTES: number = 16 * 1024
 /** Maximum length of a token. Universities put long lists of groups into it. */
 export const TOKEN_LENGTH_MAX = 16_384
 /** Maximum length of the address to which a log-in returns. */
 export const RETURN_LENGTH_MAX = 500
-/** How long a log-in may take at the provider. People look for their telephones and passwords. */
+/** How long a log-in may take at the provider. People need time to find their telephones and passwords. */
 export const LOG_IN_MS: number = 30 * 60_000
 /**
  * How long a token can be fetched by its reference. A slow device loads the page meanwhile, and some people
@@ -68,7 +71,7 @@ export const CONNECTIONS_MAX = 5_000
 export const REQUEST_TIMEOUT_MS = 30_000
 /** How long to wait before trying a failing mail server again. */
 export const MAIL_PAUSE_MS: number = 60_000
-/** Maximum pause between two e-mails, whatever the pace is. */
+/** Maximum pause between two e-mails, even if the configured pace is slower. */
 export const MAIL_IDLE_MS = 10_000
 /**
  * How long to wait before resending an e-mail that the mail server deferred. Many mail servers defer a
@@ -126,7 +129,7 @@ export const QUOTE_LENGTH_MAX = 200
 export const BALLOTS_AT_ONCE = 64
 /** How long to wait between two checks of the exchanges. An exchange is open for about an hour. */
 export const CAST_PAUSE_MS = 10_000
-/** How long no request must have failed before another failure is logged. */
+/** How long requests must have worked before a new failure is logged. */
 export const FAILURE_LOG_MS: number = 10 * 60_000
 /**
  * Maximum length of a claim that can find a person. Normalising a long run of accents takes quadratic time.

@@ -91,8 +91,8 @@ export interface MergedChoices {
   /** See {@link countsOf}. */
   counts(): Iterable<Count>
   /**
-   * Returns the entries of `merged` and of accepted rolls whose ballots at most half of the enrolment servers
-   * hold.
+   * Returns the entries whose ballots are held by at most half of the enrolment servers. Looks at the entries
+   * of `merged` and at those of accepted rolls.
    */
   lone(accepted: readonly Found[]): readonly Found[]
   /** Reads the ballots of entries. */
@@ -292,8 +292,9 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
 }
 
 /**
- * Lists the people whose entry an enrolment server says it has replaced. It cannot prove that, so each server
- * gets its own list, and a cheating one cannot hide a true name among many false ones.
+ * Lists the people whose entries an enrolment server claims to have replaced. The claim cannot be proved. So
+ * each server gets its own list, and a cheating server cannot bury another server's true names among false
+ * ones.
  */
 function replacedAt(registrar: string, replaced: ReadonlySet<Listed>): readonly MergeFault[] {
   if (replaced.size === 0) return []

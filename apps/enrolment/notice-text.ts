@@ -1,6 +1,6 @@
 /**
- * The e-mail that tells people of an entry in their name. It has no link, so that nobody learns to press
- * links in such e-mails.
+ * The e-mail that tells people of an entry in their name. It has no link, so that voters do not get used to
+ * following links in such e-mails.
  */
 import { type MailText, writeMail } from '../office/mail/text.ts'
 import type { Messages } from './messenger.ts'

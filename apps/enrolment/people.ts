@@ -121,8 +121,8 @@ function readerOf(
 const NAME_CLAIMS: ReadonlySet<string> = new Set(['name', 'given_name', 'middle_name', 'family_name'])
 
 /**
- * Invisible marks and the signs for kelvin, angstrom and ohm, which the comparison drops or takes for
- * letters.
+ * Matches characters that make different texts compare as equal: invisible marks, which are dropped, and the
+ * signs for kelvin, angstrom and ohm, which become letters.
  */
 const FOLDED = /[\p{Cf}\u212a\u212b\u2126]/u
 

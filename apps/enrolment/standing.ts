@@ -166,8 +166,8 @@ function ownersOf(ticket: string, copies: readonly Found[], servers: number): re
 }
 
 /**
- * Joins the copies of an entry. It gets the latest time for which most enrolment servers have a copy at least
- * as new, so one server cannot move the time.
+ * Joins the copies of an entry. The joined entry gets the latest log-in time that a majority of enrolment
+ * servers reach with their copies, so one server alone cannot move the time.
  */
 function joined(copies: readonly Found[], servers: number): Held {
   const latestFirst = copies.toSorted((a, b) => b.at - a.at)
@@ -190,7 +190,8 @@ function choose(held: readonly Held[]): { readonly entry?: Held; readonly confli
   if (held.length === 1) return { entry: held[0]! }
   const [latest, next] = held.filter(({ isCommon }) => isCommon).sort((a, b) => b.at - a.at)
   if (latest === undefined) {
-    // Any choice could be the entry of a cheating enrolment server, which would then have the person's vote.
+    // Choose none: any of the entries could come from a cheating enrolment server, which would get the
+    // person's vote.
     const isOneLogIn = held.every(({ at }) => at === held[0]!.at)
     return { conflict: isOneLogIn ? 'log-in-used' : 'entries-disputed' }
   }

@@ -7,10 +7,10 @@ export const EXCHANGE_VOTERS_MAX = 10_000
 /** Minimum voters of one weight for an exchange to hide them well. */
 export const EXCHANGE_VOTERS_MIN = 20
 /**
- * How long an exchange must be open. If a shorter one lacks voters, registrars are asked before they sign.
+ * How long an exchange should be open. If a shorter one lacks ballots, registrars are asked before they sign.
  */
 export const EXCHANGE_FAIR_MS = 86_400_000
-/** How long an election must be open. For a shorter one, registrars are asked before they sign its roll. */
+/** How long an election should be open. If it is shorter, registrars are asked before they sign its roll. */
 export const VOTING_FAIR_MS = 86_400_000
 /** How long registrars need at least to publish and sign a roll, if programs do it for them. */
 export const EXCHANGE_SIGNING_MS = 10_000

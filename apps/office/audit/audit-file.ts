@@ -48,7 +48,7 @@ export async function auditFile(
     threads.stop()
     throw error
   })
-  // If there are other threads, they call this once they have started.
+  // If there are other threads, they call `compileLate` themselves once they have started.
   if (threads.count === 0) compileLate()
   // The size of a pipe is unknown until it is read, so its threads start only now.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads

@@ -23,8 +23,8 @@ export interface AuditSummary {
   /** The trustees whose decryptions came without a factor proof. Absent if there are none. */
   readonly unproven?: readonly number[]
   /**
-   * If a decryption is unproven: the number of decrypted rankings and grades that no honest device would
-   * write.
+   * The number of decrypted rankings and grades that no honest device would write. Set if a decryption is
+   * unproven.
    */
   readonly irregular?: number
   /** The result, if every check passed. */

@@ -166,9 +166,9 @@ const UNITS_S: readonly number[] = [
 ]
 const MINUTE_MS = 60_000
 /**
- * The time for two key ceremonies, as a multiple of a step's minimum length. A late trustee can use a third
- * of the remaining time in each of four steps, and the second ceremony needs four more: 4 / (2/3)^4, rounded
- * up.
+ * The time for two key ceremonies, as a multiple of a step's minimum length. In each of the first ceremony's
+ * four steps, a late trustee can use up a third of the remaining time. The second ceremony then needs four
+ * minimum steps. That gives 4 / (2/3)^4, rounded up.
  */
 const TWO_CEREMONIES_STEPS = 21
 

@@ -56,7 +56,10 @@ export function isShortExchange({ draft, roll, voted }: ElectionRecord): boolean
   return voted < (roll?.voters ?? 0) && draft.closesAt - draft.opensAt < EXCHANGE_FAIR_MS
 }
 
-/** Asks before a registrar signs a roll without voters who had little time to exchange their tickets. */
+/**
+ * Asks the registrar before signing if an exchange was open so briefly that voters may be missing from the
+ * roll.
+ */
 export async function confirmShortExchanges(client: Client, uuid: string, prompter: Prompter): Promise<void> {
   const election = orFail(await client.election(uuid))
   if (election.record.roll !== undefined) return

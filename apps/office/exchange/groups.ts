@@ -79,9 +79,10 @@ function isVouched({ roll, rolls }: ElectionRecord, hash: Uint8Array, signer: Si
 }
 
 /**
- * Separates the registers that have exactly the tickets of another exchange's roll, and finds their people. A
- * single registrar can publish a copy of any roll in another exchange. Such a copy is ignored, and
- * {@link requireOneGroupEach} warns that its exchange was not compared.
+ * Splits the registers into those of this roll (`own`) and those of other exchanges (`given`, with their
+ * people). A register belongs to another exchange if it has exactly the tickets of that exchange's roll. A
+ * single registrar can publish a copy of any roll in another exchange. Such a copy is ignored, and {@link
+ * requireOneGroupEach} warns that its exchange was not compared.
  */
 export function splitRegisters(
   registers: readonly Register[],
@@ -164,8 +165,8 @@ export async function noteHolders(
 }
 
 /**
- * Reads the saved ticket holders of these exchanges. `isWhole` is false if one of them has changed in the
- * list.
+ * Reads the saved ticket holders of these exchanges. `isWhole` is false if a saved holder is no longer found
+ * on the list of voters.
  */
 async function notedHolders(
   signer: Signer,

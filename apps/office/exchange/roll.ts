@@ -54,8 +54,8 @@ export async function writeExchangedRoll(
 }
 
 /**
- * Finds an excess of tickets over people, in total or for one weight. Without such an excess, the roll's
- * total weight is at most the list's.
+ * Finds out if there are more tickets than people, in total or for one weight. If not, the roll's total
+ * weight cannot exceed that of the list.
  */
 function excessOver(
   voters: readonly { readonly weight: bigint }[],

@@ -21,9 +21,11 @@ export const CONNECT_TIMEOUT_MS = 20_000
 export const ANSWER_TIMEOUT_MS = 120_000
 /** How long the e-mail in flight may still take when the desk stops. */
 export const STOP_TIMEOUT_MS = 5_000
-/** Maximum refused voters in a row. So many show that the server refuses this desk, not single addresses. */
+/**
+ * Maximum refused recipients in a row. That many refusals mean that the server refuses this desk as a sender.
+ */
 export const REFUSED_IN_A_ROW_MAX = 10
-/** Maximum broken connections in a row. So many show that the server is in trouble. */
+/** Maximum broken connections in a row. That many mean that the server is in trouble. */
 export const LOST_IN_A_ROW_MAX = 3
 /** Maximum length that is kept of a server's reason. */
 export const REASON_LENGTH_MAX = 300

@@ -74,7 +74,7 @@ export async function exportPages(
   if (plan.replaced.length > 0 && !(await prompter.agrees(preview(directory, plan.replaced, present))))
     return { ...plan, done: false }
   await mkdir(directory, { recursive: true }).catch(unwritable(directory))
-  // The pages come last, so that a page never names a file that is still missing.
+  // Write the HTML files last, so that a page never refers to a file that is still missing.
   const isPage = (name: string): number => Number(name.endsWith('.html'))
   for (const name of [...plan.created, ...plan.replaced].sort((a, b) => isPage(a) - isPage(b)))
     await replaceFile(join(directory, name), contents.get(name)!)

@@ -33,7 +33,8 @@ function separatorOf(text: string): Separator | undefined {
   })
   // If no separator works, take the first one, so that reading reports its error.
   if (readings.length === 0) return present[0]
-  // The first heading decides, because a name further down can look like a heading with another separator.
+  // Take the separator that gives the earliest heading. With a wrong separator, a name further down can look
+  // like a heading.
   const [headed] = readings
     .flatMap(({ separator, rows }) => {
       const heading = rows.find(isWideHeading)
@@ -41,7 +42,8 @@ function separatorOf(text: string): Separator | undefined {
     })
     .sort((a, b) => a.line - b.line || b.width - a.width)
   if (headed !== undefined) return headed.separator
-  // Spreadsheet programs write a separator after the only column if a cell beside it once had a text.
+  // Even a single column can end in a separator: spreadsheet programs write one if a neighbouring cell once
+  // had text.
   const [start = ''] = /^.*\S/m.exec(text) ?? []
   const atEnd = readings.find(
     ({ separator, rows }) => start.endsWith(separator) && rows.every(({ cells }) => cells.length === 1),
@@ -79,7 +81,7 @@ function split(
   let startedOn = 1
   let at = 0
   const isSample = linesMax === SAMPLE_LINES
-  // Ignore a fault below a heading in the sample. Otherwise the reader would choose a separator that hides
+  // While sampling, ignore a fault once a heading is found. Otherwise another separator would win and hide
   // the fault.
   const fail = (detail: string): ReturnType<typeof split> =>
     isSample && rows.some(isWideHeading) ? ok(rows) : refuse('csv-malformed', detail)

@@ -311,8 +311,8 @@ function hasAlphabet(text: string): boolean {
 }
 
 /**
- * Whether a text in the Korean page is Korean. Its syllables are also common Chinese characters in another
- * page, but hardly any Chinese text consists of characters that are all Korean syllables.
+ * Whether a text decoded as EUC-KR is really Korean. The bytes of Korean syllables are also common characters
+ * in a Chinese page. But a Chinese text hardly ever decodes to Korean syllables alone.
  */
 function isKorean(page: string, text: string): boolean {
   return page === 'euc-kr' && new Set(text.match(/\p{Script=Hangul}/gu)).size >= 2 * EVIDENCE_MIN

@@ -111,7 +111,7 @@ export function electionText(
   const { record, height, time, ceremony } = read
   const { draft, phase, reason, roll } = record
   const registrars = namesOf(genesis, 'registrar', draft.registrars).join(', ')
-  // A ceremony that still runs appears in what the election waits for.
+  // A running ceremony is described in the row `waiting` instead.
   const isMade = draft.trustees.length > 0 && ceremony.step === 'done'
   const custody = custodyOf(read, genesis)
   const { dangers, facts } = custodyLines(custody)

@@ -37,7 +37,8 @@ export function pollsAmong(
   const owners = new Map(elections.map(({ uuid }, i) => [uuid, administrators[i]]))
   for (const [uuid, owner] of owners) {
     const id = pollIdIn(uuid)
-    // Any administrator can use the uuid of an electorate.
+    // Any administrator can draft under an electorate's uuid, so require the administrator of the first
+    // electorate.
     if (id === undefined || owners.get(electorateUuid(id, 0)) !== owner) continue
     polls.set(id, [...(polls.get(id) ?? []), uuid])
   }

@@ -267,7 +267,7 @@ function listInPasses(client: Pick<Client, 'elections'>): () => ReturnType<Clien
   let [total, passes] = [0, 0]
   return async () => {
     const isWhole = total <= ELECTIONS_PIECE_MIN || passes >= WHOLE_LIST_PASSES
-    // A peer refuses a start after the last election, so read the last one again.
+    // Start at the last known election, because peers refuse a start beyond the end of the list.
     const listed = await client.elections(isWhole ? 0 : total - 1)
     passes = isWhole && listed.ok ? 0 : passes + 1
     if (listed.ok) total = listed.value.total

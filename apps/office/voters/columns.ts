@@ -81,7 +81,7 @@ function headingOf(rows: readonly Row[], { nameColumn, weightColumn }: ColumnOpt
   for (const row of rows.slice(0, TITLE_ROWS_MAX)) {
     const isNamed = given.some((name) => row.cells.some((cell) => headingKey(cell) === headingKey(name!)))
     const known = row.cells.filter((cell) => kindOf(cell) !== undefined).length
-    // Below a heading, a row that is not wider is a voter, even if the voter's name looks like a heading.
+    // A later row replaces the heading only if it is wider, because a voter's name can look like a heading.
     const isWider = best === undefined || filledIn(row) > filledIn(best)
     if ((isNamed || (isWider && isHeading(row.cells))) && known + (isNamed ? 100 : 0) > most) {
       best = row

@@ -65,7 +65,7 @@ export interface ComparedPeople {
   readonly withoutTicket: readonly string[]
   /** Voters who are not on the roll, if the roll may leave people out. */
   readonly omitted: readonly string[]
-  /** Voters whose line in the register has a number or an address that the list does not have for them. */
+  /** Voters whose number or address in the register does not appear in their row of the list. */
   readonly aliased: readonly string[]
 }
 
@@ -142,7 +142,9 @@ export function cellsOf({
   return [name, id, email, ...others].map(nameKey).filter((key) => key !== '')
 }
 
-/** Returns the number and the address in a line of a register, unless they are cells of that voter. */
+/**
+ * Returns the number and the address in a register's line, except those that the voter also has in the list.
+ */
 function aliasesOf({ id = '', email = '' }: Person, voter: Voter): readonly string[] {
   const own = cellsOf(voter)
   return [id, email].filter((text) => nameKey(text) !== '' && !own.includes(nameKey(text)))
@@ -154,7 +156,8 @@ function marksOf(person: Person): readonly string[] {
 }
 
 /**
- * Whether a line has another voter's name, number or address, even if that is also this voter's house number.
+ * Whether the line's number or address is another voter's name, number or address. This holds even if the
+ * same text is in one of this voter's other columns, such as the house number.
  */
 function hasMarkOfAnother(
   { id = '', email = '' }: Person,

@@ -42,7 +42,7 @@ export function readHolders(bytes: Uint8Array): Result<readonly Holder[], Creden
     if (cells.slice(width).some(hasCredential)) return refuse('credentials-invalid', unreadText(number))
     const credential = cells[credentialAt] ?? ''
     const text = cells.join()
-    // Beside a private credential, a voter's number can look like a public one.
+    // In a row with a private credential, a voter's number can look like a public credential.
     const [visible = ''] = credentialsOf(isCredential(credential) ? text : credential)
     read.push({ credential: visible, proof: proofsOf(text)[0] })
     const name = cleanName(cells[nameAt] ?? '')

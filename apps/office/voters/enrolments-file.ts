@@ -71,7 +71,8 @@ export function readEnrolments(
   const read = entries.value.flatMap(({ enrolment }) =>
     enrolment ? [{ credential: toHex(enrolment.credential), proof: toHex(enrolment.proof) }] : [],
   )
-  // Callers refuse a malformed entry by its place, so the lines are compared only when all entries are whole.
+  // Search for missed lines only if no entry is malformed. Callers refuse a malformed entry anyway, by its
+  // place.
   const fault = read.length === entries.value.length ? faultOfUnread(bytes, read) : undefined
   return fault === undefined ? entries : refuse('enrolments-invalid', fault)
 }

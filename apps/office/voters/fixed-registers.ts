@@ -22,8 +22,8 @@ import { personKey } from './directory.ts'
 import type { Registered } from './register.ts'
 
 /**
- * Whether a register can still be noted, which is until the election opens. A strike does not end that time,
- * because a single registrar can send one.
+ * Whether a register can still be noted: only until the election opens. Striking off a voter does not end
+ * this period, because a single registrar can send a strike.
  */
 export function mayFixRegister({ phase }: ElectionRecord): boolean {
   return phase === 'draft' || phase === 'frozen'
@@ -111,8 +111,8 @@ export async function fixedRegisters(
 }
 
 /**
- * Whether a roll of so many voters can follow from these exchanges. A larger roll was signed despite the
- * exchanges.
+ * Whether these exchanges have enough ballots for a roll of this many voters. If not, the registrars signed
+ * the roll although it does not follow from the exchanges.
  */
 export function canBeExchanged(held: readonly ElectionRecord[], voters: number): boolean {
   const ballots = held.reduce((sum, { phase, voted }) => sum + (phase === 'tallied' ? voted : 0), 0)

@@ -199,14 +199,15 @@ function meaningOf<T>(
     const owner = owners.find((all) => !has(all, group[0]!))?.[0]?.person
     return { doubt: 'differs', ...(owner && { owner }) }
   }
-  // Among namesakes, a cell must point to the voter. It is not enough that no cell contradicts.
+  // To choose among namesakes, a cell of the row must match one of them. The absence of contradictions is not
+  // enough.
   const told = new Set(keysOf([id, email, ...others]))
   const isTold = ({ ids, emails, cells }: Candidate<T>): boolean =>
     [ids, emails, cells].some((keys) => keys.some((key) => told.has(key)))
   const isClear = group.length === 1 || (owners.length > 0 && possible.length === 1)
   const [only, second] = isClear ? possible : possible.filter(isTold)
   if (only === undefined || second !== undefined) return { doubt: 'several' }
-  // Numbers may have changed since the register was made, so no other cell may point to a namesake.
+  // Numbers may have changed since the register was made. So doubt the match if another cell fits a namesake.
   const foreignCells = new Set(keysOf(others).filter((key) => !only.cells.includes(key)))
   if (group.length > 1 && foreignCells.size > 0) {
     const isMeant = ({ cells }: Candidate<T>): boolean => cells.some((key) => foreignCells.has(key))
@@ -216,7 +217,10 @@ function meaningOf<T>(
   return { voter: only.voter, isRenamed: named === undefined }
 }
 
-/** Returns the text with which a title, heading or sum names a voter that `isLost` accepts. */
+/**
+ * Returns the text in a title, heading or sum that names a voter; undefined if there is none. Only voters for
+ * whom `isLost` is true count.
+ */
 function voterTextIn<T>(
   { cells }: Row,
   { layout: { columns }, voters }: VoterList,

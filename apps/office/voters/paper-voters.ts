@@ -170,9 +170,9 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
   const { voter: found, written: line } = row
   const isNamed = nameKey(found.name) === nameKey(line.name)
   const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter((key) => key !== '')
-  // To confirm a match, the registrar's own list must have the line's number or address, or else its name.
-  // Without that list, a number that the register lacks may belong to a namesake who was left out of the list
-  // of missing voters.
+  // A match is unconfirmed unless the registrar's own list has the line's number or address. If the line has
+  // neither, the list must have its name. Without that list, a match is unconfirmed if the register lacks the
+  // number or address: it may belong to a namesake who was left out of the list of missing voters.
   const isUnconfirmed =
     options.voters === undefined
       ? found.isSecret !== true && marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key))

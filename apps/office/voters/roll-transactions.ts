@@ -21,9 +21,9 @@ const CHUNKS_AT_ONCE = 16
 const LOST: readonly string[] = ['roll-unknown', 'roll-incomplete', 'not-final-in-time']
 
 /**
- * Repeats `work` if it fails while another registrar replaces its roll. The other registrar can publish a
- * copy of this roll first, and drop it before it is signed. The ledger limits the replacements, and so the
- * repetitions.
+ * Repeats `work` if it fails because another registrar has replaced a roll. That registrar can publish a copy
+ * of this roll first, and drop the copy before it is signed. The ledger limits the number of replacements, so
+ * the repetitions end.
  */
 export async function despiteCopies<T>(
   { client }: Pick<Connection, 'client'>,

@@ -232,7 +232,8 @@ async function splitByKind(
   const [credentials, tickets]: [PaperVoter[], PaperVoter[]] = [[], []]
   for (const [i, voter] of voters.entries()) {
     const { name, credential: first, others = [], isCode } = voter
-    // A code gives up a credential. A ticket with the same key can stand for another credential.
+    // A telephone code always stands for a credential. Do not treat its key as a ticket, which could belong
+    // to another credential.
     if (isCode) {
       credentials.push({ name, credential: first })
       continue
@@ -244,7 +245,8 @@ async function splitByKind(
     }
     // After an exchange, a name can only stand for a ticket.
     const credential = isExchanged && name !== toHex(first) ? undefined : await onRollOf(uuid)
-    // Another voter can hand in this voter's ticket as a credential. So strike off such a bare key as both.
+    // A bare key can be both this voter's ticket and a credential that another voter handed in. Strike it off
+    // as both.
     let ticket: Uint8Array | undefined
     if (credential !== undefined || others.length > 0)
       for (const { draft } of held) ticket ??= await onRollOf(draft.uuid)
@@ -303,8 +305,8 @@ async function strikeOff(
   let pending: List[] = []
   let record = before
   let doubt: DoubtfulRefusal | undefined
-  // No proof shows which voters one registrar has named. After a doubtful answer, the other lists are still
-  // sent.
+  // Peers cannot prove which voters one registrar has named, so `already-struck` may be a lie. Note the
+  // doubt, and still send the other lists.
   const noteDoubt = (error: unknown): Awaited<ReturnType<typeof sendKnown>> => {
     if (!(error instanceof DoubtfulRefusal && error.code === 'already-struck')) throw error
     doubt = error

@@ -26,8 +26,8 @@ export async function withoutUnusedRegisters(
     for (const file of files) {
       const { entries, hash } = rollOfRegister(await readRegister(uuid, file))
       let isUsed = !unused.some((one) => equalBytes(one, hash))
-      // A single registrar can also publish a held exchange's tickets in a reserve, so look at the held
-      // rolls.
+      // Keep the register if its tickets are on a held exchange's roll, because a single registrar can
+      // publish the same tickets in a reserve.
       for (const { credential } of entries.slice(0, 1))
         for (const { draft } of held) isUsed ||= orFail(await client.voter(draft.uuid, credential)).isOnRoll
       if (isUsed) kept.push(file)

@@ -108,8 +108,8 @@ export const TRUSTING_DAYS_MAX = 3650
  */
 export const TESTNET_NOTICE_BLOCKS = 10
 /**
- * How long others can approve a proposal without a height, as a multiple of the network's notice: a day if
- * the notice is an hour.
+ * How long validators have to approve a proposal that names no height, as a multiple of the network's notice
+ * period. With a notice period of an hour, they have a day.
  */
 export const APPROVAL_NOTICES = 24
 /**

@@ -50,7 +50,8 @@ export function otherLogIn(server: string): OfficeError {
 }
 
 /**
- * Marks the hand-in as failed before it begins, so that the credential is not sent again after a stopped run.
+ * Marks the hand-in as failed before it begins. If the run is then interrupted, the credential is not sent
+ * again.
  */
 export async function markAsSent(out: string, file: EnrolmentFile, server: string): Promise<void> {
   const stored = await readEnrolmentFile(out)
@@ -62,7 +63,10 @@ export async function markAsSent(out: string, file: EnrolmentFile, server: strin
   await writeEnrolmentFile(out, { ...file, failedAt: server })
 }
 
-/** Ends a run whose credential an earlier run has handed in. The file does not say in whose name. */
+/**
+ * Tells the voter that an earlier run has already handed in the credential. The file does not record in whose
+ * name.
+ */
 export function sayHandedIn(out: string, file: EnrolmentFile, context: Context): void {
   const { election, hidesWhoVotes, closesAt, receipts } = file
   if (file.isInDoubt) context.warn(`a desk has refused your entry, so you may not be enrolled. ${IN_DOUBT}`)

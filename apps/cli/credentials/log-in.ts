@@ -73,7 +73,7 @@ interface ChosenServer {
 }
 
 /**
- * How long to wait so that any new token is later than the voter's. Tokens have their times in whole seconds.
+ * How long to wait so that any new token has a later time than the voter's. Token times are whole seconds.
  */
 const TOKEN_SECOND_MS = 1100
 

@@ -93,8 +93,8 @@ async function propose(
  * approvals. Not called with `--at`.
  */
 function requireNew(measure: Measure, motions: readonly OpenMotion[]): void {
-  // Ignore later motions: a party could propose its own removal for next year, and this would tell others to
-  // approve it.
+  // Ignore motions with a later height. Otherwise a party could propose its own removal for next year, and
+  // this error would tell others to approve that motion.
   const same = motions.find(
     ({ measure: open }) => open.from <= measure.from && isSame({ ...open, from: 0 }, { ...measure, from: 0 }),
   )

@@ -126,8 +126,8 @@ export async function offer(
     }
     const isOver = next === schedule.total && ready.length === 0 && resting.length === 0
     if (isOver && desks.every(({ underWay }) => underWay === 0)) break
-    // Waits less if a full request is due sooner, because a small request for the rest would cost nearly as
-    // much.
+    // Wake up earlier if a full request is due by then. A longer wait would need a second, small request,
+    // which costs nearly as much.
     const fullInMs = schedule.dueAt(next + LOAD_BATCH_BALLOTS - FULL_MARGIN) - clock.now()
     await sleep(clock, Math.min(LOAD_GATHER_MS, Math.max(LOAD_LOOK_MS, fullInMs)), signal)
   }

@@ -37,8 +37,8 @@ export async function withNode<T>(
 }
 
 /**
- * Fails if the node listens at an address that its settings do not reveal, such as a random port. Otherwise
- * another node's report would look like its own.
+ * Fails if the home's node listens, but its address cannot be read from the settings, as with a random port.
+ * Otherwise the command would show another node's report as if it were this node's.
  */
 async function requireNoNode(home: string): Promise<void> {
   const { listen } = (await readHome(home)).settings

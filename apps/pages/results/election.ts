@@ -1,6 +1,5 @@
 /**
- * How one election stands: its phase, what is awaited and from whom, turnout, questions, dates, and who holds
- * which office.
+ * Draws the page of an election: phase, awaited steps, result, turnout, questions, dates and office holders.
  */
 
 import { custodyLines, holderText } from '../../../client/custody/index.ts'
@@ -35,7 +34,7 @@ import { resultTables, turnoutTable } from './result.ts'
 import { translationsSection } from './translations.ts'
 import { section, table, votingAddress, type Words, ways } from './words.ts'
 
-/** An election as it was certified, and the names of the offices' holders. */
+/** A certified election, and the certified holders of the network's offices. */
 export interface ElectionView {
   readonly read: CertifiedElection
   readonly genesis: CertifiedGenesis
@@ -104,7 +103,7 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
   }
 }
 
-/** What visitors can do. The button is for what most of them want: to vote, or to recount the result. */
+/** Draws the links to vote, to recount and to the records. The likeliest next step looks like a button. */
 function actionsOf(
   { texts }: Words,
   { draft: { uuid }, phase, board }: ElectionRecord,
@@ -134,7 +133,7 @@ function times(rows: readonly (readonly [name: string, time: string])[]): HTMLEl
   return element('dl', { class: 'facts' }, ...items)
 }
 
-/** The steps that the election waits for, and who must do them. */
+/** Lists the steps that the election waits for, and who must do them. */
 function awaitedOf({ texts, format, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {
   const { record, ceremony } = read
   const { draft, phase, roll, paper } = record
@@ -179,7 +178,7 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
   return lines.length === 0 ? [] : [element('ul', {}, ...lines.map((line) => element('li', {}, line)))]
 }
 
-/** The questions with their answers, for people who want to know what the vote is about. */
+/** Lists the questions with their answers, for an election without a result. */
 export function questionsSection(words: Words, questions: readonly AnyQuestion[]): HTMLElement | undefined {
   const { texts } = words
   const [first] = questions

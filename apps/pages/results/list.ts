@@ -1,5 +1,5 @@
 /**
- * The list of all elections of the network, by what visitors look for. The electorates of a poll are one
+ * Lists all elections of the network, grouped by phase. The electorates of a poll are one
  * entry.
  */
 import { exchangesAmong } from '../../../core/election/any/index.ts'
@@ -14,7 +14,7 @@ import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import type { Words } from './words.ts'
 
-/** Lists of this length and longer can be searched. */
+/** Minimum number of entries for showing a search field. */
 const SEARCHED_FROM = 12
 
 type Group = keyof Words['texts']['groups']
@@ -30,9 +30,9 @@ const GROUPS: Readonly<Record<ElectionSummary['phase'], Group>> = {
 
 interface Listed {
   readonly elections: readonly ElectionSummary[]
-  /** The key of each one's administrator. */
+  /** The key of each election's administrator. */
   readonly administrators: readonly string[]
-  /** The election of each exchange. Default: what their uuids suggest. */
+  /** Maps each exchange to the election that it serves. Default: derived from their uuids. */
   readonly exchanges?: ReadonlyMap<string, string>
 }
 
@@ -69,7 +69,7 @@ export function listScreen(words: Words, listed: Listed): Screen {
   return { title: texts.elections, body: [element('p', {}, texts.about), search, ...lists, recountLink] }
 }
 
-/** Puts the newest elections first. */
+/** Returns an entry for each election or poll, newest first. An exchange is part of its election's entry. */
 export function entriesOf(listed: Listed): readonly Entry[] {
   const { elections, administrators } = listed
   const polls = pollsAmong(listed)
@@ -139,7 +139,7 @@ const ORDER: readonly ElectionSummary['phase'][] = [
   'abandoned',
 ]
 
-/** The phase that says most about several elections: one that still goes on, if there is one. */
+/** Returns the phase to show for several elections. A running phase goes before a finished one. */
 function leastAdvanced(some: readonly ElectionSummary[]): ElectionSummary['phase'] {
   return ORDER.find((phase) => some.some((election) => election.phase === phase)) ?? 'abandoned'
 }
@@ -175,12 +175,10 @@ function itemOf({ texts, format }: Words, entry: Entry): HTMLElement {
   )
 }
 
-/**
- * What the visitor searches for. It outlives the drawing, because the list is drawn again from time to time.
- */
+/** The search text. It is kept here, because the list is redrawn from time to time. */
 let searched = ''
 
-/** A field that hides all elections without the typed text in their names. */
+/** Creates a field that hides all elections without the typed text in their names. */
 function searchField({ texts }: Words, lists: readonly HTMLElement[]): HTMLElement {
   const none = element('p', { role: 'status' })
   const search = (): void => {

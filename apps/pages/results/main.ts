@@ -1,6 +1,6 @@
 /**
- * The observers' pages: starts here. The part of the address after `#` names what is shown: nothing for the
- * list, the id of an election or a poll, `ID/records` for its acts, `ID/recount` for its recount, and
+ * The entry point of the observers' pages. The part of the address after `#` names what is shown: nothing for
+ * the list, the id of an election or a poll, `ID/records` for its acts, `ID/recount` for its recount, and
  * `recount` for that of a file, which works without the network.
  */
 
@@ -19,7 +19,7 @@ import { commonTexts, openTranslation } from '../parts/translation.ts'
 import type { Network } from './network.ts'
 import type { Words } from './words.ts'
 
-/** How often a page asks again, so that new figures and results appear by themselves. */
+/** How long a page waits before it asks the network again for new figures and results. */
 const REFRESH_MS = 20_000
 
 const [site, translation] = await Promise.all([
@@ -58,7 +58,7 @@ function network(): Promise<Network> {
   return connecting
 }
 
-/** Ends what the current address does, when the visitor leaves it. */
+/** Stops the work of the current screen when the visitor leaves it. */
 let leave = (): void => {}
 /** Counts the visited addresses. An answer for an address that the visitor has left is dropped. */
 let visit = 0

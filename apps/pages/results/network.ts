@@ -17,7 +17,7 @@ import { openIndexedDatabase } from '../../../storage/browser.ts'
 import { clientOptions } from '../parts/opening.ts'
 import { learnTranslations } from '../parts/translations.ts'
 
-/** A network, and what the page trusts. */
+/** A client of the network, and the genesis file that it trusts. */
 export interface Network {
   readonly client: Client
   readonly trust: Trust

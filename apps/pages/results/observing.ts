@@ -1,7 +1,4 @@
-/**
- * The part of the page that is loaded while the first screen is already there: the client, and the screens
- * that it fills.
- */
+/** The client and the screens that need it. The page loads this module after showing its first screen. */
 import { checkedExchangesAmong } from '../../../core/election/internal.ts'
 import { isPollId } from '../../../core/ledger/index.ts'
 import type { Draw } from '../parts/frame.ts'
@@ -14,10 +11,10 @@ import type { Words } from './words.ts'
 
 export { answered, openNetwork }
 
-/** What an address shows. */
+/** The screen of an address. */
 export interface Observed {
   readonly draw: Draw
-  /** Whether it can change. Then the page asks again from time to time. */
+  /** Whether the content can still change, so that the page must refresh it. */
   readonly isGoingOn: boolean
 }
 
@@ -40,7 +37,7 @@ export async function observe({ client }: Network, id: string, words: () => Word
   if (poll !== undefined && poll.error.code !== 'unknown-election') await answered(Promise.resolve(poll))
   const [election, genesis] = await Promise.all([answered(client.election(id)), answered(client.genesis())])
   const { phase, paper } = election.record
-  // Computes the result again from the trustees' decryptions, and throws if it is another one.
+  // Computes the result again from the trustees' decryptions, and throws if it differs.
   if (phase === 'tallied') await answered(client.result(id))
   const isOver = phase === 'abandoned' || (phase === 'tallied' && paper === undefined)
   return { draw: () => electionScreen(words(), { read: election, genesis }), isGoingOn: !isOver }

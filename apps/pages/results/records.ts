@@ -1,5 +1,5 @@
 /**
- * Who did what in an election, and when. Ballots are only counted, by days of which quiet ones are merged.
+ * Who did what in an election, and when. Ballots are only counted by day, and quiet days are merged.
  */
 
 import { holderText } from '../../../client/custody/index.ts'
@@ -15,7 +15,7 @@ export function recordsScreen(words: Words, { read, genesis, acts, blocks, days 
   const { records } = texts
   const { uuid, name } = read.record.draft
   const times = new Map(blocks.map(({ height, time }) => [height, time]))
-  // Many acts happen within a minute, whose time then stands only before the first one.
+  // Acts in the same minute show their time only once.
   let last = ''
   const items = actsForPeople(acts).map((act) => {
     const time = timeText(words, act, format.timeWithZone(times.get(act.height) ?? 0))
@@ -64,7 +64,7 @@ export function recordsScreen(words: Words, { read, genesis, acts, blocks, days 
   }
 }
 
-/** When an act happened. Of some acts, only the block before or after them is known. */
+/** Says when an act happened. For some acts, only the block before or after them is known. */
 function timeText({ texts: { records } }: Words, { bound }: Act, time: string): string {
   if (bound === undefined) return records.at({ time })
   return bound === 'latest' ? records.atLatest({ time }) : records.atEarliest({ time })

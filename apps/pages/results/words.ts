@@ -1,6 +1,4 @@
-/**
- * What every screen needs to write in the language of the page, and small parts that several screens have.
- */
+/** The texts and formats of the page's language, and elements that several screens share. */
 import type { CustodyWords } from '../../../client/custody/index.ts'
 import type { Format } from '../../../client/format/index.ts'
 import type { Texts } from '../../locales/compiled/results.ts'
@@ -16,13 +14,13 @@ export interface Words {
   readonly custody: CustodyWords
 }
 
-/** A part of a page under a heading. It is left out if it has no content. */
+/** Draws a section with a heading; undefined if it has no content. */
 export function section(heading: string, ...content: readonly Child[]): HTMLElement | undefined {
   const present = content.filter((child) => child !== undefined && child !== false)
   return present.length === 0 ? undefined : element('section', {}, element('h2', {}, heading), ...present)
 }
 
-/** A table of names and values. Rows without a value are left out. */
+/** Draws a table of names and values. Rows without a value are left out. */
 export function pairs(rows: readonly (readonly [name: string, value: Child])[]): HTMLElement | undefined {
   const known = rows.filter(([, value]) => value !== undefined && value !== false)
   if (known.length === 0) return undefined
@@ -32,7 +30,7 @@ export function pairs(rows: readonly (readonly [name: string, value: Child])[]):
   return element('table', { class: 'pairs' }, element('tbody', {}, ...cells))
 }
 
-/** A table with a heading for each column. The first cell of each row is its heading. */
+/** Draws a table with a heading for each column. The first cell of each row is its heading. */
 export function table(heads: readonly string[], rows: readonly (readonly Child[])[]): HTMLElement {
   return element(
     'table',
@@ -54,14 +52,14 @@ export function table(heads: readonly string[], rows: readonly (readonly Child[]
 }
 
 /**
- * The address of the voters' page in the current language. It opens the start of an election if its id is
- * given.
+ * Returns the address of the voters' page in the current language. It opens the start of an election if its
+ * id is given.
  */
 export function votingAddress(election?: string): string {
   return `./${location.search}${election === undefined ? '' : `#${election}`}`
 }
 
-/** The links at the end of each screen. `election` is the one that the screen is about. */
+/** Draws the links at the end of each screen. `election` is the one that the screen is about. */
 export function ways({ texts }: Words, election?: string): HTMLElement {
   const link = (href: string, text: string): HTMLElement => element('a', { href }, text)
   return element(

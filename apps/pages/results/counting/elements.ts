@@ -26,7 +26,7 @@ export function countElements(
   return lines.map((line) => element('p', {}, line))
 }
 
-/** A name as it was voted on, after its translation if there is one. Marks keep its direction of writing. */
+/** Writes a name, after its translation if there is one. Isolation marks keep its direction of writing. */
 function translated(name: string): string {
   const translation = translationOf(name)?.text
   if (translation !== undefined) return `${isolated(translation)} (${isolated(name)})`
@@ -46,7 +46,7 @@ function partElements(part: CountPart, texts: CountTexts): readonly HTMLElement[
   )
 }
 
-/** A table that can be scrolled sideways, also with the keyboard, because it can have many columns. */
+/** Draws a table that can be scrolled sideways, also with the keyboard, because it can have many columns. */
 function tableElement(
   { caption, head, rows, texts: textColumns }: TablePart,
   texts: CountTexts,
@@ -73,12 +73,12 @@ function tableElement(
   return element('div', { class: 'scrolled', tabindex: '0', role: 'group', 'aria-label': caption }, table)
 }
 
-/** Percent of a bar that have room for the number of a grade. */
+/** Minimum width of a segment, in percent, for showing its grade's number. */
 const NUMBERED_MIN = 8
 
 /**
- * A bar for each answer, strongest for the best grade, with a line in its middle. Decoration: the table above
- * has the same figures.
+ * Draws a bar for each answer; the best grade has the strongest colour, and a line marks the middle. Screen
+ * readers skip the bars, because the table above has the same figures.
  */
 function pictureElement({ caption, rows }: PicturePart): HTMLElement {
   const bars = rows.flatMap(({ answer, counts }) => {
@@ -86,7 +86,7 @@ function pictureElement({ caption, rows }: PicturePart): HTMLElement {
     const parts = counts.map((count, i) => {
       const width = (100 * count) / all
       const part = element('span', {}, width < NUMBERED_MIN ? '' : String(i + 1))
-      // The policy of the site forbids a style as an attribute, but not this.
+      // The content security policy forbids a style attribute, but allows setting the property.
       part.style.inlineSize = `${width}%`
       part.style.setProperty('--strength', `${Math.round((45 * (counts.length - i)) / counts.length)}%`)
       return part

@@ -1,5 +1,5 @@
 /**
- * The place of an explained count on a page. The code that counts, and its texts, are only loaded for
+ * Creates the placeholder for an explained count. The code that counts, and its texts, are only loaded for
  * elections with rankings or grades.
  */
 import type { NumbersResult } from '../../../../client/index.ts'

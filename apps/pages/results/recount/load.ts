@@ -2,16 +2,16 @@
 import { type CertifiedExport, type Client, proofsFileOf } from '../../../../client/index.ts'
 import { answered } from '../network.ts'
 
-/** Bytes that are collected before the browser gets them. It can keep large blobs on the disk. */
+/** Bytes that are collected into one blob. The browser can keep large blobs on disk. */
 const PART_BYTES: number = 4 * 1024 * 1024
 
 /**
- * Up to this size, the page looks for ballots that are missing in an archive. That needs the whole archive in
+ * Maximum size of an archive that is checked for missing ballots. The check needs the whole archive in
  * memory.
  */
 const SEARCHED_BYTES_MAX: number = 256 * 1024 * 1024
 
-/** How much has arrived. `isBusy`: all nodes are busy and will be asked again. */
+/** The progress of a download. `isBusy`: all nodes are busy and will be asked again. */
 export interface Arrived {
   readonly entries: number
   readonly all: number

@@ -2,23 +2,23 @@
 import type { AuditReport, BallotsSeen, BallotWork } from '../../../../core/election/audit/index.ts'
 
 /**
- * What the workers need to examine ballots. Its lists are copied to each worker, because pages have no shared
+ * The data that workers need to examine ballots. It is copied to each worker, because pages have no shared
  * memory.
  */
 export type Work = Omit<BallotWork, 'archive'>
 
 /**
- * From the page to a worker. Each worker first gets the archive; the first worker opens it, the others get
- * the work that it found.
+ * From the page to a worker. The first worker opens the archive (`open`). The others get the archive with the
+ * first worker's `Work` (`help`).
  */
 export type Order =
   | { readonly kind: 'open'; readonly archive: Blob; readonly hints?: Blob | undefined }
   | { readonly kind: 'help'; readonly archive: Blob; readonly hints?: Blob | undefined; readonly work: Work }
   /** Examines the ballots from..to-1. */
   | { readonly kind: 'examine'; readonly from: number; readonly to: number }
-  /** To the first worker: findings of another one. */
+  /** To the first worker: the findings of another worker. */
   | { readonly kind: 'take'; readonly seen: readonly BallotsSeen[] }
-  /** To the first worker, when it has the findings about all ballots. With the file of factor proofs. */
+  /** Asks the first worker for the report, once it has the findings about all ballots. */
   | { readonly kind: 'report'; readonly proofs?: Blob | undefined }
 
 /** From a worker to the page. */
@@ -32,7 +32,7 @@ export type News =
   /** The worker could not follow an order, for example because the file is not there any more. */
   | { readonly kind: 'failed'; readonly reason: string }
 
-/** What a recount found. */
+/** The findings of a recount. */
 export interface Recounted {
   readonly report: AuditReport
   /**

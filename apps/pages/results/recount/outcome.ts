@@ -11,15 +11,13 @@ import type { Recounted } from './orders.ts'
 import { checkWords } from './running.ts'
 import { recountedVotes } from './votes.ts'
 
-/**
- * The addresses under which the visitor can save the archive and its proofs, by the endings of their names.
- */
+/** The download links of the archive and its proofs, by file extension. */
 export type Downloads = { readonly bel: string; readonly proofs?: string }
 
-/** What a recount found, and what it is compared with. */
+/** The findings of a recount, and the certified record to compare them with. */
 export interface Outcome extends Recounted {
   readonly seconds: number
-  /** The certified record of the election, if the network has told it. */
+  /** The certified record of the election, if the network has answered. */
   readonly record?: ElectionRecord | undefined
   /**
    * Whether the archive lacks no ballots except those of people who voted on paper. Undefined if this was not
@@ -86,7 +84,7 @@ function verdictOf({ texts: { recount } }: Words, { report, record, head }: Outc
     return panel(true, isOver ? sound : recount.soundSoFar, element('p', {}, recount.alone))
   const difference = differenceOf(record, report) ?? (isLast(record, head) ? undefined : '')
   if (difference === undefined) return panel(true, isOver ? recount.agrees : recount.agreesSoFar)
-  // No earlier file of an open election has a result.
+  // A file of an open election may simply be older. Such a file cannot have a result.
   const isOpen = record.phase === 'open' && !isOver
   return panel(
     isOpen,
@@ -113,7 +111,7 @@ function isLast({ board }: ElectionRecord, head: Recounted['head']): boolean {
   return board !== undefined && head?.height === board.height && head.hash === toHex(board.hash)
 }
 
-/** A sentence of the checks, which are in English and name entries of the record. */
+/** Shows a message of the audit. These messages are always in English. */
 function exact(text: string): HTMLElement {
   return element('p', { lang: 'en', dir: 'ltr', translate: 'no', class: 'exact' }, text)
 }

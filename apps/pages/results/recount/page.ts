@@ -1,5 +1,5 @@
 /**
- * Leads a visitor through a recount: where the archive comes from, how far the recount is, and what came out.
+ * Leads a visitor through a recount: choosing the archive, watching the progress, and reading the outcome.
  */
 import { isUuid } from '../../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
@@ -14,7 +14,7 @@ import { recount } from './recount.ts'
 import { createRunningView, type RunningView } from './running.ts'
 import { type Beside, startScreen, titleOf } from './start.ts'
 
-/** What a recount needs from the page. */
+/** The parts of the page that a recount uses. */
 export interface RecountPage {
   readonly words: () => Words
   readonly frame: Frame
@@ -25,17 +25,14 @@ export interface RecountPage {
   readonly record?: ElectionRecord | undefined
 }
 
-/**
- * How long the outcome of a file waits for the network, which can say whether the file is the certified
- * record.
- */
+/** How long to wait for the certified record before showing the outcome of a file without it. */
 const PATIENCE_MS = 3000
-/** The reason of a recount that ends because the visitor went elsewhere. */
+/** The abort reason when the visitor leaves the screen. */
 const LEFT = 'left'
 
 /**
- * Shows where the archive can come from. Returns a function that ends the recount because the visitor leaves
- * the page.
+ * Shows the first screen of a recount. Returns a function to call when the visitor leaves, which stops the
+ * recount.
  */
 export function openRecount({ words, frame, network, problem, record }: RecountPage): () => void {
   let stopping = new AbortController()
@@ -52,7 +49,7 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
     frame.show(() => startScreen(words(), { record, isStopped, ...ways }))
   }
 
-  /** Does something that takes long, and that the visitor can stop. */
+  /** Runs a long task with a progress screen, on which the visitor can stop it. */
   const underWay = async (
     act: (onProgress: RunningView['update'], signal: AbortSignal) => Promise<void>,
   ): Promise<void> => {
@@ -116,7 +113,7 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
     frame.show(() => outcomeScreen(words(), outcome, () => start()))
   }
 
-  /** What the network says of an election. Undefined if it does not answer, or does not know the election. */
+  /** Reads the certified record. Undefined if the network does not answer, or does not know the election. */
   const certifiedRecord = (election: string): Promise<ElectionRecord | undefined> =>
     network()
       .then(async ({ client }) => (await answered(client.election(election))).record)

@@ -1,21 +1,21 @@
 /**
  * Recounts an archive in workers of the page, with every check of `psephos audit`. Pages have no shared
  * memory without special headers. So the page hands out the ballots, a few at a time, to each worker that is
- * free, and the first worker collects all findings. The archive is a `Blob`, which all workers can read and
- * nobody copies.
+ * free, and the first worker collects all findings. The archive is a `Blob`, which all workers can read
+ * without copying it.
  */
 import type { News, Order, Recounted, Work } from './orders.ts'
 import { WORKER } from './worker.ts'
 
-/** Ballots that a worker examines at once: about a tenth of a second. With hints, many more take as long. */
+/** Ballots that a worker gets at a time, without and with hints. Either takes about a tenth of a second. */
 const PIECE_BALLOTS = 64
 const PIECE_WITH_HINTS = 512
-/** Each worker takes some megabytes, and the first one becomes the bottleneck. */
+/** Maximum workers. Each takes some megabytes, and with more the first one becomes the bottleneck. */
 const WORKERS_MAX = 16
 
 /**
- * How far a recount is. `reading`: the entries and what was fixed before the voting. `result`: the sum, its
- * decryption and the result.
+ * The progress of a recount. `reading` checks the entries and the election's setup. `result` checks the sum,
+ * its decryption and the result.
  */
 export interface Progress {
   readonly stage: 'reading' | 'ballots' | 'result'
@@ -23,7 +23,6 @@ export interface Progress {
   readonly ballots: number
 }
 
-/** How a recount is run. */
 export interface RecountOptions {
   readonly onProgress: (progress: Progress) => void
   /** Stops the recount, which then rejects with the signal's reason. */

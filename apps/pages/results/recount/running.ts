@@ -10,10 +10,10 @@ import type { Words } from '../words.ts'
 import type { Arrived } from './load.ts'
 import type { Progress } from './recount.ts'
 
-/** Either how much of the archive has arrived, or how far its recount is. */
+/** The progress of the download, or of the recount. */
 export type State = Arrived | Progress
 
-/** What the checks of each stage are, by their numbers. */
+/** The ids of the checks in each stage. */
 const CHECKS: Readonly<Record<Progress['stage'], readonly string[]>> = {
   reading: ['A01', 'A02', 'A03', 'A04', 'A05', 'A06', 'A07', 'A08', 'A09', 'A10'],
   ballots: ['A11', 'A12', 'A13', 'A14'],
@@ -26,7 +26,7 @@ export interface RunningView {
   readonly update: (state: State) => void
 }
 
-/** Creates the view. It also tells people who listen to the page when another stage begins. */
+/** Creates the view. It announces each new stage to screen readers. */
 export function createRunningView(
   words: () => Words,
   frame: Pick<Frame, 'say'>,
@@ -83,7 +83,7 @@ export function createRunningView(
   }
 }
 
-/** The stage, how far it is in words, and the part that is done, from 0 to 1. */
+/** Returns the name of the stage, its progress in words, and the finished part from 0 to 1. */
 function describe(
   { texts: { recount }, format }: Words,
   state: State,
@@ -114,7 +114,7 @@ function checkList({ texts: { recount } }: Words, stage: Progress['stage']): rea
   return [element('h2', {}, recount.checksNow), element('ul', {}, ...items)]
 }
 
-/** What a check establishes, in the language of the page. */
+/** Explains a check in the language of the page. */
 export function checkWords({ words }: Texts['recount'], id: string): string {
   const known: Readonly<Record<string, string>> = words
   return known[id] ?? id

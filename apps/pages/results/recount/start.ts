@@ -6,7 +6,7 @@ import type { Screen } from '../../parts/frame.ts'
 import { section, type Words, ways } from '../words.ts'
 import type { RecountOptions } from './recount.ts'
 
-/** The heading of a recount. */
+/** Returns the heading of a recount. */
 export function titleOf({ texts: { recount } }: Words, record: ElectionRecord | undefined): string {
   return record === undefined ? recount.title : recount.titleOf({ election: record.draft.name })
 }
@@ -14,7 +14,7 @@ export function titleOf({ texts: { recount } }: Words, record: ElectionRecord | 
 /** The files that can come with an archive. */
 export type Beside = Pick<RecountOptions, 'hints' | 'proofs'>
 
-/** What the first screen offers. */
+/** The state and the actions of the first screen. */
 export interface Start {
   /** The election. Without it, only a file can be recounted. */
   readonly record: ElectionRecord | undefined
@@ -25,7 +25,7 @@ export interface Start {
   readonly save: () => Promise<void>
 }
 
-/** Draws the screen that offers the ways to an archive. */
+/** Draws the screen on which the visitor fetches an archive or chooses a file. */
 export function startScreen(
   words: Words,
   { record, isStopped, recountHere, recountFile, save }: Start,
@@ -80,8 +80,8 @@ export function startScreen(
 }
 
 /**
- * About the size of an archive. A ballot has two files with their headers, and a length that depends on the
- * answers.
+ * Estimates the size of an archive. A ballot has two files with their headers, and a length that depends on
+ * the answers.
  */
 function archiveBytes({ draft, ballots }: ElectionRecord): number {
   const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)

@@ -1,5 +1,5 @@
 /**
- * What a worker of a recount does. It reads the archive piece by piece, so that memory does not grow with it.
+ * The code of a recount's worker. It reads the archive piece by piece, so that memory does not grow with it.
  */
 import { assert } from '../../../../core/base/index.ts'
 import { loadArithmetic } from '../../../../core/crypto/index.ts'
@@ -19,17 +19,18 @@ import {
 } from '../../../../core/election/audit/index.ts'
 import type { News, Order, Recounted } from './orders.ts'
 
-/** An archive up to this size is read at once by the first worker, which reads everything several times. */
+/**
+ * Maximum size of an archive that the first worker reads whole. That worker reads everything several times.
+ */
 const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
-/** What the first worker reads at once of a larger archive. */
+/** Bytes that the first worker reads ahead in a larger archive. */
 const AHEAD_BYTES: number = 1024 * 1024
 /**
- * What a worker reads at once that only examines ballots: not many more than it gets, because another one
- * gets the next.
+ * Bytes that the other workers read ahead. This is small, because the following ballots go to another worker.
  */
 const BALLOTS_BYTES: number = 256 * 1024
 
-/** Only workers have it: it waits for the bytes instead of returning a promise. */
+/** Reads a blob synchronously. Browsers offer it only in workers. */
 declare class FileReaderSync {
   readAsArrayBuffer(blob: Blob): ArrayBuffer
 }
@@ -53,7 +54,7 @@ export function follow(order: Order): void {
   else tell({ kind: 'report', recounted: recounted(order.proofs) })
 }
 
-/** Notes that ballots with hints are examined in larger groups. */
+/** Opens the hints, if there are any, and then examines more ballots at once. */
 function hintsOf(blob: Blob | undefined): Hints | undefined {
   if (blob === undefined) return undefined
   ballotsAtOnce = BALLOTS_WITH_HINTS

@@ -1,4 +1,4 @@
-/** The votes that a recount found, for questions of any type. */
+/** Draws the votes that a recount found, for questions of any type. */
 import {
   claimedResult,
   hasPaperBallots,

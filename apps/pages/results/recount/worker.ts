@@ -1,6 +1,6 @@
 /**
  * A worker of a recount starts with this file. The page imports it, too, only to learn its address, whose
- * name the build chooses. What a worker needs is in `thread.ts`, which the page never loads.
+ * name the build chooses. The worker's code is in `thread.ts`, which the page never loads.
  */
 import type { News, Order } from './orders.ts'
 

@@ -17,8 +17,8 @@ export const LINGER_MS = 60_000
 export const ANSWER_PATIENCE_MS = 90_000
 export const SLOWEST_BYTES_PER_MS = 1
 /**
- * A client stays this far below a peer's limit of parallel requests, because a request that has ended here
- * may still be open at the peer.
+ * How many parallel requests a client leaves unused below a peer's limit. A request that has ended here may
+ * still be open at the peer.
  */
 export const ENDING_REQUESTS = 2
 /** Maximum peers that get a submission. Of 22 validators, at most 7 are faulty. */
@@ -109,7 +109,7 @@ export const POLL_INTERVAL_MAX_MS = 2000
  */
 export const LOOKS_MAX = 4
 /**
- * During this many first checks for finality, the client compares heads in advance, because the ballot is
+ * Number of initial checks for finality in which the client compares heads in advance, because the ballot is
  * likely to be final. Doing so for longer would overload the peers if many voters wait.
  */
 export const HOPEFUL_LOOKS = 8
@@ -214,7 +214,9 @@ export const LIGHT_TIMEOUT_MS = 60_000
  * faulty.
  */
 export const LIGHT_PEERS_MAX = 8
-/** Maximum blocks to read for ids that begin with the same 8 digits. By chance, 1 in 2^32 does. */
+/**
+ * Maximum blocks read in a search for ids with the same first 8 digits. By chance, only 1 id in 2^32 matches.
+ */
 export const BLOCKS_WITH_LIKE_IDS_MAX = 16
 /** Maximum recent heads that the store keeps, to compare them with the head of a peer that is behind. */
 export const STORED_HEADS_MAX = 16

@@ -220,7 +220,10 @@ export function createPeers(
     const found = (): Answers<T> => summary([...outcomes.values()], left, doubted)
     const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
     const askedAt = new Map<Entry, number>()
-    /** How long the deciding answer took. Only this answer is the measure for calling other peers late. */
+    /**
+     * How long the answer that settled the question took. Other peers count as late only in comparison with
+     * it.
+     */
     let firstMs: number | undefined
     const late = await race({
       waiting,

@@ -52,7 +52,7 @@ export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
   const wind = (runner: Runner<P>): void => {
     if (isOver) return
     runner.timer?.cancel()
-    // The check of an answer may itself wait one grace for another peer.
+    // Wait twice as long for an answer that has arrived, because its check may itself wait for another peer.
     const ms = (isSettled ? rules.graceMs(runner.peer) : GRACE_MS) * (runner.hasArrived ? 2 : 1)
     runner.timer = setTimer(ms, () => {
       runner.isLate = true
@@ -86,7 +86,7 @@ export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
     }
     const late = [...running].filter(({ isLate }) => isLate).length
     const awaited = running.size - (isSettled ? late : 0)
-    // More peers at once would only share a slow line.
+    // Beside a late peer, ask only a few others at once, because more would only compete for a slow line.
     const least = late > 0 && !isSettled && !rules.isSerial ? READ_PEERS : 0
     if (waiting.length > 0 && awaited < Math.max(rules.missing(), least)) start(waiting.shift()!)
     else if (awaited > 0) await new Promise<void>((resolve) => (wake = resolve))

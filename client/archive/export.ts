@@ -128,7 +128,8 @@ export async function exportArchiveTo(
           `the board of ${uuid} has ${board.height + 1} events, but the peers send archives with fewer; try again, or name other peers`,
         )
       const { head, value } = credible(reader, found)[0]!
-      // Under an older head the board is the same, but the record may lack strikes and paper totals.
+      // If the peer's head is older, keep the known record. The board is the same, but the older record may
+      // lack strikes and paper totals.
       const { record, height, time } =
         head.header.height < known.height ? known : { ...head.header, record: value.record }
       return { record, bytes: value.bytes, height, time }

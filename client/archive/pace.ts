@@ -19,7 +19,8 @@ export function archiveBounds(record: ElectionRecord): { readonly file: number; 
   const { draft, roll, board, ballots, paper, mixing } = record
   const { setup, voter, choice, event } = ARCHIVE_PART_BYTES
   const voters = roll?.voters ?? 0
-  // Two more for each question: its own proofs, and the one ciphertext of a ranking.
+  // Count two more choices for each question: one for its own proofs, and one for the ciphertext of a
+  // ranking.
   const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question) + 2, 0)
   const mixed = mixing === undefined ? 0 : Math.min(voters, ballots) * draft.questions.length * choice
   const events = (board?.height ?? 0) + 1

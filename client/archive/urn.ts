@@ -110,7 +110,7 @@ function archivedIds(
   return ids.subarray(0, count * ID_BYTES)
 }
 
-/** Whether the ballots of the archive and those left out together have the certified root. */
+/** Whether the archived ballots and the left-out ballots together give the certified root. */
 function areAll({ ballots, ballotsRoot }: ElectionRecord, archived: Uint8Array, leftOut: LeftOut): boolean {
   if (archived.length / ID_BYTES + leftOut.size !== ballots) return false
   const ids = new Uint8Array(ballots * ID_BYTES)

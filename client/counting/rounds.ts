@@ -34,11 +34,12 @@ export function roundsParts(
   ]
 }
 
-/** Ended votes are added up in millionths of a vote. */
+/** Exhausted votes are added up in millionths of a vote. */
 const PARTS = 1_000_000n
 
 /**
- * Adds up the votes that ended before a round, because their ballots rank nothing that is still in the count.
+ * Adds up the votes that were exhausted before a round: their ballots rank no answer that is still in the
+ * count.
  */
 function endedBefore(rounds: readonly Round[], round: number): Fraction {
   const parts = rounds

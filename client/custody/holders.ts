@@ -24,9 +24,9 @@ export interface Drafted {
 export type Offices = Pick<CertifiedGenesis, 'next' | 'nameOf'>
 
 /**
- * Says who holds the key of an election, and which of them can decrypt without the others. The dangers count
- * every trustee of the draft: an exchange has the same trustees but its own ceremony, so a trustee that was
- * left out here can hold a share there.
+ * Says who holds the key of an election, and which holders can decrypt without the others. The dangers take
+ * every trustee of the draft into account, even one that was left out of this ceremony. That trustee can
+ * still hold a share of an exchange's key, because an exchange has its own ceremony.
  */
 export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Custody {
   const { draft, administrator } = record

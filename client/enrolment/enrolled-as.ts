@@ -38,9 +38,9 @@ export function signedPerson(json: unknown, deskKey: string, facts: TokenFacts):
 }
 
 /**
- * Returns the person that at least `needed` registrars name, so that a single desk cannot choose the name. An
- * answer without a name does not prove an older desk, because a desk can pass on other desks' receipts and
- * drop the name.
+ * Returns the person that at least `needed` registrars name, so that a single desk cannot choose the name. A
+ * missing name is not excused as coming from an older desk, because a desk can pass on other desks' receipts
+ * and drop the name.
  */
 export function agreedPerson(receipts: readonly NamedReceipt[], needed: number): EnrolledAs | 'unconfirmed' {
   const people = receipts.flatMap(({ person }) => person ?? [])

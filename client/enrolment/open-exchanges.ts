@@ -42,7 +42,8 @@ async function requireNoFalseExchange(reader: Reader, election: CertifiedElectio
   const uuid = exchangeUuid(election.record.draft.uuid, 0)
   const found = await readIfThere(reader, uuid)
   if (found === undefined || !equalBytes(found.record.administrator, election.record.administrator)) return
-  // Otherwise the administrator could end the enrolment at a moment of its choice.
+  // Ignore an exchange that was drafted after the election, or the administrator could end the enrolment at
+  // will.
   if (isDraftedAfter(found.record, election.record)) return
   const fault = exchangeFault(found.record, election.record) ?? 'it is the reserve of no exchange'
   throw new PsephosError(

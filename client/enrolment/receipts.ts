@@ -71,12 +71,12 @@ export function registrarsIn(receipts: readonly DeskReceipt[]): number {
 
 /**
  * Returns the refusals that cast doubt on an entry although it has a majority of receipts. `desk` is where
- * the voter logged in. That desk may have obtained a second log-in for an entry of its own, and could form a
- * majority with a desk that refused the voter's entry. So refusals matter if the majority depends on the
- * receipt of `desk`. A refusal also matters if `desk` says that it holds another entry of the person, because
- * an entry from an earlier log-in at a cheating desk can arrive just before the voter's. If a desk supplied
- * some addresses, pass those that the voter gave as `named`. Only they count as other desks, because a desk
- * can list itself under a second address.
+ * the voter logged in. If the majority depends on the receipt of `desk`, all refusals but `unreachable`
+ * count: `desk` may have obtained a second log-in for an entry of its own, and could form a majority with a
+ * refusing desk. Otherwise a refusal counts only if `desk` says that it holds another entry of the person,
+ * because an entry from an earlier log-in at a cheating desk can arrive just before the voter's. If a desk
+ * supplied some of the addresses, pass the voter's own addresses as `named`. Only these count as other desks,
+ * because a desk can list itself under a second address.
  */
 export function doubtsIn(
   { receipts, refusals, needed }: HandedIn,

@@ -60,7 +60,7 @@ export class LightClient {
   readonly #store: LightStore
   readonly #peers: Peers
   readonly #witnesses: Witnesses
-  /** A head is stale if it is older than another one, or than the clock, by more than this. */
+  /** How far a head may lag behind another head or the clock before it is stale. */
   readonly #staleAfterMs: number
   /** Verified headers, by block id, with their encoded certificates. The oldest are dropped first. */
   readonly #verified = new Map<string, { readonly whole: SignedHeader; readonly certificate: Uint8Array }>()
@@ -112,9 +112,9 @@ export class LightClient {
   }
 
   /**
-   * Returns the rule that settles a certified read: some answer must have a fresh head. An old head is still
-   * a valid answer, but the client keeps waiting for other peers. So a wrong clock or a stalled chain delays
-   * a read, but does not fail it.
+   * Returns a check that ends a certified read as soon as an answer has a fresh head. An answer with an old
+   * head is still valid, but the client keeps waiting for other peers. So a wrong clock or a stalled chain
+   * delays a read, but does not fail it.
    */
   settlesIfFresh<T>(headOf: (answer: T) => Pick<SignedHead, 'header'>): (answers: readonly T[]) => boolean {
     const from = this.#freshFrom()
@@ -289,7 +289,8 @@ export class LightClient {
       const step = verifyStep(from, whole, this.#pastTiming(), this.#options.overlap)
       if (step.ok) return ok(whole)
       if (step.error.code !== 'not-enough-trust') {
-        // The validators may have signed a second block at the trusted height. This peer has that block then.
+        // The validators may have signed a second block at the trusted height. Ask this peer for its block
+        // there.
         const trusted = store.at(from.height)
         if (step.error.code === 'not-adjacent' && trusted) await this.#witnesses.compare(trusted, peer)
         return step

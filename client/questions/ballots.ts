@@ -78,7 +78,8 @@ export async function readStanding(
   const now = counting && countingIn(counting)
   const counts = isOnBoard && now?.ballotId !== undefined && equalBytes(now.ballotId, id)
   if (isOnBoard && !counts && given !== undefined) {
-    // Anyone can join the proof of a ballot to that of another voter's credential.
+    // Check the ballot's own credential, because anyone can combine a ballot's proof with that of another
+    // credential.
     const own = (await storedBallot(reader, uuid, id))?.credential
     if (own !== undefined && !equalBytes(own, given))
       throw new PsephosError('bad-proof', 'the receipt names another credential than the one of its ballot')

@@ -110,8 +110,8 @@ function createCollection(registers: Registers, convictions: readonly Conviction
     /** The acts of all transactions, in order. */
     acts: (): readonly Act[] => [...taken].sort(([a], [b]) => a - b).flatMap(([, acts]) => acts),
     /**
-     * Adds a block. Returns whether it has an act of the election. A block with only evidence is added only
-     * with `isMeanwhile`, which says that it falls within the election.
+     * Adds a block, and returns whether it has an act of the election. A block that has only evidence is
+     * added only if `isMeanwhile` says that it falls within the election.
      */
     take: ({ height, transactions, head }: VerifiedBlock, isMeanwhile = false): boolean => {
       const acts: Act[] = []
@@ -184,7 +184,7 @@ export async function readHeights(
 ): Promise<Page> {
   const question: Question<readonly number[]> = {
     protocol: 'acts',
-    // No proof says that a peer names all heights.
+    // Never settle early, because nothing proves that a peer has named all heights.
     settles: () => false,
     request: encodeActsRequest(request),
     chunksMax: 1,

@@ -1,6 +1,7 @@
 /** Reads the figures of an election from its record, and adds up those of a poll. */
-import type { AnyResult } from '../../core/election/any/index.ts'
+
 import { type AnyQuestion, addCounts, isNumbers } from '../../core/election/index.ts'
+import type { AnyResult } from '../../core/election/internal.ts'
 import {
   agreedTotals,
   type ElectionRecord,

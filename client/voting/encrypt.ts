@@ -10,7 +10,6 @@
  */
 import type { Refusal, Result } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
-import { encryptAnyBallot, signAnyBallot } from '../../core/election/any/index.ts'
 import {
   type AnyElection,
   encryptBallot,
@@ -18,6 +17,7 @@ import {
   signBallot,
   type UnsignedAnyBallot,
 } from '../../core/election/index.ts'
+import { encryptAnyBallot, signAnyBallot } from '../../core/election/internal.ts'
 import { PsephosError } from '../error.ts'
 import { uncountableIn } from '../questions/method.ts'
 import type { SignedBallot } from './cast.ts'

@@ -1,8 +1,8 @@
-/** Describes exchanges (`core/election/any/exchange.ts`) for the terminal and for scripts. */
+/** Describes exchanges (`core/election/exchange/exchange.ts`) for the terminal and for scripts. */
 
 import type { CertifiedExchange } from '../../../client/index.ts'
 import { isoTime } from '../../../core/base/index.ts'
-import { type Exchange, exchangeIn, isReserveOf } from '../../../core/election/any/index.ts'
+import { type Exchange, exchangeIn, isReserveOf } from '../../../core/election/internal.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { clockTime } from '../local-time.ts'
 import { table, toInteger } from '../text.ts'

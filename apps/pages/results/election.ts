@@ -16,8 +16,8 @@ import {
   trusteeViews,
 } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/any/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   agreedTotals,
   allTrustees,

@@ -2,7 +2,7 @@
  * Lists all elections of the network, grouped by phase. The electorates of a poll are one
  * entry.
  */
-import { exchangesAmong } from '../../../core/election/any/index.ts'
+import { exchangesAmong } from '../../../core/election/internal.ts'
 import {
   type ElectionSummary,
   electorateUuid,

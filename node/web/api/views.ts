@@ -18,8 +18,8 @@ import {
   waitingText,
 } from '../../../client/index.ts'
 import { isoTime, toBase64, unwrap } from '../../../core/base/index.ts'
-import { exchangesAmong } from '../../../core/election/any/index.ts'
 import { type Counts, proofsJson } from '../../../core/election/index.ts'
+import { exchangesAmong } from '../../../core/election/internal.ts'
 import {
   type ElectionRecord,
   type ElectionSummary,

@@ -9,7 +9,7 @@ import {
   tieRules,
 } from '../../../../client/counting/index.ts'
 import type { NumbersResult } from '../../../../client/index.ts'
-import type { NumbersQuestion } from '../../../../core/election/any/index.ts'
+import type { NumbersQuestion } from '../../../../core/election/internal.ts'
 import { type Attributes, element, inOrder } from '../../parts/element.ts'
 import { translationOf } from '../../parts/original.ts'
 import type { Words } from '../words.ts'

@@ -3,7 +3,7 @@
  * elections with rankings or grades.
  */
 import type { NumbersResult } from '../../../../client/index.ts'
-import type { NumbersQuestion } from '../../../../core/election/any/index.ts'
+import type { NumbersQuestion } from '../../../../core/election/internal.ts'
 import { element, foreign } from '../../parts/element.ts'
 import { errorText, PageError } from '../../parts/problem.ts'
 import { commonTexts } from '../../parts/translation.ts'

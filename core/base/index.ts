@@ -1,4 +1,4 @@
-/** What all folders share. It is pure and knows nothing of voting. Canonical SSZ is in `ssz/`. */
+/** Helpers that all folders share. They are pure and independent of voting. Canonical SSZ is in `ssz/`. */
 export { AssertionFailure, assert, unreachable } from './assert.ts'
 export {
   bigEndian,

@@ -241,7 +241,8 @@ async function start(parts: Parts): Promise<void> {
     addresses: transport.addresses(),
   })
   sync.start({
-    // These wait until the node may vote, not until it has caught up: a faulty validator could prolong that.
+    // These parts start as soon as the node may vote. They do not wait until it has caught up, because a
+    // faulty validator could prolong that.
     onMayVote: (mayVote) => {
       agreement.allow(mayVote)
       recheck.allow(mayVote)

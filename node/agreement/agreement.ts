@@ -145,7 +145,8 @@ export class Agreement {
     if (!isAttached(decoded.value, bytes)) return 'reject'
     const round = this.#runner.roundAt(height)
     if (!this.#signers.admits(signed, round)) return 'ignore'
-    // Validators send only ids. Whole transactions in a repeat would make honest peers forward costly work.
+    // Ignore a repeat that carries whole transactions. Validators send only ids, and forwarding such a repeat
+    // would make honest peers do costly work.
     if (bytes !== undefined && this.#signers.wasForwarded(signed) && !hasOnlyIds(bytes)) return 'ignore'
     const block = bytes === undefined ? ok(undefined) : decodeReferring(bytes)
     if (!block.ok) return 'reject'

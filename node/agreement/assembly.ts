@@ -170,7 +170,8 @@ export class Assembly {
       await this.#ask(peer, missing, fetched, over.signal)
       if (fetched.count === missing.size || fetched.isTooLarge) over.abort()
     }
-    // A peer that sends the block while this request waits is asked below, without a shared stream.
+    // If a peer sends the block itself while this request waits for a shared stream, the loop below asks it
+    // directly.
     const hedge = (peer: PeerName): Promise<void> =>
       senders.has(peer)
         ? ask(peer)

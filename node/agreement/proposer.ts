@@ -60,8 +60,8 @@ export class Proposer {
     // Earlier rounds say nothing about this block, because their proposers may have been offline.
     for (let lost = 0; lost < round; lost++) tookMs -= timeoutMs(times, lost)
     const agreeable = (length * times.roundTimeoutMs) / AGREEMENT_ROUND_FRACTION / Math.max(1, tookMs)
-    // A small block's time is mostly fixed cost, so it may only raise the limit. It must be able to, because
-    // at the lowest limit a single rejected candidate makes a block small.
+    // A small block's time is mostly fixed cost, so such a block may raise the limit but not lower it.
+    // Raising must be possible, because at the lowest limit a single rejected candidate makes a block small.
     this.#agreeable = isSmall ? Math.max(agreeable, this.#agreeable) : agreeable
   }
 

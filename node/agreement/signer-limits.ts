@@ -55,7 +55,8 @@ export class SignerLimits {
     this.#highest.set(signer, highest)
     const earlier = this.#inSlot.get(slotKey(signed)) ?? 0
     if (kind === 'roundChange' && round > ours + MAX_ROUNDS_AHEAD) {
-      // Copies of earlier round changes must not take the turn of the latest one.
+      // Drop copies of earlier round changes, so that they do not use up the budget that the latest one
+      // needs.
       if (round < highest || !this.#far.take(signer, 1, now)) return false
     } else if (earlier >= FREE_PER_SLOT || !isNear(signed, ours)) {
       if (!this.#unusual.take(signer, 1, now)) return false

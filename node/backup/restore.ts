@@ -81,7 +81,8 @@ async function settleHome(manifest: BackupManifest, draft: string): Promise<Rest
   const { validator, trusteeSeed } = homeKeyFiles(draft)
   if (await exists(trusteeSeed.path)) await openDecryptions(draft).markRestored(systemClock.now())
   if (!(await exists(validator.path))) return 'observes'
-  // Mark it even if the backup has no chain, because the original may have voted since.
+  // Mark the home as restored even if the backup has no chain, because the original home may have voted
+  // since.
   const text = `Restored from a backup of ${manifest.madeAt}, height ${manifest.height}.`
   await markRestored(dataPaths(draft), text)
   if (!('genesis' in home)) return 'joins'

@@ -300,7 +300,8 @@ export class Chain {
     this.#head = { header: block.header, certificate: encoded }
     this.#committedAt = this.#dependencies.clock.monotonic()
     this.#executed.clear()
-    // No later block can have these transactions. Only the check of deferred proofs would ask for them again.
+    // Forget the verified ids, because no later block can have these transactions. Keep them only while
+    // deferred proofs are still to be checked.
     const isChecked = this.proofsVerifiedTo() === height
     for (const { id } of block.transactions)
       if (isChecked) this.#verified.delete(id)

@@ -52,9 +52,9 @@ export function watchHeights(
 }
 
 /**
- * Returns the validators that delayed the lost rounds. A round's proposer is blamed, because a late proposal
- * keeps honest validators from voting. But if the proposal got votes, and more than f validators neither
- * voted nor asked for the next round, these are blamed.
+ * Returns the validators that delayed the lost rounds. Normally a round's proposer is blamed, because a late
+ * proposal keeps honest validators from voting. But if the proposal got votes, and more than f validators
+ * neither voted nor asked for the next round, those silent validators are blamed instead.
  */
 export function lateIn(report: HeightReport, lastRound: number, n: number): readonly number[] {
   const late = new Set<number>()

@@ -103,8 +103,8 @@ function noQuorum({ timing, vitals: { validators, quorum, progressAgeMs } }: Sce
 }
 
 /**
- * Explains a stall by validators of older releases, which do not vote for a block that is ahead of their
- * clocks.
+ * Explains a stall that validators of older releases cause: they do not vote for a block whose time is ahead
+ * of their clocks.
  */
 function clocksBehind({ timing, vitals: { progressAgeMs, chainLeadMs } }: Scene): string | undefined {
   if (chainLeadMs <= MAX_CLOCK_LEAD_MS || progressAgeMs < WAITING_AFTER_HEARTBEATS * timing.heartbeatMs)

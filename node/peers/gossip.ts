@@ -60,9 +60,9 @@ async function receiveTransactions(
   const bad = outcomes.filter(
     ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,
   )
-  // Only a batch without any good transaction counts against its sender, because an honest node forwards a
-  // batch for one good transaction and may not have verified the others. Otherwise a stranger could make
-  // honest nodes refuse each other. A known transaction counts as good.
+  // Blame the sender only if the whole batch is bad; a known transaction counts as good. An honest node
+  // forwards a batch for one good transaction, and may not have verified the others. With a stricter rule, a
+  // stranger could make honest nodes refuse each other.
   if (bad.length > 0) return bad.length === outcomes.length ? 'reject' : 'ignore'
   // Do not forward padded accelerators. Older releases do, so the sender is not at fault.
   const isPadded = batch.value.some(

@@ -31,8 +31,8 @@ export const REPUBLISH_PAUSE_MAX_MS = 40_000
 /** Maximum transactions gossiped again at once: a tenth of what a fast network can process meanwhile. */
 export const MAX_REPUBLISHED_TRANSACTIONS = 512
 /**
- * One transaction is gossiped again for this many that became final since the last time. So repeats do not
- * take most of a slow network's capacity.
+ * How many transactions must have become final for each one that is gossiped again. This keeps repeats from
+ * taking most of a slow network's capacity.
  */
 export const SETTLED_PER_REPUBLISHED = 4
 /**

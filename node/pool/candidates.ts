@@ -24,7 +24,7 @@ export function candidatesOf(
   // Each transaction costs a minimum, because a block also limits the number of transactions.
   const leastCost = Math.floor(maxBytes / maxTransactions)
   const chosen: PoolEntry[] = []
-  // Other pools learn from a block's first transaction which share had the turn.
+  // The first transaction of a block tells the other nodes' pools which share had the turn.
   const [lead] = withPoints
   let left = maxBytes
   const inTurn = shares.inTurn({

@@ -38,8 +38,8 @@ export const BUSY: PoolOutcome = {
 }
 export const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
 /**
- * The code is not `malformed`, because a relay that is over its budget may forward such a batch if it
- * contains a good transaction.
+ * The outcome for the unread rest of a batch with many malformed transactions. The code is not `malformed`,
+ * because a relay that is over its budget may forward such a batch if it contains a good transaction.
  */
 export const UNREAD: PoolOutcome = { code: 'busy', detail: 'not read, because many before it were malformed' }
 export const OVER_BUDGET: PoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }

@@ -160,8 +160,8 @@ export class Holdings {
     const { transactions } = committed.block
     const { shares, slots } = this.space
     const voters: Slot[] = []
-    // The turn went to the block's first transaction (`candidates.ts`), or to ballots, which are sorted by
-    // id.
+    // Find the shares that had a turn in this block: that of its first transaction (`candidates.ts`), and
+    // those of all its ballots, whose order by id does not show turns.
     const named = new Map<string, Transaction>()
     for (const [i, { id, transaction }] of transactions.entries()) {
       if (i > 0 && transaction.kind !== 'ballot') continue

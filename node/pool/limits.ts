@@ -8,9 +8,9 @@ export const MAX_POOL_TRANSACTIONS = 30_000
  */
 export const MAX_POOL_BYTES: number = 64 * MIB
 /**
- * Clients' ballots are accepted until this many times the largest recent block wait. So blocks can grow, and
- * under overload the pool holds only a few seconds of work, which all validators verify before a proposal
- * names it.
+ * Maximum ballots that wait before clients are held back, as a multiple of the largest recent block. This
+ * lets blocks grow. Under overload the pool holds only a few seconds of work, which all validators verify
+ * before a proposal names it.
  */
 export const WAITING_BLOCKS = 3
 /** Number of recent blocks that `WAITING_BLOCKS` considers. */

@@ -187,7 +187,7 @@ export class Pool {
     const count = (offered: readonly PoolOutcome[]): void => {
       for (const { code } of offered) this.#dependencies.meter.offered(code)
     }
-    // Runs separately, so that counting neither delays the caller nor hides a failure from it.
+    // Count on a separate promise, so that counting neither delays the caller nor hides a failure from it.
     outcomes.then(count, () => undefined)
     return outcomes
   }

@@ -42,7 +42,8 @@ export interface TurnRules {
 }
 
 /**
- * Whether a transaction of this size fits into the free space, and into the part of a party that uses `own`.
+ * Whether a transaction of this size fits into the free space, and into the quota of a party that already
+ * uses `own`.
  */
 export function fits(
   own: Space | undefined,
@@ -73,7 +74,9 @@ interface Share {
   bytes: number
   /** Transactions that wait for a block, the oldest first. */
   readonly waiting: Line<PoolEntry>
-  /** The shares that have used a turn of the group while this one was first. */
+  /**
+   * The shares that have used one of the group's turns while the group's present first share kept waiting.
+   */
   readonly passedBy: Set<string>
 }
 

@@ -57,7 +57,8 @@ export class PoolSpace {
     let { count, bytes } = left
     if (from !== undefined) {
       // Ballots from other nodes take priority over those from clients. Otherwise proposals would name many
-      // transactions that other nodes do not have yet. This node's own transactions do not wait for either.
+      // transactions that other nodes do not have yet. These limits do not apply to this node's own
+      // transactions.
       count = Math.min(count, isOurs ? this.limits.maxSubmitted : MAX_VERIFIER_JOBS)
       bytes = Math.min(bytes, MAX_VERIFYING_BYTES)
     }

@@ -109,7 +109,10 @@ export class Submissions {
     return signal?.aborted !== true
   }
 
-  /** Counts the free common places. Waiting drafts and rolls use none, or they could keep voters out. */
+  /**
+   * Counts the free common places. Waiting drafts and rolls do not take a place, because they could keep
+   * voters out.
+   */
   #places(): number {
     const { pool } = this.#dependencies
     return Math.min(this.#most - pool.ballots, MAX_VERIFYING) - pool.verifying

@@ -65,8 +65,8 @@ async function look(options: RepairOptions): Promise<Repair> {
     const guards = signatory && (await lookAtGuards(paths, signatory))
     const n = (sets?.genesisAt((store?.height() ?? 0) + 1) ?? home.genesis).validators.length
     const canOthersGoOn = n - 1 >= quorum(n)
-    // Only a barrier removes the mark of a restored home, even if the guards look sound or the home looks
-    // new.
+    // Force a barrier for a restored home, even if its guards look sound or it looks new. Only a barrier
+    // removes the mark.
     const choices = { canOthersGoOn, isAlone, signedUpTo: signedUpTo ?? (isMarked ? 0 : undefined) }
     const plan =
       isFirst === true

@@ -80,7 +80,8 @@ function lateRange({ head, nowMs, free, underWay, hasArrived }: FetchView): Fetc
   if (hasArrived(head + 1)) return undefined
   const awaited = underWay.filter(({ from, to }) => from <= head + 1 && head + 1 < to)
   const [only] = awaited
-  // One low claim is enough, so that a faulty peer cannot lengthen the wait with a high one.
+  // One peer that claims a near height is enough, so that a faulty peer cannot lengthen the wait by claiming
+  // a high one.
   const isNear = free.some(({ height }) => head < height && height <= head + SYNC_NEAR_BLOCKS)
   const waitMs = isNear ? SYNC_GRACE_MS : SYNC_HEDGE_MS
   return awaited.length === 1 && only !== undefined && nowMs - only.sinceMs >= waitMs ? only : undefined

@@ -88,8 +88,8 @@ export class Fetching {
   }
 
   /**
-   * Whether certificates have proved that this node lacks blocks, until all proven blocks are here. Claims
-   * and block times never prolong this, because a faulty validator can choose both.
+   * Whether certificates have proved that this node lacks blocks. It stays true until all proven blocks are
+   * here. Claims and block times never prolong it, because a faulty validator can choose both.
    */
   get isBehind(): boolean {
     if (this.#hasAllProven()) this.#isBehind = false

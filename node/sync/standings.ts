@@ -19,8 +19,8 @@ interface Standing {
   /** Whether the peer delivered all blocks of its last request in time. Such peers are preferred. */
   readonly hasServed: boolean
   /**
-   * The minimum lead of the peer's clock over ours at its last status; negative if it is behind. 0 if the
-   * duration of the request explains the difference.
+   * How far the peer's clock was at least ahead of ours at its last status; negative if it was behind. 0 if
+   * the duration of the request explains the difference.
    */
   readonly clockLeadMs?: number
   /**

@@ -251,7 +251,7 @@ export class DecryptionGate {
     const isRestored = restoredAt !== undefined && draft.closesAt <= restoredAt
     if (voters >= minVoters && !isRestored) return true
     if (await decryptions.isAllowed(decryption, hash)) return true
-    // If both reasons apply, name the restore, because the operator sees the number of voters anyway.
+    // If both reasons apply, report the restore, because the operator sees the number of voters anyway.
     const reason = isRestored ? 'restored' : 'few-voters'
     const closedAt = new Date(draft.closesAt).toISOString()
     this.#wait(record, { ...rest, name: draft.name, closedAt, reason })

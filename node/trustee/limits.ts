@@ -25,8 +25,8 @@ export const WHOLE_LIST_PASSES = 600
 /** Maximum own elections that a trustee without a validator reads in one pass: about a second of requests. */
 export const MAX_OWN_READS = 32
 /**
- * Maximum unknown elections that it reads in one pass. This limits the delay that a peer can cause with
- * invented elections.
+ * Maximum unknown elections that a trustee without a validator reads in one pass. This limits the delay that
+ * a peer can cause with invented elections.
  */
 export const MAX_NEW_READS = 32
 /**

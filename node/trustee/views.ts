@@ -53,7 +53,8 @@ function plain(value: Value): unknown {
 }
 
 /**
- * Returns the hash of a ceremony before each duty. It omits a step's own parts, which arrive during the step.
+ * Returns, for each duty, the hash of the ceremony before that duty's step. The step's own parts are left
+ * out, because they still arrive during the step.
  */
 const stepsOf = remembered(({ attempt, members, mandatory }: Ceremony): Record<Duty['kind'], string> => {
   const certificate = hashOf(

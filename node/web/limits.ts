@@ -53,7 +53,8 @@ export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
 export const QUESTION_LINES = {
   short: { atOnce: 8, atOncePerHost: 4, waiting: 4096, waitingPerHost: 2048 },
   /**
-   * The server's own questions for `api/`. In the `short` queue, they would give one visitor a second share.
+   * The queue for the server's own questions for `api/`. In the `short` queue, they would give a visitor a
+   * second share of the places.
    */
   own: { atOnce: 4, atOncePerHost: 4, waiting: 2048, waitingPerHost: 2048 },
   ballots: { atOnce: 512, atOncePerHost: 256, waiting: 4096, waitingPerHost: 2048 },

@@ -126,7 +126,7 @@ export class Questions {
     const key = SHARED.has(protocol) ? `${protocol} ${toHex(body)}` : undefined
     const known = key === undefined ? undefined : this.#shared.known(key)
     if (known !== undefined) return known
-    // The sender decides how long a submission takes, so another host can get its place.
+    // The sender controls how long a submission takes, so pass `end` to let another host take its place.
     const leave = await (protocol === 'submit'
       ? this.#lines.ballots.enter(host, signal, end)
       : this.#lines.short.enter(host, signal))

@@ -78,7 +78,7 @@ async function serveFile(
     ? await api(path.slice(API.length), isRead)
     : file && { status: 200, file }
   if (found !== undefined && (isRead || found.status !== 200)) {
-    // The files of the pages are in memory anyway.
+    // The files of the pages count as 0 unread bytes, because they are in memory anyway.
     const bytes = found.file === files.get(path || 'index.html') ? 0 : found.file.content.length
     if (!questions.unread.admit(nameOf(site, request), bytes, response)) {
       refuseBusy(response)

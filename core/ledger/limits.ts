@@ -114,8 +114,8 @@ export const MAX_ELECTIONS: number = 2 ** ELECTIONS_DEPTH
  */
 export const MAX_LIVE_ELECTIONS = 4096
 /**
- * An administrator's live elections may take this many times the free places (draft-places.ts). So a single
- * administrator can use 3,072.
+ * Maximum places of one administrator's live elections, as a multiple of the free places (draft-places.ts).
+ * So a single administrator can use 3,072.
  */
 export const LIVE_SHARE = 3
 /** Minimum places that each administrator may use, however many the others use. */
@@ -162,9 +162,7 @@ export const MAX_EXTRA_DEPTH = 32
 export const MAX_NUMBERS = 30
 /** Maximum size of one part of a shuffle or a decryption: enough for a shuffle of 1,000 ciphertexts. */
 export const MAX_MIXING_PART_BYTES = 245_760
-/**
- * How long a trustee's turn allows for each ciphertext: enough to verify and shuffle it on a slow machine.
- */
+/** Time in a trustee's turn for each ciphertext: enough to verify and shuffle it on a slow machine. */
 export const MIXING_MS = 20
 /** Maximum size of the decrypted votes of one election: MAX_NUMBERS bytes for each ciphertext. */
 export const MAX_VOTES_BYTES: number = MAX_MIXED * MAX_NUMBERS

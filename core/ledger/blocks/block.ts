@@ -31,8 +31,8 @@ const FIELDS: ssz.Fields<Omit<BlockHeader, 'version'>> = {
 const HEADER_BYTES = 208
 const VERSIONED_HEADER_BYTES: number = HEADER_BYTES + 2
 /**
- * An encoded block has the offset of its transactions after the header, little-endian. The first byte of that
- * offset tells the two forms apart.
+ * The offset of a versioned block's transactions. An encoded block stores its offset after the header,
+ * little-endian, and the first byte of that offset shows whether the header has a version.
  */
 const VERSIONED_OFFSET = VERSIONED_HEADER_BYTES + 4
 
@@ -132,7 +132,8 @@ function pointsOf(transaction: Transaction): number {
     const factors = Math.floor(transaction.decryption.length / FACTOR_BYTES)
     return Math.min(limits.MAX_BLOCK_POINTS, 2 * factors + 8)
   }
-  // A later part may complete thousands of ciphertexts, whose proofs are then verified.
+  // A later part costs a whole block, because it may complete thousands of ciphertexts whose proofs are then
+  // verified.
   if (transaction.kind === 'mixingPart')
     return transaction.index > 0
       ? limits.MAX_BLOCK_POINTS

@@ -70,8 +70,8 @@ export function buildWholeBlock(
 
 /**
  * Offers the candidates that fit to `isAdmitted`, without duplicates and in a block's order. Rejected
- * transactions count against a separate room, so that they do not keep valid ones out. When that room is
- * full, they count against the block's room, which limits the work.
+ * transactions count against a separate budget, so that they do not keep valid ones out. Once that budget is
+ * used up, they count against the block's own room, which limits the work.
  */
 function offer(
   state: State,

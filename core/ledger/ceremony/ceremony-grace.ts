@@ -23,7 +23,7 @@ const GRACE_LEAST_STEPS = 3
 
 type FindRecord = (uuid: string) => { readonly record: ElectionRecord } | undefined
 
-/** Moves the deadline of the ceremony forward if the latest publication starts the grace. */
+/** Brings the ceremony's deadline closer if the latest publication starts the grace. */
 export function withGrace(election: ElectionState, find: FindRecord, at: CeremonyMoment): ElectionState {
   const { record, ceremony } = election
   if (record.safeguards === undefined || record.phase !== 'draft' || at.bounds === undefined) return election

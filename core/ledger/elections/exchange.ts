@@ -61,8 +61,8 @@ export function isLastCounting(
 type Found = Exchange & { readonly found: { readonly record: Drafted } }
 
 /**
- * Whether an exchange has the same times as the others of its kind. A shorter one would exclude the voters of
- * its weight.
+ * Whether an exchange has the same times as the earlier ones; reserves are compared with reserves. With less
+ * time, the voters of its weight could be shut out.
  */
 function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]): boolean {
   const { opensAt, closesAt } = found.record.draft

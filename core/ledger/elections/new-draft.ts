@@ -76,9 +76,9 @@ function faultOfQuestions({ questions }: ElectionDraft): string | undefined {
 }
 
 /**
- * Refuses a draft if an unrelated election has the uuid of one of its exchanges, because lists would then
- * hide that election. Checks the same elections as `exchangesAmong`, but ignores those of other
- * administrators, so that they cannot block a draft.
+ * Refuses a draft if an unrelated election has the uuid of one of the draft's exchanges, because lists would
+ * then hide that election. Checks the same elections as `exchangesAmong`. Ignores elections of other
+ * administrators, so that no administrator can block another's draft.
  */
 function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find: Find): string | undefined {
   for (const uuid of exchangeUuidsWhile(draft.uuid, (one) => find(one) !== undefined)) {

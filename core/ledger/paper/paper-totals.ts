@@ -71,7 +71,8 @@ export function excessOverRoll(
   const byTicket = tickets === undefined ? 0 : tickets.absent + tickets.opened + tickets.waiting
   const voters = (roll?.voters ?? 0) + byTicket
   if (ballots > voters) return `${ballots} paper ballots, but the election has at most ${voters} voters`
-  // The record does not have the weights of voters without a credential.
+  // Skip the check of weights if there are tickets: the record lacks the weights of voters without a
+  // credential.
   if (roll?.isWeighted !== true || byTicket > 0) return undefined
   const at = draft.questions.findIndex((question, i) => exceeds(counts[i] ?? [], question, roll.totalWeight))
   return at < 0

@@ -30,7 +30,9 @@ export interface Listed {
  */
 export const LIVE_FROM: number = 2 ** 32
 
-/** The root of a key is the key itself, so every outline has the administrator among its roots. */
+/**
+ * The index of the administrator among a record's roots. A key is its own root, so every outline shows it.
+ */
 const ADMINISTRATOR_FIELD = Object.keys(RECORD_FIELDS).indexOf('administrator')
 
 /** Returns the elections that are neither tallied nor abandoned, without visiting the others. */

@@ -129,8 +129,8 @@ export function withIds(trie: IdTrie, ids: readonly Uint8Array[], first: number,
 }
 
 /**
- * Adds marked positions to a node `level` nibbles below the root. Neighbours that belong to the same child
- * are added to it together.
+ * Adds marked positions to a node `level` nibbles below the root. Adjacent positions for the same child are
+ * added in one step.
  */
 function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: IdAt): TrieNode {
   let [branch, below] = [node, more]
@@ -159,8 +159,8 @@ function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: Id
   }
   const { content } = branch
   // Copying `content` for nearly every id would cost more than the hashing. So a branch directly above
-  // buckets gives its content to the new version, and hashes its buckets again if needed. Higher branches
-  // share their content, because they would have to hash far more.
+  // buckets hands its content over to the new version; the old version hashes its buckets again if needed.
+  // Higher branches share their content with the new version, because they would have to hash far more.
   const isShared = branch.isShared || hasBranches
   if (isShared) branch.isShared = true
   else {

@@ -181,9 +181,9 @@ export function removeChunks(election: ElectionState, roll: PendingRoll, log: Ch
 }
 
 /**
- * Withdraws a registrar's signature before it gives a new one, from version 4 on. Otherwise another registrar
- * could publish a copy of a roll first, and get that copy accepted after the author has corrected the roll
- * and deleted the old codes.
+ * Withdraws a registrar's earlier signature when it signs again, from version 4 on. Otherwise another
+ * registrar could publish a copy of a roll first, and get that copy accepted after the roll's author has
+ * corrected the roll and deleted the old codes.
  */
 function withoutSignature(election: ElectionState, registrar: Uint8Array): ElectionState {
   if (election.record.safeguards === undefined) return election

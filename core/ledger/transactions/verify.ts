@@ -104,8 +104,8 @@ function verifyChunk(chunk: TransactionOf<'rollChunk'>): Checked {
     if (fault !== undefined)
       return refuse('roll-invalid', `entry ${i} of chunk ${index}: ${toHex(credential)}: ${fault}`)
   }
-  // Check the hash of a one-chunk roll here. If only proposers found a false one, it would use up a turn in
-  // each validator's pool.
+  // Check the hash of a one-chunk roll already here. If only proposers checked it, a false roll would use up
+  // a turn in each validator's pool.
   const whole = chunk.count === 1 ? withChunk(newPendingRoll(chunk), index, flatEntries(entries)) : undefined
   return whole?.ok === false ? whole : ok(undefined)
 }

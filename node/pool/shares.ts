@@ -74,9 +74,7 @@ interface Share {
   bytes: number
   /** Transactions that wait for a block, the oldest first. */
   readonly waiting: Line<PoolEntry>
-  /**
-   * The shares that have used one of the group's turns while the group's present first share kept waiting.
-   */
+  /** The other shares that have used one of the group's turns while this share was first in the group. */
   readonly passedBy: Set<string>
 }
 

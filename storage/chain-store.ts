@@ -26,8 +26,8 @@ import type { ChainStore, Database, FinalisedHeight, Operation, Place, Range } f
 
 const ID_BYTES = 32
 /**
- * Bytes of a transaction id in the index. Among a billion ids, two share them with a probability of 1 in 40.
- * Finding many ids that share them costs 2^64 hashes.
+ * Bytes of a transaction id that the index keeps. Among a billion ids, the chance of one collision is 1 in
+ * 40. Finding many ids with the same bytes costs 2^64 hashes.
  */
 const INDEXED_BYTES = 8
 /** Greater than every encoded height, because no height begins with the byte 255. */
@@ -63,7 +63,7 @@ export async function openChainStore(
     )
   }
   const store = new DatabaseChainStore(database, height, verifiedTo)
-  // Checks both sides: there is a block at the recorded height, and none above it.
+  // Check that there is a block at the recorded height, and none above it.
   if (height > 0) await store.block(height)
   if ((await database.get(keyIn(BUCKET.block, uint64(height + 1)))) !== undefined) {
     throw damaged(`there is a block above the recorded height ${height}`)

@@ -35,8 +35,8 @@ export async function openGuards(
   if (!isNew && content === undefined)
     throw missing(paths.journal, '', 'what this validator knew when it signed last')
   const signedAt = record?.recorded?.slot.height ?? 0
-  // The journal starts a height before anything is signed there, so an older journal is not the latest one.
-  // `openJournal` reports damage.
+  // The journal starts a height before anything is signed there. So a journal below the last signature is
+  // outdated. A damaged journal is reported later, by `openJournal`.
   if (content?.ok && signedAt > content.height)
     throw missing(paths.journal, `of height ${signedAt}`, 'what this validator knew when it signed last')
   if (record === undefined) await saveLastSigned(paths.lastSigned, undefined, files)

@@ -13,8 +13,8 @@ export const MAX_KEY_BYTES = 512
 export const MAX_VALUE_BYTES: number = 64 * 1024 * 1024
 
 /**
- * Maximum size of a block that is deflated. A larger one has large ballots, which gain little, or comes at
- * more than a thousand ballots a second, when time matters more than space.
+ * Maximum size of a block that is deflated. A larger block either has large ballots, which hardly shrink, or
+ * comes at a load of more than a thousand ballots a second, when time matters more than space.
  */
 export const MAX_DEFLATED_BYTES: number = 384 * 1024
 

@@ -177,7 +177,7 @@ export interface SigningSlot {
 
 /**
  * The second guard against double signing, independent of the journal. It saves a slot durably before it
- * signs there, and signs one statement in each.
+ * signs there, and signs at most one statement in each slot.
  */
 export interface LastSigned {
   /**

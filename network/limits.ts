@@ -211,9 +211,9 @@ export const FLOOD_PUBLISH_PEERS = 16
  */
 export const PRUNE_BACKOFF_MS = 5_000
 /**
- * A peer that asks to rejoin this soon after its removal is penalised twice. gossipsub measures this time
- * from the start of the back-off. Its default is longer than our back-off, so with it every early request
- * would count twice.
+ * A peer that asks to rejoin a mesh within this time after its removal is penalised twice. gossipsub measures
+ * the time from the start of the back-off. Its default is longer than our back-off, and would make every
+ * early request count twice.
  */
 export const GRAFT_FLOOD_MS = 1_000
 /**

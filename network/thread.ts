@@ -68,7 +68,8 @@ class Group {
   end(key: string, tookMs: number): void {
     const line = this.busy.get(key)!
     line.used += tookMs
-    // Otherwise a series of new peer ids would always be ahead of a line that has had a turn.
+    // Raise the level. Otherwise a series of new peer ids would always be ahead of a line that has had a
+    // turn.
     this.#level += tookMs / this.busy.size
     this.#running = undefined
     this.busy.delete(key)

@@ -20,7 +20,10 @@ export const MAX_CONNECTION_REPLIES = 16
 export const MAX_STREAM_REPLIES = 8
 /** Maximum bytes on a ping stream. A ping has 32, after about 100 that name the protocol. */
 export const MAX_PING_STREAM_BYTES = 1024
-/** Maximum bytes with which a peer identifies. Ours need about 2 KiB, and the library would decode 80. */
+/**
+ * Maximum bytes with which a peer identifies. Our hosts need about 2 KiB, and the library would decode 80
+ * KiB.
+ */
 export const MAX_IDENTITY_BYTES: number = 16 * 1024
 /** Maximum bytes of an address that a peer reports. A name in the DNS has at most 253. */
 export const MAX_REPORTED_ADDRESS_BYTES = 320

@@ -129,8 +129,8 @@ function gossipOptions(
     // With these tags, libp2p would close a kept peer's connection before that of a stranger in our meshes.
     tagMeshPeers: false,
     doPX: false,
-    // `doPX` only stops us from sending addresses. Without this, a peer with a good score could make us dial
-    // any.
+    // Never accept addresses from peers. `doPX` only stops us from sending them, so a peer with a good score
+    // could otherwise make us dial any address.
     scoreThresholds: { acceptPXThreshold: Number.POSITIVE_INFINITY } as GossipsubOpts['scoreThresholds'],
     D: limits.MESH_PEERS,
     Dlo: limits.MESH_PEERS - 2,
@@ -210,8 +210,8 @@ export function createGossip(
     if (isStarted) reportResult(id, from, RESULTS[verdict])
   }
   /**
-   * Forwards a batch after its author's other neighbours had time to say that they have it. Small messages
-   * are not worth the delay.
+   * Forwards a batch after a delay, in which the author's other neighbours can say that they have it. Small
+   * messages are not worth the delay.
    */
   const forwardLater = (id: string, from: PeerName): void => {
     const timer = setTimeout(() => {
@@ -221,7 +221,8 @@ export function createGossip(
     forwarding.add(timer)
   }
 
-  // Report only an accepted copy, because any other report would keep the first copy from being forwarded.
+  // Report a copy only if it is accepted, because any other verdict would keep the first copy from being
+  // forwarded.
   const copies = hearKeptCopies(pubsub, votes, isKept, async (id, from, payload) => {
     const verdict = await queues.get('consensus')?.judge(from, payload)
     if (verdict === 'accept' && copies.noteAccepted(id)) report(id, from, verdict)

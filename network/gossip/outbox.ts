@@ -35,7 +35,7 @@ interface Waiting {
 /** Maximum factors by which one answer grows or shrinks the window. */
 const GROWTH = 4
 const SHRINKING = 2
-/** Maximum by which one answer raises the estimate of the shortest round trip. */
+/** Maximum increase of the estimated shortest round trip after one answer. */
 const LENGTHENING_MS = 50
 
 export class Outbox {
@@ -106,8 +106,8 @@ export class Outbox {
   #takeForwarded(now: number): Parcel | undefined {
     const [first] = this.#forwarded
     if (first === undefined) return undefined
-    // Cap the delay. After a stall the average stays too long until the next ping, and only sent batches
-    // cause one.
+    // Cap the delay. After a stall, the average round trip stays too high until the next ping, and a ping
+    // follows only when a batch is sent.
     const delayMs = Math.min(
       limits.FORWARD_ROUND_TRIPS * this.#usualMs,
       limits.FORWARDED_BATCH_LIFETIME_MS / 2,

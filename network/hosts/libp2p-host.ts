@@ -207,8 +207,8 @@ class Libp2pHost implements Libp2pTransport {
 
   async dial(address: string, signal?: AbortSignal): Promise<PeerName> {
     this.#assertStarted()
-    // A host without gossip only asks, and `request` waits until the peer has identified. So the question
-    // travels during the identification.
+    // A host without gossip need not wait here, because `request` itself waits until the peer has identified.
+    // So its request can travel during the identification.
     const waits = this.#gossip !== undefined
     const connection = await this.#members.open([parseAddress(address)], address, signal, waits)
     return connection.remotePeer.toString()

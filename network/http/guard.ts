@@ -16,7 +16,7 @@ import {
 interface Held {
   /** Number of requests that wait behind another one. */
   waiting: number
-  /** By how many bytes the latest pieces of bodies fell short of `MIN_BODY_PIECE_BYTES`, in total. */
+  /** The total bytes by which the latest pieces of bodies fell short of `MIN_BODY_PIECE_BYTES`. */
   missing: number
 }
 

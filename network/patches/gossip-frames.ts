@@ -62,7 +62,8 @@ export function meterFrames(
       if (isWaiting) pieces += 1
       if (isFull()) cut('too much unread gossip', false)
     })
-    // Otherwise a series of peers could each leave minutes of work behind.
+    // Limit the frames that are read after a stream has closed. Otherwise a series of peers could each leave
+    // minutes of work behind.
     let framesLeft = Number.POSITIVE_INFINITY
     stream.addEventListener('close', () => {
       framesLeft = limits.MAX_FRAMES_AFTER_CLOSE

@@ -17,7 +17,10 @@ export function reporterOf(service: object): Report {
   return (id, from, result) => pubsub.reportMessageValidationResult(id, from, result)
 }
 
-/** Gives each received message its own bytes. Gossipsub keeps it for seconds, and so its whole frame. */
+/**
+ * Copies each received message out of its frame. Gossipsub keeps a message for seconds, and a view would keep
+ * the whole frame in memory.
+ */
 export function detachMessages(service: object): void {
   const pubsub = internalsOf<Receiving>(service, 'gossipsub', { validateReceivedMessage: 'function' })
   const validate = pubsub.validateReceivedMessage.bind(pubsub)

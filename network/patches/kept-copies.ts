@@ -23,7 +23,10 @@ interface Receiving {
 export interface KeptCopies {
   /** Notes that a message was accepted, so that its copies are dropped. Returns false if that was known. */
   noteAccepted(id: string): boolean
-  /** Notes a message before this node publishes it. Gossipsub then sends it even if a peer was first. */
+  /**
+   * Notes a message before this node publishes it, so that gossipsub sends it even if a peer delivered a copy
+   * first.
+   */
   noteOwn(id: Uint8Array): void
 }
 

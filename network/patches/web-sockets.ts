@@ -67,7 +67,7 @@ function limited(listener: Listener, upgradeMs: number): Listener {
   wsServer.options.maxPayload = MAX_WEBSOCKET_FRAME_BYTES
   wsServer.options.maxFragments = MAX_WEBSOCKET_FRAGMENTS
   wsServer.options.maxBufferedChunks = MAX_WEBSOCKET_READS
-  // A refused WebSocket is read without limits until it has closed.
+  // Limit the time for closing, because a refused WebSocket is read without limits until it has closed.
   wsServer.options.closeTimeout = CLOSE_TIMEOUT_MS
   // A request that is no upgrade, such as a proxy's health check, gets one answer.
   const refuse = inside.httpRequestHandler.bind(inside)

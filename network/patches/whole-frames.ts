@@ -30,7 +30,8 @@ const TAG_BYTES = 16
  * Reads a frame's length. Throws for an empty frame, which the library never sends and no limit would count.
  */
 function lengthOf(data: Uint8ArrayList): number {
-  // Without both bytes of the length, even an empty frame is incomplete, so the decoder waits.
+  // If the length is incomplete, return 0. The decoder then waits, because it lacks the bytes even for an
+  // empty frame.
   if (data.byteLength < LENGTH_BYTES) return 0
   const length = data.getUint16(0)
   if (length <= TAG_BYTES) throw new NetworkError('malformed', 'an encrypted frame is empty')

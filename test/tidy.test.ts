@@ -7,6 +7,7 @@ import {
   checkLeftovers,
   checkLength,
   checkNames,
+  checkTemplates,
   GLOSSARY,
   MAX_LINES,
 } from './support/source/tidy-rules.ts'
@@ -27,6 +28,10 @@ describe('the source', () => {
     assert.deepEqual(checkNames(ALL), [])
   })
 
+  it('has only flat and narrow templates at the desk', () => {
+    assert.deepEqual(checkTemplates(PRODUCT.filter(({ path }) => path.startsWith('apps/desk/'))), [])
+  })
+
   it('speaks the words of the glossary', () => {
     assert.deepEqual(checkGlossary(PRODUCT), [])
   })
@@ -37,6 +42,22 @@ describe('the checks of the source', () => {
     const longest = aSourceFile('base/a.ts', 'x\n'.repeat(MAX_LINES))
     const longer = aSourceFile('base/b.ts', 'x\n'.repeat(MAX_LINES + 1))
     assert.deepEqual(checkLength([longest, longer]), ['base/b.ts: 401 lines, at most 400'])
+  })
+
+  it('convict a template in a condition in a template, and a template that is too wide', () => {
+    // `#` stands for the dollar sign.
+    const faults = (text: string): number =>
+      checkTemplates([aSourceFile('apps/desk/a.ts', text.replaceAll('#', '$'))]).length
+    const widest = `a = \`${'x'.repeat(104)}\``
+    for (const text of ['`#{a ? `b` : c}`', '`#{a ? b : f(`c`)}`', '`#{a && `b`}`', `${widest};`])
+      assert.equal(faults(text), 1, text)
+    for (const text of [
+      'a ? `b` : `#{c ? d : e}`',
+      '`#{a?.map((b) => `#{b}`)}`',
+      '`#{f(a ?? b, `c`)}`',
+      widest,
+    ])
+      assert.equal(faults(text), 0, text)
   })
 
   it('convict each kind of leftover', () => {

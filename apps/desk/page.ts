@@ -1,21 +1,20 @@
 /**
- * What a page of the desk is. `pages.ts` lists them; the server calls them, and `frame/` draws what they
- * return.
+ * The types of pages. `pages.ts` lists all pages, the server calls them, and `frame/` draws their answers.
  */
 
 import type { Texts } from '../locales/compiled/desk.ts'
-import type { Html } from '../office/html.ts'
 import type { DeskFolder } from './folder/folder.ts'
 import type { Form } from './forms.ts'
+import type { Content } from './frame/components.ts'
 import type { NetworkCache } from './network/network-cache.ts'
 import type { Work } from './work.ts'
 
-/** What a page can use. */
+/** One request for a page, with everything that the page needs to answer it. */
 export interface Visit {
   readonly texts: Texts
   readonly folder: DeskFolder
   /** The network of this desk; undefined until the clerk has chosen it. */
-  readonly town: NetworkCache | undefined
+  readonly network: NetworkCache | undefined
   readonly work: Work
   /** The address of all pages, such as `http://127.0.0.1:4711/Xm3q/`. */
   readonly address: string
@@ -31,16 +30,16 @@ export interface Visit {
 export interface Screen {
   /** The title of the document, and the heading. */
   readonly title: string
-  readonly body: Html
-  /** What went wrong in a form that was sent, by the names of its fields. */
+  readonly body: Content
+  /** The mistakes in the form that was sent. */
   readonly mistakes?: Mistakes
-  /** The page before, for a link at the top: address and name. */
+  /** The address and text of the link back, at the top of the page. */
   readonly back?: readonly [string, string]
-  /** Whether the page is about work that goes on, so that it must be loaded again. */
+  /** Whether the page shows running work, so that it must be reloaded. */
   readonly isWaiting?: boolean
 }
 
-/** What is wrong with a form: a sentence for each field. `''` stands for the form as a whole. */
+/** The mistakes in a form: a sentence for each field's name. `''` stands for the whole form. */
 export type Mistakes = Readonly<Record<string, string>>
 
 /** A file that the browser shows or saves. */
@@ -53,7 +52,7 @@ export interface Download {
   readonly policy?: string
 }
 
-/** The page to which the browser goes on. */
+/** A redirection to another page. */
 export interface Onward {
   readonly goTo: string
 }
@@ -67,9 +66,7 @@ export interface Page {
   readonly needsNoNetwork?: boolean
   /** Shows the page. This changes nothing. */
   readonly show: (visit: Visit) => Promise<Answer>
-  /**
-   * Takes a form. If all is well, the browser goes on to a page, so that loading it again repeats nothing.
-   */
+  /** Handles a form. On success it redirects, so that reloading the page repeats nothing. */
   readonly take?: (visit: Visit, form: Form) => Promise<Answer>
 }
 

@@ -9,7 +9,7 @@ import { draftPage } from './draft/page.ts'
 import { publishPage } from './draft/publish.ts'
 import { newElectionPage } from './elections/new.ts'
 import { electionsPage } from './elections/page.ts'
-import { electionPage } from './elections/tasks-page.ts'
+import { tasksPage } from './elections/tasks-page.ts'
 import { evidencePage } from './enrolment/agreement.ts'
 import { exchangedPage } from './enrolment/exchanged.ts'
 import { enrolmentPage, missingPage } from './enrolment/page.ts'
@@ -39,7 +39,7 @@ import { votersPage } from './voters/page.ts'
 export const PAGES: readonly Page[] = [
   electionsPage,
   newElectionPage,
-  electionPage,
+  tasksPage,
   draftPage,
   publishPage,
   trialPage,

@@ -1,13 +1,14 @@
-/** Says in words what went wrong, and what to do. */
+/** Explains errors to the clerk. */
 
 import type { Texts } from '../locales/compiled/desk.ts'
 import { type Html, html } from '../office/html.ts'
+import { details, paragraph, stack } from './frame/components.ts'
 
 /** Returns the code of an error of psephos, or of the disk. Undefined for defects. */
 export function codeOf(error: unknown): string | undefined {
   if (typeof error !== 'object' || error === null || !('code' in error)) return undefined
   const code = String(error.code)
-  // The register that commands read is a file of the desk itself here.
+  // At the desk, an invalid register is one of the desk's own files.
   if (code === 'register-invalid') return 'desk-damaged'
   // Errors of the system, such as a full disk (ENOSPC).
   return /^E[A-Z]+$/.test(code) ? 'file-unwritable' : code
@@ -20,10 +21,20 @@ export function problemText(texts: Texts, error: unknown): string {
   return (code === undefined ? undefined : known[code]) ?? texts.errors.unknown
 }
 
-/** The text, and a closed line with the exact message. */
+/** Draws the text for an error, with the exact message in a closed `details`. */
 export function problemHtml(texts: Texts, error: unknown): Html {
   const message =
     error instanceof Error ? error.message : String((error as { detail?: string }).detail ?? error)
-  return html`<p>${problemText(texts, error)}</p>
-<details><summary>${texts.details}</summary><p lang="en" dir="ltr" translate="no" class="exact">${codeOf(error) ?? 'internal'}: ${message}</p></details>`
+  return stack([
+    paragraph(problemText(texts, error)),
+    details(
+      texts.details,
+      paragraph(html`${codeOf(error) ?? 'internal'}: ${message}`, {
+        lang: 'en',
+        dir: 'ltr',
+        translate: 'no',
+        class: 'exact',
+      }),
+    ),
+  ])
 }

@@ -1,8 +1,9 @@
 /**
- * What the desk's pages do by a script. All of them work without it: then people press "Save" and "Look
- * again" themselves.
+ * The script of the desk's pages. All pages also work without it: then the clerk presses "Save" and "Look
+ * again".
  */
 
+import { Turns } from '../../core/base/index.ts'
 import { leftText } from './format.ts'
 import { keepTyped } from './frame/typed.ts'
 import { followForm } from './trial/follow.ts'
@@ -15,7 +16,7 @@ const say = (text = ''): void => {
   if (status !== null) status.textContent = text
 }
 
-// A page with mistakes begins at their list.
+// Focus the list of mistakes, if there is one.
 document.querySelector<HTMLElement>('.mistakes')?.focus()
 
 for (const button of document.querySelectorAll<HTMLElement>('[data-copies]')) {
@@ -29,21 +30,21 @@ for (const button of document.querySelectorAll<HTMLElement>('[data-copies]')) {
   })
 }
 
-// A field that a button has added is the next one to fill in.
+// Focus the field that a button has added.
 if (location.hash !== '') document.getElementById(location.hash.slice(1))?.focus()
 
 for (const form of document.querySelectorAll<HTMLFormElement>('header form.language')) keepTyped(form)
 
-/** Milliseconds without a key, after which a text is saved although the clerk is still in its field. */
+/** How long after the last key press a text is saved. */
 const TYPING_MS = 500
 
-/** Saves a form after each change. If another window has changed the same thing, the next button says so. */
+/** Saves a form after each change. A conflict with another window is reported when a button is pressed. */
 for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]')) {
   const shown = document.getElementById(form.dataset.saves ?? '')
   const show = (isSaved: boolean): void => {
     if (shown !== null) shown.textContent = (isSaved ? shown.dataset.saved : shown.dataset.unsaved) ?? ''
   }
-  let turn: Promise<unknown> = Promise.resolve()
+  const saves = new Turns()
   const save = async (): Promise<void> => {
     const fields = new FormData(form)
     fields.set('does', 'quietly')
@@ -58,7 +59,7 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
   let typing: ReturnType<typeof setTimeout> | undefined
   const saveNow = (): void => {
     clearTimeout(typing)
-    turn = turn.then(save).catch(() => show(false))
+    saves.take(save).catch(() => show(false))
   }
   form.addEventListener('change', saveNow)
   form.addEventListener('input', () => {
@@ -75,10 +76,10 @@ for (const left of document.querySelectorAll<HTMLElement>('[data-until]'))
     left.textContent = leftText(Number(left.dataset.until) - Date.now())
   }, COUNTDOWN_STEP_MS)
 
-/** Milliseconds between two looks whether the network answers. */
+/** How long to wait between two checks of the network. */
 const NETWORK_LOOK_MS = 20_000
 
-/** Says when the network goes away, and when it is back, while this page stays open. */
+/** Shows when the network stops answering, and when it answers again. */
 async function followNetwork(silence: HTMLElement, answers: HTMLElement): Promise<void> {
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, NETWORK_LOOK_MS))
@@ -87,7 +88,7 @@ async function followNetwork(silence: HTMLElement, answers: HTMLElement): Promis
     if (!now) continue
     if (now.hidden !== silence.hidden) answers.hidden = !now.hidden
     silence.hidden = now.hidden
-    // People who listen to the page hear each change.
+    // Screen readers announce each change, so only real changes are written.
     if (silence.textContent !== now.textContent) silence.textContent = now.textContent
   }
 }
@@ -95,15 +96,12 @@ const silence = document.getElementById('silence')
 const answers = document.getElementById('answers')
 if (silence !== null && answers !== null) void followNetwork(silence, answers)
 
-/** The status of a page whose work goes on. */
+/** The HTTP status of a page whose work is still running. */
 const STILL_WAITING = 202
-/** Milliseconds between two looks at it. */
+/** How long to wait between two checks of running work. */
 const LOOK_MS = 1000
 
-/**
- * Loads the page again as soon as its work has ended. Until then, the parts with `data-live` show how far it
- * is.
- */
+/** Reloads the page when its work has ended. Until then, it updates the parts with `data-live`. */
 async function awaitEnd(): Promise<void> {
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS))

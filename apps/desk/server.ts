@@ -1,8 +1,9 @@
 /**
- * The desk's server: it listens on 127.0.0.1 alone, lets only the browser in that opened the printed address
- * (`session.ts`), and shows pages that need no scripts. Their policy allows nothing from other places, and no
- * text as code.
+ * The desk's server. It listens only on 127.0.0.1, admits only the browser that opened the printed address
+ * (`session.ts`), and serves pages that need no scripts. Their policy forbids other origins and inline
+ * scripts.
  */
+
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
@@ -18,6 +19,7 @@ import { isAsset, readAsset } from './assets.ts'
 import { DeskFolder } from './folder/folder.ts'
 import { releaseLock, takeLock } from './folder/instance-lock.ts'
 import { readForm } from './forms.ts'
+import { link, linkButton, paragraph } from './frame/components.ts'
 import { documentOf, type Surroundings } from './frame/document.ts'
 import { heldOffices } from './keys/offices.ts'
 import { languageOf, textsFor } from './languages.ts'
@@ -48,7 +50,7 @@ export interface RunningDesk {
   stop(): Promise<void>
 }
 
-/** The folder of a desk that is given none: `psephos-desk` in the user's home. */
+/** Returns the default folder: `psephos-desk` in the user's home. */
 export function defaultFolder(): string {
   return join(homedir(), 'psephos-desk')
 }
@@ -58,7 +60,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const folder = await DeskFolder.open(path ?? defaultFolder())
   const session = createSession(systemRandom)
   const work = new Work()
-  const towns = townsOf(folder)
+  const connection = networkOf(folder)
   const server = fastify({ bodyLimit: FORM_BYTES_MAX, forceCloseConnections: true, exposeHeadRoutes: false })
   guardHttp(server.server)
   server.removeAllContentTypeParsers()
@@ -81,7 +83,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     reply.headers(HEADERS)
     const isOpening = request.method === 'GET' && /^\/(?:\?|$)/.test(request.url)
     const isFor = isForHost(request.headers, host)
-    // Refuse others before their form is read.
+    // Refuse other browsers before their form is read.
     if (!isFor || !(isOpening || isAllowed(session, request, host))) await locked(request, reply)
   })
   server.get('/', async (request, reply) => open(session, await textsOf(folder, request), request, reply))
@@ -89,7 +91,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const closed = new Promise<void>((resolve) => {
     close = resolve
   })
-  const handler = handlerOf({ folder, work, towns, session, close })
+  const handler = handlerOf({ folder, work, connection, session, close })
   server.get('/*', handler)
   server.post('/*', handler)
   try {
@@ -115,8 +117,8 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     if (isOther) return
     await work.stop()
     await server.close()
-    await towns.stop()
-    // If the page stays, the next desk replaces it.
+    await connection.stop()
+    // If the lock file remains, the next desk replaces it.
     await releaseLock(folder.path, own).catch(() => {})
   }
   return { url, isOther, closed, stop, folder: folder.path }
@@ -145,8 +147,8 @@ const HEADERS = {
 }
 
 /**
- * Turns the secret in the address into a cookie. The page that follows is no redirection, because the browser
- * sends a strict cookie only to pages that the desk itself leads to.
+ * Turns the secret in the address into a cookie. It answers with a page and not with a redirection, because
+ * browsers send a strict cookie only when the desk's own page leads on.
  */
 async function open(
   session: Session,
@@ -169,7 +171,7 @@ async function open(
     )
 }
 
-/** Strangers learn nothing from the desk's folder, not even the clerk's language. */
+/** Refuses a request. The answer reveals nothing from the desk's folder, not even the clerk's language. */
 async function locked({ headers }: FastifyRequest, reply: FastifyReply): Promise<void> {
   const texts = await textsFor('', headers['accept-language'])
   await notice(reply.code(403), texts, texts.locked, texts.lockedStory)
@@ -185,49 +187,49 @@ async function notice(reply: FastifyReply, texts: Texts, title: string, story: s
   )
 }
 
-/** The network of the folder, connected once. */
-interface Towns {
+/** Connects to the folder's network at the first use. */
+interface OpenNetwork {
   readonly current: () => Promise<NetworkCache | undefined>
   readonly stop: () => Promise<void>
 }
 
-function townsOf(folder: DeskFolder): Towns {
-  let town: NetworkCache | undefined
+function networkOf(folder: DeskFolder): OpenNetwork {
+  let network: NetworkCache | undefined
   return {
     current: async () => {
-      const trust = town === undefined ? await folder.trust() : undefined
+      const trust = network === undefined ? await folder.trust() : undefined
       if (trust !== undefined)
-        town ??= new NetworkCache(trust, folder.genesisPath, (await folder.settings.read()).peers)
-      return town
+        network ??= new NetworkCache(trust, folder.genesisPath, (await folder.settings.read()).peers)
+      return network
     },
-    stop: async () => town?.stop(),
+    stop: async () => network?.stop(),
   }
 }
 
 interface Service {
   readonly folder: DeskFolder
   readonly work: Work
-  readonly towns: Towns
+  readonly connection: OpenNetwork
   readonly session: Session
   readonly close: () => void
 }
 
 /** Returns the function that answers the requests for pages. */
 function handlerOf(service: Service): (request: FastifyRequest, reply: FastifyReply) => Promise<void> {
-  const { folder, work, towns, session, close } = service
+  const { folder, work, connection, session, close } = service
   const pages = new Map(PAGES.map((page) => [page.path, page]))
   return async (request, reply) => {
     const [, place, ...parts] = request.url.replace(/[?#].*$/s, '').split('/')
     const path = parts.join('/')
     const asset = isAsset(path) ? await readAsset(path) : undefined
     if (asset !== undefined) return void (await reply.type(asset.type).send(asset.content))
-    const town = await towns.current()
+    const network = await connection.current()
     const page = place === session.place ? pages.get(path) : undefined
     const texts = await textsOf(folder, request)
     const visit: Visit = {
       texts,
       folder,
-      town,
+      network,
       work,
       now: Date.now(),
       address: `http://${request.headers.host}/${session.place}/`,
@@ -252,13 +254,13 @@ function handlerOf(service: Service): (request: FastifyRequest, reply: FastifyRe
   }
 }
 
-/** The texts in the clerk's language. Damaged settings are reported by the page itself. */
+/** Loads the texts in the clerk's language. Ignores damaged settings, which the page itself reports. */
 async function textsOf({ settings }: DeskFolder, request?: FastifyRequest): Promise<Texts> {
   const { language } = await settings.read().catch(() => ({ language: '' }))
   return textsFor(language, request?.headers['accept-language'])
 }
 
-/** 202 says that work goes on, so that the page must be loaded again. */
+/** Returns the HTTP status of a page. 202 tells the script that work is still running. */
 function statusOf({ mistakes = {}, isWaiting = false }: Screen): number {
   if (isWaiting) return 202
   return Object.keys(mistakes).length > 0 ? 422 : 200
@@ -269,24 +271,24 @@ async function answerOf(page: Page | undefined, visit: Visit, request: FastifyRe
   if (page === undefined)
     return {
       title: texts.noPage,
-      body: html`<p><a href="elections">${texts.noPageStory}</a></p>`,
+      body: paragraph(link('elections', texts.noPageStory)),
     }
-  if (visit.town === undefined && page.needsNoNetwork !== true) return { goTo: 'network' }
+  if (visit.network === undefined && page.needsNoNetwork !== true) return { goTo: 'network' }
   if (request.method !== 'POST' || page.take === undefined) return page.show(visit)
   const type = request.headers['content-type'] ?? ''
   return page.take(visit, await readForm(new Uint8Array((request.body as Buffer | undefined) ?? []), type))
 }
 
-/** A page for an error that the page itself did not expect. */
+/** Returns the page for an unexpected error. */
 function failure({ texts }: Visit, error: unknown): Screen {
   return {
     title: texts.problem,
-    body: html`${problemHtml(texts, error)}<p><a class="button" href="elections">${texts.rooms.elections}</a></p>`,
+    body: [problemHtml(texts, error), paragraph(linkButton('elections', texts.rooms.elections))],
   }
 }
 
 async function surroundingsOf(
-  { texts, town, folder, now }: Visit,
+  { texts, network, folder, now }: Visit,
   path: string,
   place: string,
 ): Promise<Surroundings> {
@@ -295,8 +297,8 @@ async function surroundingsOf(
     path,
     place,
     now,
-    silentSince: town?.silentSince,
-    network: town && (town.trust.genesis.network || toHex(town.trust.networkId).slice(0, 8)),
+    silentSince: network?.silentSince,
+    network: network && (network.trust.genesis.network || toHex(network.trust.networkId).slice(0, 8)),
     // A damaged key is reported by the page of keys; the frame must not hide it.
     offices: await heldOffices(folder).catch(() => []),
   }

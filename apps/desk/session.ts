@@ -17,7 +17,7 @@ import { type Random, sha256 } from '../../core/crypto/index.ts'
 const COOKIE = 'psephos-desk'
 
 export interface Session {
-  /** Opens the desk, first in the printed address, then in the cookie. */
+  /** Gives access to the desk. It is first in the printed address, then in the cookie. */
   readonly secret: string
   /** The first part of the path of all pages. */
   readonly place: string

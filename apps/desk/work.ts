@@ -1,13 +1,13 @@
 /**
- * Work that takes longer than a page should: it goes on while pages show that it does. What it has done is in
- * files and on the chain, so it can be repeated after an interruption.
+ * Runs long work in the background while pages show its progress. Its results are in files and on the chain,
+ * so it can be repeated after an interruption.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import { normalisePassphrase } from '../../node/keys/keystore.ts'
 import type { Prompter } from '../office/prompter.ts'
 import { QUICK_WORK_MS } from './limits.ts'
 
-/** How the work at a page stands. */
+/** The state of a page's work. */
 export interface Standing {
   readonly state: 'running' | 'failed' | 'done'
   /** Milliseconds since 1970. */
@@ -15,7 +15,7 @@ export interface Standing {
   readonly error?: unknown
   /** The part that is done, from 0 to 1, if it is known. */
   readonly share?: number
-  /** What the person should know of work that succeeded, in English. */
+  /** Warnings of the work, for the clerk. */
   readonly warnings: readonly string[]
 }
 
@@ -24,10 +24,7 @@ export class Work {
   readonly #running = new Set<Promise<void>>()
   readonly #stop = new AbortController()
 
-  /**
-   * Begins the work of the page at `place`, unless it is running already, and waits for a moment whether it
-   * ends.
-   */
+  /** Starts the work of the page at `place`, unless it is running already. Waits briefly for it to end. */
   async begin(place: string, run: (prompter: Prompter) => Promise<unknown>, passphrase = ''): Promise<void> {
     if (this.at(place)?.state === 'running') return
     const warnings: string[] = []
@@ -36,7 +33,7 @@ export class Work {
     }
     set({ state: 'running' })
     const prompter: Prompter = {
-      ...this.#desk(passphrase, warnings),
+      ...this.#prompterOf(passphrase, warnings),
       progress: (_, share) => set({ state: 'running', ...(share !== undefined && { share }) }),
     }
     const running = run(prompter).then(
@@ -48,7 +45,7 @@ export class Work {
     await Promise.race([running, wait(QUICK_WORK_MS, undefined, { ref: false })])
   }
 
-  /** The work of a page since the desk was started; undefined if there was none. */
+  /** Returns the state of a page's last work; undefined if there was none since the desk started. */
   at(place: string): Standing | undefined {
     return this.#standings.get(place)
   }
@@ -63,15 +60,13 @@ export class Work {
     await Promise.all(this.#running)
   }
 
-  /** The clerk at a page that needs no passphrase, for quick work. */
-  get person(): Prompter {
-    return this.#desk('', [])
+  /** A prompter without a passphrase, for quick work. */
+  get prompter(): Prompter {
+    return this.#prompterOf('', [])
   }
 
-  /**
-   * What was asked at a terminal is answered: the page has shown everything, and its form had the passphrase.
-   */
-  #desk(passphrase: string, warnings: string[]): Prompter {
+  /** Returns a prompter that agrees to all questions, because the page has already asked them. */
+  #prompterOf(passphrase: string, warnings: string[]): Prompter {
     return {
       progress: () => {},
       warn: (line) => void warnings.push(line),

@@ -1,8 +1,8 @@
-/** What the desk remembers of the time after the vote, beside the files themselves. */
+/** Stores the clerk's steps after the vote in `afterwards.json`. */
 
 import { join } from 'node:path'
 import * as z from 'zod'
-import { calendarTime } from '../../../core/base/index.ts'
+import { isoTime } from '../../../core/base/index.ts'
 import { agreedTotals, type ElectionRecord } from '../../../core/ledger/index.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import { JsonFile } from '../folder/json-file.ts'
@@ -11,10 +11,10 @@ import { PLACES, type PlaceId } from './places.ts'
 
 /** The public record as the desk has fetched and recounted it. */
 export interface KeptRecord {
-  /** Which state of the election the files show, as {@link stateOf} names it. */
+  /** The state of the election when the files were fetched ({@link stateOf}). */
   readonly state: string
   readonly ballots: number
-  /** What is wrong with it, in English. */
+  /** The fault that the recount found, if any. */
   readonly problem?: string | undefined
 }
 
@@ -48,9 +48,9 @@ export function stateOf(record: ElectionRecord): string {
   return agreed === undefined ? record.phase : `${record.phase} ${agreed.ballots}:${agreed.counts.join('|')}`
 }
 
-/** The day until which the election can be contested: the clerk's choice, or a usual one. */
+/** Returns the last day on which the election can be contested: the clerk's choice, or the default. */
 export function contestDay({ contestUntil }: Afterwards, { draft }: ElectionRecord): string {
-  return contestUntil ?? new Date(calendarTime(draft.closesAt + CONTEST_MS)).toISOString().slice(0, 10)
+  return contestUntil ?? isoTime(draft.closesAt + CONTEST_MS).slice(0, 10)
 }
 
 /** Returns the places that still have files. */
@@ -60,7 +60,7 @@ export async function placesLeft({ path }: ElectionFolder): Promise<readonly Pla
   return ids.filter((_, i) => found[i]!.length > 0)
 }
 
-/** Whether everything is kept and destroyed as it must be. */
+/** Whether the clerk has archived the public files and deleted all private ones. */
 export async function isPutAway(folder: ElectionFolder): Promise<boolean> {
   const { archivedAt } = await afterwardsFile(folder).read()
   return archivedAt !== undefined && (await placesLeft(folder)).length === 0

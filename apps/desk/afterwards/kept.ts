@@ -13,7 +13,7 @@ import type { ElectionFolder } from '../folder/election.ts'
 import type { Visit } from '../page.ts'
 import { resultTable } from './tables.ts'
 
-/** Where the desk puts the public record and the report. */
+/** Returns the paths of the public record and the report. */
 export function recordFiles({ path }: ElectionFolder): { readonly report: string; readonly archive: string } {
   return { report: join(path, 'report.html'), archive: join(path, 'election.bel') }
 }
@@ -26,7 +26,7 @@ export interface KeptFile extends ZippedFile {
   readonly bytes: number
 }
 
-/** Returns the files that there are. The record and the report must have been fetched before. */
+/** Returns the files to keep that exist. The record and the report exist only after a recount. */
 export async function keptFiles(
   { texts, folder: desk }: Visit,
   { folder, reading }: ElectionVisit,
@@ -46,7 +46,7 @@ export async function keptFiles(
   return files.filter((file) => file !== undefined)
 }
 
-/** Finds the file of a roll. The one that the clerk compared last need not be the accepted one. */
+/** Finds the file of the roll with this hash. The roll that the clerk compared last may be another one. */
 async function rollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
   for (const file of [join(path, 'credentials/roll.json'), join(path, 'roll-of-others.json')])
     if ((await exists(file)) && (await rollHash(file, hash)) === hash) return file
@@ -55,7 +55,7 @@ async function rollFile({ path }: ElectionFolder, hash: string): Promise<string 
 
 async function onDisk(id: KeptId, name: string, path: string): Promise<KeptFile | undefined> {
   const about = await stat(path).catch(() => undefined)
-  // The file is opened only when somebody reads it.
+  // The file is opened only when its content is read.
   const content = { [Symbol.asyncIterator]: () => createReadStream(path)[Symbol.asyncIterator]() }
   return about && { id, name, bytes: about.size, content }
 }

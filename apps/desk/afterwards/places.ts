@@ -1,7 +1,6 @@
 /**
- * What must be destroyed after an election. Each room of the desk that stores something about voters has a
- * line in {@link PLACES}, and a text of the same name in `apps/locales/en/desk/afterwards.json`, which says
- * what is lost with it.
+ * The files that must be destroyed after an election. Each kind of data about voters has an entry in
+ * {@link PLACES}, and a text of the same name that says what is lost with it.
  */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -14,13 +13,12 @@ export interface Place {
   /** Finds the files and folders that exist, as paths. `folder` is the one of the election. */
   readonly find: (folder: string) => Promise<readonly string[]>
   /**
-   * Whether somebody who contests the election may still need it. If not, it can go as soon as the voting is
-   * over.
+   * Whether the files are needed if the election is contested. If not, they can be deleted when voting ends.
    */
   readonly isEvidence: boolean
-  /** The day on which it must go, such as `2027-06-14`, if it has one of its own. */
+  /** Returns the day on which the files must be deleted, such as `2027-06-14`, if they have their own. */
   readonly until?: (folder: ElectionFolder) => Promise<string | undefined>
-  /** Deletes it, if there is more to do than to delete its files. */
+  /** Destroys the data, if deleting its files is not enough. */
   readonly destroy?: (folder: ElectionFolder, now: number) => Promise<void>
 }
 
@@ -48,12 +46,12 @@ function named(pattern: RegExp): Place['find'] {
   }
 }
 
-/** A temporary file that has not changed for so many milliseconds is a leftover of a killed desk. */
+/** How long a temporary file must be unchanged to count as the leftover of a killed desk. */
 const LEFT_MS = 3_600_000
 
 /**
- * The lists, what enrolment desks have told, and drafts of any file that a desk leaves that is killed while
- * it writes. They can have names, too.
+ * Finds the lists of voters, the evidence of enrolment desks, and temporary files that a killed desk has
+ * left. All of them can contain names.
  */
 async function lists(folder: string): Promise<readonly string[]> {
   const drafts = await named(/^\.[0-9a-f-]{36}$/)(folder)
@@ -62,12 +60,12 @@ async function lists(folder: string): Promise<readonly string[]> {
   return [...(await named(/^voters-\d+\.|^enrolment(?:\.json)?$/)(folder)), ...left]
 }
 
-/** The register of this desk's codes, and those that it has kept of other registrars' rolls. */
+/** Finds the register of this desk's codes, and the registers of other registrars' rolls. */
 async function registers(folder: string): Promise<readonly string[]> {
   return [...(await registersIn(join(folder, 'credentials'))), ...(await named(/^register-/)(folder))]
 }
 
-/** The codes, any letters beside them, and what a desk leaves that is killed while it makes codes. */
+/** Finds the codes, their letters, and unfinished codes that a killed desk has left. */
 async function codes(folder: string): Promise<readonly string[]> {
   return [
     ...(await codesIn(join(folder, 'credentials'))),

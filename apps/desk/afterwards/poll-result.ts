@@ -1,12 +1,13 @@
 /** The sum of the results of several groups that have voted on the same questions. */
+
 import { type CertifiedPoll, lacksPaperTotals, pollFigures, recordFigures } from '../../../client/index.ts'
 import { isPollId } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { html } from '../../office/html.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { unknownElection } from '../elections/election-page.ts'
 import { formatOf } from '../format.ts'
+import { heading, linkButton, panel, paragraph } from '../frame/components.ts'
+import { readyText } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { readyText } from '../frame/parts.ts'
 import { votersTexts } from '../languages.ts'
 import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
@@ -35,15 +36,15 @@ export function gapsOf(
 }
 
 async function show(visit: Visit): Promise<Answer> {
-  const { texts, town, query } = visit
+  const { texts, network, query } = visit
   const t = texts.afterwards.result
   const id = query.poll ?? ''
   if (!isPollId(id)) return unknownElection(visit)
-  const { value: poll, problem } = await town!.poll(id)
+  const { value: poll, problem } = await network!.poll(id)
   const back = [linkTo('election', { election: id }), poll?.name ?? texts.elections.title] as const
-  if (poll === undefined) return { title: t.ofAll, back, body: html`${problemHtml(texts, problem)}` }
+  if (poll === undefined) return { title: t.ofAll, back, body: problemHtml(texts, problem) }
   const sum = pollFigures(poll)
-  if (sum === undefined) return { title: t.ofAll, back, body: html`<p class="panel">${t.notYet}</p>` }
+  if (sum === undefined) return { title: t.ofAll, back, body: panel(t.notYet) }
   const figures = { ...sum, name: poll.name }
   if (query.file === 'table')
     return {
@@ -62,10 +63,13 @@ async function show(visit: Visit): Promise<Answer> {
   return {
     title: t.ofAll,
     back,
-    body: html`${gapsOf(texts, poll).map((text) => html`<p class="panel">${text}</p>`)}
-${await resultHtml(texts, figures)}
-<p><a class="button secondary" href="${linkTo('poll-result', { poll: id, file: 'table' })}">${t.saveTable}</a></p>
-<h2>${t.announce}</h2>${readyText(texts, 'notice', t.notice, [notice, ...gapsOf(own, poll)].join('\n\n'))}
-${textLanguageForm(texts, own, { page: 'poll-result', id: 'notice', query: { poll: id } })}`,
+    body: [
+      gapsOf(texts, poll).map((text) => panel(text)),
+      await resultHtml(texts, figures),
+      paragraph(linkButton(linkTo('poll-result', { poll: id, file: 'table' }), t.saveTable, 'secondary')),
+      heading(t.announce),
+      readyText(texts, 'notice', t.notice, [notice, ...gapsOf(own, poll)].join('\n\n')),
+      textLanguageForm(texts, own, { page: 'poll-result', id: 'notice', query: { poll: id } }),
+    ],
   }
 }

@@ -1,19 +1,30 @@
 /**
- * Puts an election away: what the town must keep, and what it must destroy. Nothing is destroyed before the
- * voting is over.
+ * The pages on which the clerk archives an election's public files and deletes the private ones. Nothing can
+ * be deleted before the voting is over.
  */
 
-import { calendarTime } from '../../../core/base/index.ts'
+import { isoTime } from '../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { type Html, html } from '../../office/html.ts'
 import { deletePrivate } from '../../office/voters/forget.ts'
-import { shown } from '../elections/shown.ts'
-import { type ElectionVisit, visitElection, whyNoRecord } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import { type ElectionVisit, whyNoRecord } from '../elections/situation.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, field, form, hidden } from '../frame/parts.ts'
+import {
+  actions,
+  heading,
+  link,
+  linkButton,
+  list,
+  panel,
+  paragraph,
+  stack,
+  subheading,
+  withDetailBelow,
+} from '../frame/components.ts'
+import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { CLOSED } from '../tasks/task.ts'
@@ -22,22 +33,25 @@ import { KEPT, type KeptFile, type KeptId, keptFiles, zippedFiles, zipWith } fro
 import { PLACES, type PlaceId } from './places.ts'
 import { recordHtml } from './result.ts'
 
-export const putAwayPage: Page = {
+export const putAwayPage: Page = electionPage({
   path: 'put-away',
-  show: shown('put-away', screenOf),
-  take,
-}
+  show: screenOf,
+  actions: {
+    archived: ({ now }, election) => remember(election, { archivedAt: now }),
+    undo: (_, election) => remember(election, { archivedAt: undefined }),
+    until: setContestDay,
+  },
+})
 
 /** Saves a file that the town keeps, or a zip of all of them. */
-export const keptPage: Page = {
+export const keptPage: Page = electionPage({
   path: 'kept',
-  show: async (visit) => {
+  show: async (visit, election) => {
     const { query, texts } = visit
-    const election = await visitElection(visit, query.election ?? '')
-    const record = election?.reading.value?.record
-    if (election === undefined || record?.result === undefined) return unknownElection(visit)
+    const record = election.reading.value?.record
+    if (record?.result === undefined) return unknownElection(visit)
     const files = await keptFiles(visit, election)
-    const day = new Date(calendarTime(record.draft.closesAt)).toISOString().slice(0, 10)
+    const day = isoTime(record.draft.closesAt).slice(0, 10)
     if (query.file === 'all')
       return {
         content: zipWith(
@@ -56,7 +70,7 @@ export const keptPage: Page = {
       ? { content: piecesOf(content), type: 'application/octet-stream', saveAs: name }
       : { content: piecesOf(content), type: 'text/html; charset=utf-8', policy: REPORT_POLICY }
   },
-}
+})
 
 /** Reports have a policy of their own that allows their one style by its hash. */
 const REPORT_POLICY =
@@ -67,15 +81,14 @@ async function* piecesOf(content: KeptFile['content']): AsyncGenerator<Uint8Arra
 }
 
 /** Asks once more before the files of a place are deleted, and says what is lost. */
-export const destroyPage: Page = {
+export const destroyPage: Page = electionPage({
   path: 'destroy',
-  show: async (visit) => {
-    const election = await visitElection(visit, visit.query.election ?? '')
+  show: async (visit, election) => {
     const id = placeIn(visit.query.what)
-    return election === undefined || id === undefined ? unknownElection(visit) : asking(visit, election, id)
+    return id === undefined ? unknownElection(visit) : asking(visit, election, id)
   },
   take: destroy,
-}
+})
 
 function placeIn(text: string | undefined): PlaceId | undefined {
   return (Object.keys(PLACES) as readonly PlaceId[]).find((id) => id === text)
@@ -86,16 +99,14 @@ function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
   return record !== undefined && (record.phase === 'abandoned' || CLOSED.includes(record.phase))
 }
 
-/** The day from which a place can go, such as `2027-06-14`. */
+/** Returns the day from which the files of a place can be deleted, such as `2027-06-14`. */
 async function dayOf(id: PlaceId, folder: ElectionFolder, record: ElectionRecord): Promise<string> {
   const { phase, draft } = record
   const own = await PLACES[id].until?.(folder)
   if (own !== undefined && own !== '') return own
   if (phase !== 'abandoned' && PLACES[id].isEvidence)
     return contestDay(await afterwardsFile(folder).read(), record)
-  return new Date(calendarTime(phase === 'abandoned' ? draft.opensAt : draft.closesAt))
-    .toISOString()
-    .slice(0, 10)
+  return isoTime(phase === 'abandoned' ? draft.opensAt : draft.closesAt).slice(0, 10)
 }
 
 async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {
@@ -103,18 +114,17 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   const { uuid, reading, folder } = election
   const t = texts.afterwards.putAway
   const record = reading.value?.record
-  const common = {
-    title: t.title,
-    back: [linkTo('election', { election: uuid }), texts.draft.toTasks] as const,
-    mistakes,
-  }
-  if (!isOver(record)) return { ...common, body: html`<p class="panel">${stillNeeded(visit, election)}</p>` }
+  const common = { title: t.title, mistakes }
+  if (!isOver(record)) return { ...common, body: panel(stillNeeded(visit, election)) }
   const after = await afterwardsFile(folder).read()
   return {
     ...common,
-    body: html`${workReport(visit, linkTo('put-away', { election: uuid }))}
-${record.result === undefined ? undefined : html`<h2>${t.keep}</h2>${await keeping(visit, election, record, after)}`}
-<h2>${t.destroy}</h2>${await destroying(visit, election, record, after, mistakes)}`,
+    body: [
+      workReport(visit, linkTo('put-away', { election: uuid })),
+      record.result !== undefined && [heading(t.keep), await keeping(visit, election, record, after)],
+      heading(t.destroy),
+      await destroying(visit, election, record, after, mistakes),
+    ],
   }
 }
 
@@ -136,22 +146,32 @@ async function keeping(
   const { uuid } = election
   const t = texts.afterwards.putAway
   if (after.record?.state !== stateOf(record))
-    return html`<p>${t.recountFirst}</p>${recordHtml(visit, uuid, record, after)}`
+    return stack([paragraph(t.recountFirst), recordHtml(visit, uuid, record, after)])
   const files = await keptFiles(visit, election)
   const zipped = zippedFiles(files)
   const row = (id: KeptId): Html | undefined => {
     const file = files.find((one) => one.id === id)
     return (
       file &&
-      html`<li><a href="${linkTo('kept', { election: uuid, file: id })}">${t.kept[id].name}</a><br><span class="quiet">${t.kept[id].story} (${formatOf(texts).size(file.bytes)})</span></li>`
+      withDetailBelow(
+        link(linkTo('kept', { election: uuid, file: id }), t.kept[id].name),
+        html`${t.kept[id].story} (${formatOf(texts).size(file.bytes)})`,
+      )
     )
   }
   const isArchived = after.archivedAt !== undefined
-  return html`<p>${t.keepStory}</p><ul class="rows">${KEPT.map(row)}
-<li><a href="keys">${t.keys}</a><br><span class="quiet">${t.keysStory}</span></li></ul>
-${zipped.length < files.length ? html`<p class="panel">${t.tooLarge}</p>` : undefined}
-<p><a class="button" href="${linkTo('kept', { election: uuid, file: 'all' })}">${t.saveAll}</a></p>
-${form('put-away', html`${hidden('election', uuid)}${isArchived ? html`<p>${t.archivedOn({ time: formatOf(texts).time(after.archivedAt) })}</p>` : html`<p>${t.archivedStory}</p>`}${isArchived ? button(t.notArchived, 'undo', 'plain') : button(t.archived, 'archived', 'secondary')}`)}`
+  return stack([
+    paragraph(t.keepStory),
+    list([...KEPT.map(row), withDetailBelow(link('keys', t.keys), t.keysStory)], 'rows'),
+    zipped.length < files.length && panel(t.tooLarge),
+    paragraph(linkButton(linkTo('kept', { election: uuid, file: 'all' }), t.saveAll)),
+    electionForm('put-away', uuid, [
+      isArchived
+        ? paragraph(t.archivedOn({ time: formatOf(texts).time(after.archivedAt) }))
+        : paragraph(t.archivedStory),
+      isArchived ? button(t.notArchived, 'undo', 'plain') : button(t.archived, 'archived', 'secondary'),
+    ]),
+  ])
 }
 
 async function destroying(
@@ -168,44 +188,46 @@ async function destroying(
     const name = texts.afterwards.places[id].name
     const deletedAt = after.destroyed[id]
     if (left.includes(id))
-      return html`<li><a href="${linkTo('destroy', { election: uuid, what: id })}">${name}</a><br><span class="quiet">${t.from({ day: formatOf(texts).day(await dayOf(id, folder, record)) })}</span></li>`
+      return withDetailBelow(
+        link(linkTo('destroy', { election: uuid, what: id }), name),
+        t.from({ day: formatOf(texts).day(await dayOf(id, folder, record)) }),
+      )
     return deletedAt === undefined
       ? undefined
-      : html`<li>${name}<br><span class="quiet">${t.deletedOn({ time: formatOf(texts).time(deletedAt) })}</span></li>`
+      : withDetailBelow(name, t.deletedOn({ time: formatOf(texts).time(deletedAt) }))
   })
-  return html`<p>${left.length === 0 ? t.nothingLeft : t.destroyStory}</p><ul class="rows">${await Promise.all(rows)}</ul>
-${
-  left.some((id) => PLACES[id].isEvidence) && record.phase !== 'abandoned'
-    ? form(
-        'put-away',
-        html`${hidden('election', uuid)}${field({ name: 'until', label: t.contest, hint: t.contestHint, type: 'date', value: contestDay(after, record) }, mistakes)}${actions(button(texts.save, 'until', 'secondary'))}`,
-      )
-    : undefined
-}
-<h3>${t.elsewhere}</h3><ul>${t.elsewhereList.map((one) => html`<li>${one}</li>`)}</ul>`
+  return stack([
+    paragraph(left.length === 0 ? t.nothingLeft : t.destroyStory),
+    list(await Promise.all(rows), 'rows'),
+    left.some((id) => PLACES[id].isEvidence) &&
+      record.phase !== 'abandoned' &&
+      electionForm('put-away', uuid, [
+        field(
+          {
+            name: 'until',
+            label: t.contest,
+            hint: t.contestHint,
+            type: 'date',
+            value: contestDay(after, record),
+          },
+          mistakes,
+        ),
+        actions(button(texts.save, 'until', 'secondary')),
+      ]),
+    subheading(t.elsewhere),
+    list(t.elsewhereList),
+  ])
 }
 
-async function take(visit: Visit, sent: Form): Promise<Answer> {
-  const { texts, now } = visit
-  const election = await visitElection(visit, sent.text('election'))
-  if (election === undefined) return unknownElection(visit)
-  const { uuid, folder } = election
-  const set = (changes: Partial<Afterwards>): Promise<unknown> =>
-    afterwardsFile(folder).change((after) => ({ ...after, ...changes }))
+async function remember({ folder }: ElectionVisit, changes: Partial<Afterwards>): Promise<undefined> {
+  await afterwardsFile(folder).change((after) => ({ ...after, ...changes }))
+}
+
+async function setContestDay(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer | undefined> {
   const until = sent.text('until')
-  switch (sent.text('does')) {
-    case 'archived':
-      await set({ archivedAt: now })
-      break
-    case 'undo':
-      await set({ archivedAt: undefined })
-      break
-    case 'until':
-      if (!/^\d{4}-\d\d-\d\d$/.test(until) || Number.isNaN(Date.parse(until)))
-        return screenOf(visit, election, { until: texts.afterwards.putAway.noDay })
-      await set({ contestUntil: until })
-  }
-  return { goTo: linkTo('put-away', { election: uuid }) }
+  if (!/^\d{4}-\d\d-\d\d$/.test(until) || Number.isNaN(Date.parse(until)))
+    return screenOf(visit, election, { until: visit.texts.afterwards.putAway.noDay })
+  return remember(election, { contestUntil: until })
 }
 
 async function asking(visit: Visit, election: ElectionVisit, id: PlaceId): Promise<Screen> {
@@ -215,21 +237,22 @@ async function asking(visit: Visit, election: ElectionVisit, id: PlaceId): Promi
   const place = texts.afterwards.places[id]
   const record = reading.value?.record
   const common = { title: place.name, back: [linkTo('put-away', { election: uuid }), t.title] as const }
-  if (!isOver(record)) return { ...common, body: html`<p class="panel">${stillNeeded(visit, election)}</p>` }
+  if (!isOver(record)) return { ...common, body: panel(stillNeeded(visit, election)) }
   const day = await dayOf(id, folder, record)
   return {
     ...common,
-    body: html`<p>${t.forGood} ${place.loss}</p>
-${now < Date.parse(day) ? html`<p class="panel">${t.early({ day: formatOf(texts).day(day) })}</p>` : undefined}
-${form('destroy', html`${hidden('election', uuid)}${hidden('what', id)}${actions(button(place.destroy))}`)}`,
+    body: [
+      paragraph(html`${t.forGood} ${place.loss}`),
+      now < Date.parse(day) && panel(t.early({ day: formatOf(texts).day(day) })),
+      electionForm('destroy', uuid, [hidden('what', id), actions(button(place.destroy))]),
+    ],
   }
 }
 
 /** Deletes the files of a place. If the desk is killed meanwhile, the page offers those that are left. */
-async function destroy(visit: Visit, sent: Form): Promise<Answer> {
-  const election = await visitElection(visit, sent.text('election'))
+async function destroy(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const id = placeIn(sent.text('what'))
-  if (election === undefined || id === undefined) return unknownElection(visit)
+  if (id === undefined) return unknownElection(visit)
   const { uuid, folder, reading } = election
   if (!isOver(reading.value?.record)) return asking(visit, election, id)
   const note = (): Promise<unknown> =>
@@ -237,8 +260,7 @@ async function destroy(visit: Visit, sent: Form): Promise<Answer> {
       ...after,
       destroyed: { ...after.destroyed, [id]: visit.now },
     }))
-  // The date comes first, because the desk may be killed. On a full disk, there is only room for it
-  // afterwards.
+  // Note the date first, because the desk may be killed. If the disk is full, note it after deleting.
   const isNoted = await note().then(
     () => true,
     () => false,

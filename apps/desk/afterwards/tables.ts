@@ -23,7 +23,7 @@ import { partsHtml } from '../../office/report/count.ts'
 import { labelHtml } from '../../office/report/result.ts'
 import { workbook } from '../../office/spreadsheet.ts'
 import { formatOf } from '../format.ts'
-import { facts } from '../frame/parts.ts'
+import { facts } from '../frame/components.ts'
 import { countWords } from './counted.ts'
 
 type TableRow = readonly [name: string | Html, ...cells: readonly string[]]

@@ -1,4 +1,5 @@
 /** The parts of the page of paper totals that show complete totals: before the signature, and after it. */
+
 import { choiceNames } from '../../../core/election/index.ts'
 import { agreedTotals, type ElectionRecord, type PaperTotals } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
@@ -13,13 +14,14 @@ import {
 import type { ElectionVisit } from '../elections/situation.ts'
 import { awaitedHtml } from '../elections/tasks-page.ts'
 import { versionOf } from '../folder/json-file.ts'
-import { actions, button, form, hidden, passphraseField } from '../frame/parts.ts'
+import { actions, largePanel, linkButton, list, panel, paragraph, stack } from '../frame/components.ts'
+import { button, electionForm, hidden, passphraseField } from '../frame/fields.ts'
 import { linkTo, type Mistakes, type Visit } from '../page.ts'
 import { tasksOf } from '../tasks/index.ts'
 import { totalsHtml } from './tables.ts'
 import { type Row, rowsOf, type Step, type Typed, totalsOf } from './typed.ts'
 
-/** What a registrar needs for the totals; undefined if there are none to state. */
+/** How far this registrar is with typing and signing the totals. */
 export interface Counting {
   readonly record: ElectionRecord
   readonly registrar: Uint8Array
@@ -41,7 +43,7 @@ export function placeOf(blank: string, ballots: string, record: ElectionRecord, 
   return question === undefined ? label : html`${foreign(question.question)} ${label}`
 }
 
-/** The totals once more, what may be wrong with them, and the signature. */
+/** Draws the totals, any doubts about them, and the form that signs them. */
 export function signing(
   { texts }: Visit,
   { uuid }: ElectionVisit,
@@ -50,23 +52,24 @@ export function signing(
 ): Html {
   const t = texts.afterwards.totals
   const totals = totalsOf(record.draft.questions, typed.settled)!
-  const doubts = doubtsAbout(record, totals).map(
-    (doubt) => html`<li>${doubtText(texts, record, totals, doubt)}</li>`,
-  )
-  const warning = html`<div class="panel"><p>${t.doubtful}</p><ul>${doubts}</ul></div>`
-  return html`<p>${t.same}</p>${totalsHtml(texts, record, totals)}
-${doubts.length === 0 ? undefined : warning}
-${revealsVotes(totals) ? html`<p class="panel">${t.revealing}</p>` : undefined}
-${lastTotals(record, registrar) === undefined ? undefined : html`<p>${t.replaces}</p>`}
-${othersAgreedHtml(texts, record, totals)}
-${form(
-  'totals',
-  html`${hidden('election', uuid)}${hidden('seen', versionOf(typed))}${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(t.sign({ ballots: totals.ballots }), 'sign'))}`,
-)}`
+  const doubts = doubtsAbout(record, totals).map((doubt) => doubtText(texts, record, totals, doubt))
+  const warning = largePanel([paragraph(t.doubtful), list(doubts)])
+  return stack([
+    paragraph(t.same),
+    totalsHtml(texts, record, totals),
+    doubts.length > 0 && warning,
+    revealsVotes(totals) && panel(t.revealing),
+    lastTotals(record, registrar) !== undefined && paragraph(t.replaces),
+    othersAgreedHtml(texts, record, totals),
+    electionForm('totals', uuid, [
+      hidden('seen', versionOf(typed)),
+      passphraseField(texts, 'registrar', mistakes),
+      actions(button(t.sign({ ballots: totals.ballots }), 'sign')),
+    ]),
+  ])
 }
 
-/** Shows the totals that count, if they are not these. */
+/** Shows the totals that the registrars have agreed on, if they differ from `totals`. */
 function othersAgreedHtml(
   texts: Visit['texts'],
   record: ElectionRecord,
@@ -74,7 +77,7 @@ function othersAgreedHtml(
 ): Html | undefined {
   const agreed = agreedTotals(record)
   if (agreed === undefined || areSameTotals(agreed, totals)) return undefined
-  return html`<p>${texts.afterwards.totals.othersAgreed}</p>${totalsHtml(texts, record, agreed)}`
+  return stack([paragraph(texts.afterwards.totals.othersAgreed), totalsHtml(texts, record, agreed)])
 }
 
 function doubtText(
@@ -90,7 +93,7 @@ function doubtText(
   return html`${foreign(record.draft.questions[doubt.question]!.question)} ${t.doubts[doubt.kind]}`
 }
 
-/** What this registrar has stated, who agrees, and who is awaited. */
+/** Draws this registrar's totals, and says which registrars disagree or are awaited. */
 export function standing(visit: Visit, election: ElectionVisit, { record, registrar }: Counting): Html {
   const { texts } = visit
   const t = texts.afterwards.totals
@@ -111,19 +114,21 @@ export function standing(visit: Visit, election: ElectionVisit, { record, regist
   )
   const differences = others.map((stated) => {
     const name = situation.nameOf(record.draft.registrars[stated.registrar]!)
-    const places = rowsThatDiffer(record, totals, stated.totals).map(
-      (row) => html`<li>${placeOf(t.blank, t.ballots, record, row)}</li>`,
+    const places = rowsThatDiffer(record, totals, stated.totals).map((row) =>
+      placeOf(t.blank, t.ballots, record, row),
     )
-    return html`<li>${t.otherTotals({ registrar: name })}
-<ul>${places}</ul></li>`
+    return stack([t.otherTotals({ registrar: name }), list(places)])
   })
   const result = linkTo('result', { election: uuid })
-  const toResult = html`<p><a class="button" href="${result}">${texts.elections.tasks.result}</a></p>`
-  return html`<p class="panel">${verdicts[fate]}</p>${totalsHtml(texts, record, totals)}
-${othersAgreedHtml(texts, record, totals)}
-${differences.length === 0 ? undefined : html`<div class="panel"><p>${t.disagree}</p><ul>${differences}</ul></div>`}
-${task && awaitedHtml(visit, election, task)}
-${task?.state === 'done' ? toResult : undefined}`
+  const toResult = paragraph(linkButton(result, texts.elections.tasks.result))
+  return stack([
+    panel(verdicts[fate]),
+    totalsHtml(texts, record, totals),
+    othersAgreedHtml(texts, record, totals),
+    differences.length > 0 && largePanel([paragraph(t.disagree), list(differences)]),
+    task && awaitedHtml(visit, election, task),
+    task?.state === 'done' && toResult,
+  ])
 }
 
 function rowsThatDiffer({ draft }: ElectionRecord, one: PaperTotals, other: PaperTotals): readonly Row[] {

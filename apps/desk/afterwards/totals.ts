@@ -3,19 +3,18 @@
  * registrars must state the same.
  */
 
-import type { PaperTotals } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { statePaperTotals } from '../../office/records/paper-count.ts'
 import { doubtsAbout, fateOf, lastTotals } from '../../office/records/paper-standing.ts'
-import { shown } from '../elections/shown.ts'
-import { type ElectionVisit, visitElection, whyNoRecord } from '../elections/situation.ts'
-import { awaitedHtml, unknownElection } from '../elections/tasks-page.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { type ElectionVisit, whyNoRecord } from '../elections/situation.ts'
+import { awaitedHtml } from '../elections/tasks-page.ts'
 import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, field, form, hidden } from '../frame/parts.ts'
+import { actions, block, largePanel, list, panel, paragraph, stack } from '../frame/components.ts'
+import { button, electionForm, field, fieldGroup, hidden } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
-import { isPassphrase, keyPath } from '../keys/offices.ts'
-import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { tasksOf } from '../tasks/index.ts'
 import { isRegistrar } from '../tasks/task.ts'
@@ -32,11 +31,12 @@ import {
   typedFile,
 } from './typed.ts'
 
-export const totalsPage: Page = {
+export const totalsPage: Page = electionPage({
   path: 'totals',
-  show: shown('totals', screenOf),
-  take,
-}
+  show: screenOf,
+  actions: { restart, sign },
+  take: takeTyped,
+})
 
 async function countingOf({ folder, situation }: ElectionVisit): Promise<Counting | undefined> {
   const { registrar, election } = situation
@@ -63,7 +63,6 @@ async function screenOf(
   const { texts } = visit
   const { uuid, situation } = election
   const t = texts.afterwards.totals
-  const back = [linkTo('election', { election: uuid }), texts.draft.toTasks] as const
   const counting = await countingOf(election)
   if (counting === undefined) {
     const task = tasksOf(situation).find(({ id }) => id === 'totals')
@@ -71,23 +70,24 @@ async function screenOf(
     const why = election.reading.value === undefined ? whyNoRecord(visit, election) : other
     return {
       title: t.title,
-      back,
-      body: html`<p class="panel">${why}</p>${task && awaitedHtml(visit, election, task)}`,
+      body: [panel(why), task && awaitedHtml(visit, election, task)],
     }
   }
   const { step } = counting
   const parts = { first: typing, second: typing, sign: signing, stated: standing }
   return {
     title: step === 'second' ? t.secondTitle : t.title,
-    back,
     mistakes,
-    body: html`${workReport(visit, linkTo('totals', { election: uuid }))}
-${parts[step](visit, election, counting, mistakes, sent)}
-${step === 'first' && Object.keys(counting.typed.settled).length === 0 ? undefined : form('totals', html`${hidden('election', uuid)}${button(t.restart, 'restart', 'plain')}`)}`,
+    body: [
+      workReport(visit, linkTo('totals', { election: uuid })),
+      parts[step](visit, election, counting, mistakes, sent),
+      (step !== 'first' || Object.keys(counting.typed.settled).length > 0) &&
+        electionForm('totals', uuid, button(t.restart, 'restart', 'plain')),
+    ],
   }
 }
 
-/** The fields that are still open, for the first or the second person. */
+/** Draws the fields of the numbers that are not settled, for the first or the second person. */
 function typing(
   { texts }: Visit,
   { uuid }: ElectionVisit,
@@ -100,64 +100,66 @@ function typing(
   const rows = rowsLeft(rowsOf(questions), typed)
   const differs = Object.keys(typed.settled).length > 0
   const fieldOf = (row: Row): Html =>
-    html`<div class="count">${field(
-      {
-        name: row.key,
-        label: labelOf(t.blank, t.ballots, record, row),
-        value: sent?.text(row.key) ?? '',
-        // Browsers must not offer what the other person has typed.
-        more: { class: 'short', inputmode: 'numeric', autocomplete: 'off' },
-      },
-      mistakes,
-    )}</div>`
+    block(
+      { class: 'count' },
+      field(
+        {
+          name: row.key,
+          label: labelOf(t.blank, t.ballots, record, row),
+          value: sent?.text(row.key) ?? '',
+          // Browsers must not offer what the other person has typed.
+          more: { class: 'short', inputmode: 'numeric', autocomplete: 'off' },
+        },
+        mistakes,
+      ),
+    )
   const groups = questions.map((question, i) => {
     const own = rows.filter((row) => row.question === i)
     return own.length === 0
       ? undefined
-      : html`<fieldset class="part"><legend><strong>${foreign(question.question)}</strong></legend>${own.map(fieldOf)}</fieldset>`
+      : fieldGroup(html`<strong>${foreign(question.question)}</strong>`, own.map(fieldOf))
   })
-  return html`${differs ? html`<div class="panel"><p>${t.differ}</p><ul>${rows.map((row) => html`<li>${placeOf(t.blank, t.ballots, record, row)}</li>`)}</ul></div>` : undefined}
-<p>${step === 'first' ? t.firstStory : t.secondStory}</p>
-${form(
-  'totals',
-  html`${hidden('election', uuid)}${hidden('seen', versionOf(typed))}
-${rows.filter(({ question }) => question === undefined).map(fieldOf)}${groups}
-${actions(button(step === 'first' ? t.firstDone : t.secondDone, 'type'))}`,
-  { autocomplete: 'off' },
-)}`
+  return stack([
+    differs &&
+      largePanel([paragraph(t.differ), list(rows.map((row) => placeOf(t.blank, t.ballots, record, row)))]),
+    paragraph(step === 'first' ? t.firstStory : t.secondStory),
+    electionForm(
+      'totals',
+      uuid,
+      [
+        hidden('seen', versionOf(typed)),
+        rows.filter(({ question }) => question === undefined).map(fieldOf),
+        groups,
+        actions(button(step === 'first' ? t.firstDone : t.secondDone, 'type')),
+      ],
+      { autocomplete: 'off' },
+    ),
+  ])
 }
 
-async function take(visit: Visit, sent: Form): Promise<Answer> {
-  const { texts } = visit
-  const election = await visitElection(visit, sent.text('election'))
-  if (election === undefined) return unknownElection(visit)
-  const goTo = linkTo('totals', { election: election.uuid })
+async function restart(_visit: Visit, election: ElectionVisit): Promise<undefined> {
   const counting = await countingOf(election)
-  if (counting === undefined) return { goTo }
-  const file = typedFile(election.folder)
-  const does = sent.text('does')
-  if (does === 'restart') {
-    const after = lastTotals(counting.record, counting.registrar)?.number
-    await file.change(() => ({ version: 1, settled: {}, isAgain: true, after }))
-    return { goTo }
-  }
-  const { typed, record, step } = counting
-  // Another window may have gone on meanwhile.
-  const seen = sent.text('seen')
-  if (seen !== versionOf(typed)) return { goTo }
-  if (does === 'sign') {
-    if (step !== 'sign') return { goTo }
-    const passphrase = sent.exact('passphrase')
-    if (!(await isPassphrase(visit.folder, 'registrar', passphrase)))
-      return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
-    await sign(visit, election, totalsOf(record.draft.questions, typed.settled)!, passphrase)
-    return { goTo }
-  }
-  if (step !== 'first' && step !== 'second') return { goTo }
+  if (counting === undefined) return
+  const after = lastTotals(counting.record, counting.registrar)?.number
+  await typedFile(election.folder).change(() => ({ version: 1, settled: {}, isAgain: true, after }))
+}
+
+/** Returns the state that the form was filled in for; undefined if another window has gone on meanwhile. */
+async function countingSeen(election: ElectionVisit, sent: Form): Promise<Counting | undefined> {
+  const counting = await countingOf(election)
+  return counting && versionOf(counting.typed) === sent.text('seen') ? counting : undefined
+}
+
+async function takeTyped(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer | undefined> {
+  const counting = await countingSeen(election, sent)
+  if (counting?.step !== 'first' && counting?.step !== 'second') return undefined
   const { numbers, mistakes } = numbersFrom(visit, counting, sent)
   if (Object.keys(mistakes).length > 0) return screenOf(visit, election, mistakes, sent)
-  await file.change((now) => (versionOf(now) === seen ? takeNumbers(now, numbers) : now))
-  return { goTo }
+  const seen = sent.text('seen')
+  await typedFile(election.folder).change((now) =>
+    versionOf(now) === seen ? takeNumbers(now, numbers) : now,
+  )
+  return undefined
 }
 
 /** Reads the numbers of one person, and says which ones cannot be right. */
@@ -185,22 +187,20 @@ function numbersFrom(
   return { numbers, mistakes: { ...missing, ...Object.fromEntries(impossible) } }
 }
 
-async function sign(
-  { folder: desk, town, work }: Visit,
-  { uuid }: ElectionVisit,
-  totals: PaperTotals,
-  passphrase: string,
-): Promise<void> {
-  const options = { ...town!.options, key: keyPath(desk, 'registrar'), timeout: FINALITY_TIMEOUT_S }
+async function sign(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer | undefined> {
+  const { texts, network, work } = visit
+  const { uuid } = election
+  const counting = await countingSeen(election, sent)
+  if (counting?.step !== 'sign') return undefined
+  const passphrase = sent.exact('passphrase')
+  if (!(await isPassphrase(visit.folder, 'registrar', passphrase)))
+    return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
+  const totals = totalsOf(counting.record.draft.questions, counting.typed.settled)!
+  const options = signingOptions(visit, 'registrar')
   await work.begin(
     linkTo('totals', { election: uuid }),
-    async (person) => {
-      try {
-        await statePaperTotals(uuid, totals, options, person)
-      } finally {
-        town!.forget(uuid)
-      }
-    },
+    (prompter) => statePaperTotals(uuid, totals, options, prompter).finally(() => network!.forget(uuid)),
     passphrase,
   )
+  return undefined
 }

@@ -24,9 +24,9 @@ export type Numbers = Readonly<Record<string, number>>
 /** The content of `totals.json`. */
 export interface Typed {
   readonly version: 1
-  /** What both people have typed. */
+  /** The numbers on which both people agree. */
   readonly settled: Numbers
-  /** What the first person has typed; undefined if it is the first person's turn. */
+  /** The numbers of the first person; undefined until that person has typed them. */
   readonly first?: Numbers | undefined
   /** Whether the totals are typed although this registrar has stated some before. */
   readonly isAgain: boolean
@@ -84,7 +84,7 @@ export function totalsOf(questions: readonly AnyQuestion[], numbers: Numbers): P
   return { ballots: numbers.ballots!, counts }
 }
 
-/** What the page of totals asks for next. */
+/** The next step on the page of totals. */
 export type Step = 'first' | 'second' | 'sign' | 'stated'
 
 /**

@@ -1,7 +1,9 @@
 /** Closes the desk, for people who have started it without a terminal. */
+
 import { Html, html } from '../../office/html.ts'
 import { readAsset } from '../assets.ts'
-import { actions, button, form } from '../frame/parts.ts'
+import { actions, linkButton, paragraph } from '../frame/components.ts'
+import { button, form } from '../frame/fields.ts'
 import { languageOf } from '../languages.ts'
 import type { Answer, Page, Visit } from '../page.ts'
 
@@ -18,7 +20,10 @@ export const closePage: Page = {
       const t = texts.closing
       return {
         title: t.busy,
-        body: html`<p>${t.busyStory}</p>${form('close', actions(html`<a class="button" href="elections">${t.wait}</a>`, button(t.anyway, 'anyway', 'secondary')))}`,
+        body: [
+          paragraph(t.busyStory),
+          form('close', actions(linkButton('elections', t.wait), button(t.anyway, 'anyway', 'secondary'))),
+        ],
       }
     }
     visit.close()
@@ -26,7 +31,10 @@ export const closePage: Page = {
   },
 }
 
-/** The page that stays in the browser. It has its style inside, because the server ends with this answer. */
+/**
+ * Returns the page that stays in the browser. It contains its style, because the server stops after this
+ * answer.
+ */
 async function lastPage({ texts }: Visit): Promise<Answer> {
   const { content } = await readAsset('style.css')
   return {

@@ -1,7 +1,8 @@
 /**
- * What the form and the preview of a draft say about how voters get onto the list, and about the dates of an
+ * The parts of a draft's form and preview about how voters get onto the roll, and about the dates of an
  * exchange.
  */
+
 import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
@@ -15,7 +16,8 @@ import { type Html, html } from '../../office/html.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../office/limits.ts'
 import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
-import { choices } from '../frame/parts.ts'
+import { list, paragraph, stack } from '../frame/components.ts'
+import { choices } from '../frame/fields.ts'
 import type { Mistakes } from '../page.ts'
 import { ACCESSES, accessOf, type DraftContent } from './content.ts'
 
@@ -25,7 +27,7 @@ export function accessField(texts: Texts, draft: DraftContent, mistakes: Mistake
   return choices({ name: 'access', legend: t.howToEnter, value: accessOf(draft), options }, mistakes)
 }
 
-/** Reads the field. Times of an exchange that only the file can name stay. */
+/** Reads the field. Keeps the times of an exchange, which only the draft's file can set. */
 export function exchangeFrom(form: Form, { exchange }: DraftContent): DraftContent['exchange'] {
   const access = form.text('access')
   if (access === 'log-in') return false
@@ -50,7 +52,7 @@ export function planOf(
   return plans.ok ? ok(plans.value[0]) : plans
 }
 
-/** What people do before the vote and until when, as rows of facts. */
+/** Returns the steps before the vote with their deadlines, as rows for `facts`. */
 export function accessFacts(
   texts: Texts,
   content: DraftContent,
@@ -81,9 +83,9 @@ export function accessFacts(
     ...(safeOpensAt === undefined ? [] : [t.tightExchange({ time: at(safeOpensAt) })]),
     ...(safeExchangeAt === undefined ? [] : [t.earlyExchange({ time: at(safeExchangeAt) })]),
     ...(signingMs === undefined ? [] : [t.shortSigning]),
-  ].map((text) => html`<p><strong>${text}</strong></p>`)
+  ].map((text) => paragraph(html`<strong>${text}</strong>`))
   return [
     [row[0], warned],
-    [t.schedule, html`<ul>${steps.map((step) => html`<li>${step}</li>`)}</ul>${tight}`],
+    [t.schedule, stack([list(steps), tight])],
   ]
 }

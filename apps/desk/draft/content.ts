@@ -11,7 +11,7 @@ import { machineTimeZone } from '../../office/local-time.ts'
 export interface CountedQuestion {
   readonly question: string
   readonly answers: readonly string[]
-  /** One that `psephos election draft` knows. The form offers the first three. */
+  /** A counting method that `psephos election draft` knows. The form offers only some of them. */
   readonly method: string
   readonly seats?: number
   readonly grades?: readonly string[]
@@ -24,7 +24,7 @@ export function isCounted(question: DraftQuestion): question is CountedQuestion 
   return 'method' in question
 }
 
-/** Other fields of the file, such as `trustees`, are kept. */
+/** The content of `draft.json`. Other fields of the file, such as `trustees`, are kept. */
 export interface DraftContent {
   readonly uuid: string
   readonly name: string
@@ -75,7 +75,7 @@ const COUNTED = z.looseObject({
   grades: z.array(z.string()).optional(),
 })
 
-/** The form of the file. */
+/** The schema of `draft.json`. */
 export const draftContent: z.ZodType<DraftContent> = z.looseObject({
   uuid: z.string(),
   name: z.string().default(''),
@@ -115,12 +115,12 @@ export function questionOf(template: Template, { yesNo, counted }: UsualTexts): 
   return { question: '', answers, blank: true, min: 1, max: template === 'several' ? 2 : 1 }
 }
 
-/** How rankings are counted for a number of seats. */
+/** Returns the default method of counting rankings for a number of seats. */
 export function methodFor(seats: number): Pick<CountedQuestion, 'method' | 'seats'> {
   return seats > 1 ? { method: 'stv', seats } : { method: 'instant-runoff' }
 }
 
-/** The questions in the form that the network takes; none if they are not finished. */
+/** Returns the questions as the network takes them; none if one is unfinished. */
 export function finishedQuestions({ questions }: Pick<DraftContent, 'questions'>): readonly AnyQuestion[] {
   const read = readQuestions(questions)
   return read.ok ? read.value : []

@@ -1,9 +1,20 @@
 /** The form of a draft: draws it, and reads it when it comes back. */
+
 import { randomUUID } from 'node:crypto'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
 import type { Form } from '../forms.ts'
-import { actions, attributesOf, button, field, form, hidden, mistakeAt } from '../frame/parts.ts'
+import { actions, attributesOf, block, heading, paragraph, remark, stack } from '../frame/components.ts'
+import {
+  button,
+  checkbox,
+  electionForm,
+  field,
+  fieldGroup,
+  hidden,
+  mistakeAt,
+  rowButton,
+} from '../frame/fields.ts'
 import type { Mistakes } from '../page.ts'
 import { accessField, exchangeFrom } from './access.ts'
 import { type DraftContent, type DraftQuestion, draftContent, isCounted, methodFor } from './content.ts'
@@ -16,7 +27,7 @@ const TIMES = ['opens', 'closes'] as const
 
 export interface DraftView {
   readonly draft: DraftContent
-  /** Names the content that the form was filled from. */
+  /** The version (`versionOf`) of the stored draft when the form was drawn. */
   readonly version: string
   readonly mistakes: Mistakes
   readonly warnings: readonly DraftWarning[]
@@ -24,27 +35,39 @@ export interface DraftView {
 
 export function draftForm(texts: Texts, { draft, version, mistakes, warnings }: DraftView): Html {
   const t = texts.draft
-  const content = html`${hidden('election', draft.uuid)}${hidden('version', version)}${hidden('window', randomUUID())}
-${defaultButton(texts)}
-${field({ name: 'name', label: t.name, hint: t.nameHint, value: draft.name }, mistakes)}
-${field({ name: 'description', label: t.description, hint: t.descriptionHint, value: draft.description, lines: 4 }, mistakes)}
-${draft.questions.map((question, i) => questionPart(texts, question, i, draft.questions.length, mistakes))}
-${actions(button(t.addQuestion, 'add-question', 'secondary'))}
-${votersFields(texts, draft, mistakes)}
-${accessField(texts, draft, mistakes)}
-<h2>${t.dates}</h2>
-${zoneField(texts, draft.timeZone)}
-${TIMES.map((name) => timeFields(texts, name, name === 'opens' ? draft.opensAt : draft.closesAt, mistakes))}
-${warningsHtml(texts, warnings)}
-${actions(button(t.check, 'check'), button(texts.save, 'save', 'secondary'))}
-<p class="quiet">${t.savedByItself}</p>
-<p role="status" id="saving" data-saved="${t.saved}" data-unsaved="${t.unsaved}"></p>`
-  return form('draft', content, { 'data-saves': 'saving' })
+  const content = [
+    hidden('version', version),
+    hidden('window', randomUUID()),
+    defaultButton(texts),
+    field({ name: 'name', label: t.name, hint: t.nameHint, value: draft.name }, mistakes),
+    field(
+      {
+        name: 'description',
+        label: t.description,
+        hint: t.descriptionHint,
+        value: draft.description,
+        lines: 4,
+      },
+      mistakes,
+    ),
+    draft.questions.map((question, i) => questionPart(texts, question, i, draft.questions.length, mistakes)),
+    actions(button(t.addQuestion, 'add-question', 'secondary')),
+    votersFields(texts, draft, mistakes),
+    accessField(texts, draft, mistakes),
+    heading(t.dates),
+    zoneField(texts, draft.timeZone),
+    TIMES.map((name) => timeFields(texts, name, name === 'opens' ? draft.opensAt : draft.closesAt, mistakes)),
+    warningsHtml(texts, warnings),
+    actions(button(t.check, 'check'), button(texts.save, 'save', 'secondary')),
+    remark(t.savedByItself),
+    paragraph('', { role: 'status', id: 'saving', 'data-saved': t.saved, 'data-unsaved': t.unsaved }),
+  ]
+  return electionForm('draft', draft.uuid, content, { 'data-saves': 'saving' })
 }
 
 /** The Enter key presses the first button of a form, which must not remove anything. */
 function defaultButton(texts: Texts): Html {
-  return html`<button type="submit" name="does" value="save" class="heard" tabindex="-1">${texts.save}</button>`
+  return button(texts.save, 'save', undefined, { class: 'heard', tabindex: -1 })
 }
 
 function questionPart(
@@ -57,31 +80,44 @@ function questionPart(
   const t = texts.draft
   const { question, answers } = asked
   const number = i + 1
-  const answerRows = answers.map(
-    (
-      answer,
-      k,
-    ) => html`<div class="row">${field({ name: answerField(i, k), label: t.answer({ number: k + 1 }), value: answer }, mistakes)}
-${answers.length > 1 ? html`<button type="submit" name="does" value="remove-answer-${number}-${k + 1}" class="plain" aria-label="${t.removeAnswerOf({ answer: k + 1, question: number })}">${t.remove}</button>` : undefined}</div>`,
+  const answerRows = answers.map((answer, k) =>
+    block({ class: 'row' }, [
+      field({ name: answerField(i, k), label: t.answer({ number: k + 1 }), value: answer }, mistakes),
+      answers.length > 1 &&
+        rowButton(
+          t.remove,
+          t.removeAnswerOf({ answer: k + 1, question: number }),
+          `remove-answer-${number}-${k + 1}`,
+        ),
+    ]),
   )
-  return html`<fieldset class="part"><legend><h2>${count === 1 ? t.question : t.questionOf({ number })}</h2></legend>
-${field({ name: questionField(i), label: t.questionText, value: question, lines: 2 }, mistakes)}
-${answerRows}
-${actions(button(t.addAnswer, `add-answer-${number}`, 'secondary'))}
-${rulePart(texts, asked, i, mistakes)}
-${count > 1 ? button(t.removeQuestion({ number }), `remove-question-${number}`, 'plain') : undefined}
-</fieldset>`
+  return fieldGroup(heading(count === 1 ? t.question : t.questionOf({ number })), [
+    field({ name: questionField(i), label: t.questionText, value: question, lines: 2 }, mistakes),
+    answerRows,
+    actions(button(t.addAnswer, `add-answer-${number}`, 'secondary')),
+    rulePart(texts, asked, i, mistakes),
+    count > 1 && button(t.removeQuestion({ number }), `remove-question-${number}`, 'plain'),
+  ])
 }
 
-/** How many answers voters may choose, or how their rankings or grades are counted. */
+/** Draws the fields for the number of answers that voters may choose, or for seats or grades. */
 function rulePart(texts: Texts, question: DraftQuestion, i: number, mistakes: Mistakes): Html {
   const t = texts.draft
   const number = i + 1
   const most = { min: 1, max: question.answers.length, class: 'short' }
   if (!isCounted(question)) {
     const { max, blank } = question
-    return html`${field({ name: `max-${number}`, label: t.max, hint: t.maxHint, value: String(max), type: 'number', more: most })}
-<label class="choice"><input type="checkbox" name="blank-${number}" value="yes"${blank ? html` checked` : undefined}> <span>${t.blank}</span></label>`
+    return stack([
+      field({
+        name: `max-${number}`,
+        label: t.max,
+        hint: t.maxHint,
+        value: String(max),
+        type: 'number',
+        more: most,
+      }),
+      checkbox(`blank-${number}`, t.blank, blank),
+    ])
   }
   const { grades, seats = 1 } = question
   const { counted } = t
@@ -105,7 +141,7 @@ function rulePart(texts: Texts, question: DraftQuestion, i: number, mistakes: Mi
           },
           mistakes,
         )
-  return html`${rule}<p class="quiet">${counted.published}</p>`
+  return stack([rule, remark(counted.published)])
 }
 
 function timeFields(texts: Texts, name: (typeof TIMES)[number], value: string, mistakes: Mistakes): Html {
@@ -113,7 +149,16 @@ function timeFields(texts: Texts, name: (typeof TIMES)[number], value: string, m
   const { date, time } = partsOf(value)
   const part = (kind: 'date' | 'time', content: string): Html => {
     const id = `${name}-${kind}`
-    return html`<span><label for="${id}">${t[kind]}</label> <input type="${kind}"${attributesOf({ id, name: id, value: content, ...(mistakes[id] !== undefined && { 'aria-invalid': 'true', 'aria-describedby': `${id}-mistake` }) })}></span>`
+    const isWrong = mistakes[id] !== undefined
+    const attributes = attributesOf({
+      type: kind,
+      id,
+      name: id,
+      value: content,
+      'aria-invalid': isWrong && 'true',
+      'aria-describedby': isWrong && `${id}-mistake`,
+    })
+    return html`<span><label for="${id}">${t[kind]}</label> <input${attributes}></span>`
   }
   return html`<fieldset class="times"><legend class="field">${t[name]}</legend>
 ${(['date', 'time'] as const).map((kind) => mistakeAt(`${name}-${kind}`, mistakes))}
@@ -145,7 +190,7 @@ export function draftFrom(form: Form, before: DraftContent): DraftContent {
     }
     if (form.names.includes(`seats-${number}`)) {
       const seats = count('seats')
-      // A method that only the file can name stays, if it elects as many.
+      // Keep a method that was set in the file, unless the number of seats has changed.
       return kept !== undefined && (kept.seats ?? 1) === seats
         ? { ...kept, question, answers }
         : { ...methodFor(seats), question, answers }
@@ -201,7 +246,7 @@ function changed(questions: readonly DraftQuestion[], does: string): readonly Dr
   })
 }
 
-/** The field that was added by a button, for the focus; undefined if there is none. */
+/** Returns the field that a button has added, so that it gets the focus; undefined if there is none. */
 export function addedField(does: string, { questions }: DraftContent): string | undefined {
   if (does === 'add-question') return questionField(questions.length - 1)
   const number = Number(/^add-answer-(\d+)$/.exec(does)?.[1])

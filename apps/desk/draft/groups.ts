@@ -1,7 +1,7 @@
 /**
- * Several groups of voters who answer the same questions, each with its own list of voters and result: a
- * poll. Its elections get their ids when it is published. From then on, each group has a folder of its own
- * beside that of the draft, and `groups.json` names them.
+ * Drafts of polls. In a poll, several groups answer the same questions, each with its own roll and result.
+ * Its elections get their ids when it is published. From then on, each group has its own folder beside the
+ * draft's, and `groups.json` names them.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -48,9 +48,12 @@ function groupsFile({ path }: ElectionFolder): JsonFile<Groups> {
  * elections. The id is a hash over the administrator's key too, so elections of another administrator do not
  * count.
  */
-export async function publishedPoll(folder: ElectionFolder, town: NetworkCache): Promise<string | undefined> {
+export async function publishedPoll(
+  folder: ElectionFolder,
+  network: NetworkCache,
+): Promise<string | undefined> {
   const { poll } = await groupsFile(folder).read()
-  return poll !== '' && (await membersOf(town, poll)) !== undefined ? poll : undefined
+  return poll !== '' && (await membersOf(network, poll)) !== undefined ? poll : undefined
 }
 
 /** Returns the ids under which a poll and its groups were sent; none before that. */
@@ -60,7 +63,7 @@ export async function sentGroups(folder: ElectionFolder): Promise<readonly strin
 }
 
 /**
- * The file of a poll for the command: the draft without its id, because the ids of a poll follow from its
+ * Returns the content of a poll's file: the draft without its id, because a poll's ids follow from its
  * content.
  */
 function pollFile({ uuid: _, ...content }: DraftContent): Omit<DraftContent, 'uuid'> {
@@ -88,8 +91,7 @@ export interface ReadyPoll {
   readonly file: string
   readonly drafts: readonly ElectionDraft[]
   /**
-   * Prepares the folders of the groups. It comes before the first election is sent, because the desk may be
-   * killed then.
+   * Creates the folders of the groups. Call it before the first election is sent, in case the desk is killed.
    */
   readonly keep: () => Promise<void>
 }

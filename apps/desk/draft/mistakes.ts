@@ -63,7 +63,7 @@ function mistakesInTimes({ opensAt, closesAt, timeZone }: DraftContent, now: num
     if (date === '' || time === '') return undefined
     const read = readTime(text, now, timeZone)
     if (read.ok) return read.value
-    // The only local times without a moment, or with two, are those of the clock changes.
+    // A local time is invalid only if a change of the clocks skips or repeats it.
     mistakes[`${name}-time`] = t.clockChange
     return undefined
   }

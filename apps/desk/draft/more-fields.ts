@@ -1,11 +1,12 @@
-/** The parts of a draft's form that most clerks leave as they are: who votes, and by which clocks. */
+/** The fields of a draft that most clerks leave unchanged: the groups of voters and the time zone. */
 
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { type Html, html } from '../../office/html.ts'
+import type { Html } from '../../office/html.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
 import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
-import { choices, field } from '../frame/parts.ts'
+import { block, details, paragraph, stack } from '../frame/components.ts'
+import { choices, field, labelFor, select } from '../frame/fields.ts'
 import type { Mistakes } from '../page.ts'
 import type { DraftContent } from './content.ts'
 import { groupNames } from './groups.ts'
@@ -19,11 +20,19 @@ export function votersFields(texts: Texts, draft: DraftContent, mistakes: Mistak
   ]
   const value = draft.electorates === undefined ? 'one' : 'several'
   const names = groupNames(draft).join('\n')
-  return html`${choices({ name: 'lists', legend: t.whoVotes, value, options })}
-<div class="groups">${field({ name: 'groups', label: t.groupNames, hint: t.groupNamesHint, value: names, lines: 5 }, mistakes)}</div>`
+  return stack([
+    choices({ name: 'lists', legend: t.whoVotes, value, options }),
+    block(
+      { class: 'groups' },
+      field(
+        { name: 'groups', label: t.groupNames, hint: t.groupNamesHint, value: names, lines: 5 },
+        mistakes,
+      ),
+    ),
+  ])
 }
 
-/** Reads the groups. One that has fields of its own in the file keeps them. */
+/** Reads the names of the groups. A group that has further fields in the file keeps them. */
 export function groupsFrom(form: Form, { electorates = [] }: DraftContent): DraftContent['electorates'] {
   if (form.text('lists') !== 'several') return undefined
   return form
@@ -34,28 +43,31 @@ export function groupsFrom(form: Form, { electorates = [] }: DraftContent): Draf
     .map((name) => electorates.find((one) => typeof one !== 'string' && one.name === name) ?? name)
 }
 
-/** Says in words by which clocks the times are. Another zone is chosen by the name of a town. */
+/** Names the time zone, and lets the clerk choose another one by the name of a town. */
 export function zoneField(texts: Texts, chosen: string): Html {
   const t = texts.draft
   const zones = [...new Set([...Intl.supportedValuesOf('timeZone'), 'UTC', chosen])]
   const options = zones
-    .map((zone) => [zone, placeText(zone)] as const)
-    .sort(([, one], [, other]) => one.localeCompare(other))
+    .map((zone) => ({ value: zone, text: placeText(zone) }))
+    .sort((one, other) => one.text.localeCompare(other.text))
   const name = formatOf(texts).zone(chosen)
-  return html`<p id="clocks">${chosen === machineTimeZone() ? t.ownClocks({ zone: name }) : t.otherClocks({ town: townOf(chosen), zone: name })}</p>
-<details><summary>${t.changeZone}</summary><label class="field" for="zone">${t.zone}</label>
-<select id="zone" name="zone">${options.map(
-    ([zone, text]) =>
-      html`<option value="${zone}"${zone === chosen ? html` selected` : undefined}>${text}</option>`,
-  )}</select></details>`
+  return stack([
+    paragraph(
+      chosen === machineTimeZone()
+        ? t.ownClocks({ zone: name })
+        : t.otherClocks({ town: townOf(chosen), zone: name }),
+      { id: 'clocks' },
+    ),
+    details(t.changeZone, [labelFor('zone', t.zone), select({ id: 'zone', name: 'zone', chosen, options })]),
+  ])
 }
 
-/** The town in the name of a zone: `Europe/Athens` is named after Athens. */
+/** Returns the town in the name of a zone: Athens for `Europe/Athens`. */
 function townOf(zone: string): string {
   return zone.replace(/^.*\//, '').replaceAll('_', ' ')
 }
 
-/** `Athens (Europe)`, so that people find their town by its first letters. */
+/** Writes a zone as `Athens (Europe)`, so that people find their town by its first letters. */
 function placeText(zone: string): string {
   const region = zone.split('/').slice(0, -1).join(', ')
   return region === '' ? zone : `${townOf(zone)} (${region.replaceAll('_', ' ')})`

@@ -1,11 +1,14 @@
-/** Writing a draft. Each button saves it, and a script saves it after each change. */
+/**
+ * The page on which the clerk writes a draft. Each button saves it, and a script saves it after each change.
+ */
 
 import { foreign, html } from '../../office/html.ts'
 import { readTime } from '../../office/reading/times.ts'
-import { type ElectionVisit, visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import { type JsonFile, versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
+import { block, heading, linkButton, panel, paragraph } from '../frame/components.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { problemText } from '../problem.ts'
 import { proofreaderOf } from '../trial/record.ts'
@@ -16,17 +19,15 @@ import { mistakesOf } from './mistakes.ts'
 import { questionsHtml } from './preview.ts'
 import { warningsOf } from './warnings.ts'
 
-export const draftPage: Page = {
+export const draftPage: Page = electionPage({
   path: 'draft',
-  show: async (visit) => {
-    const election = await visitElection(visit, visit.query.election ?? '')
-    if (election === undefined) return unknownElection(visit)
+  show: async (visit, election) => {
     if (election.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
     const draft = await election.folder.draft.read()
     return isSent(election, draft, visit.now) ? fixed(visit, election, draft) : writing(visit, draft, {})
   },
   take,
-}
+})
 
 /**
  * Whether the draft may have been sent, so that it must not change. After its opening, the network does not
@@ -51,11 +52,13 @@ async function fixed(
   const proofreader = await proofreaderOf(folder)
   return {
     title: name,
-    back: [linkTo('election', { election: uuid }), texts.draft.toTasks],
-    body: html`<p class="panel">${isPublished ? t.isPublished : t.isSending}</p>
-${proofreader === '' ? undefined : html`<p>${t.wasProofRead} ${foreign(proofreader)}</p>`}
-${isPublished ? undefined : html`<p><a class="button" href="${linkTo('publish', { election: uuid })}">${t.publishAgain}</a></p>`}
-<h2>${t.title}</h2>${questionsHtml(texts, reading.value?.record.draft.questions ?? finishedQuestions(draft))}`,
+    body: [
+      panel(isPublished ? t.isPublished : t.isSending),
+      proofreader !== '' && paragraph(html`${t.wasProofRead} ${foreign(proofreader)}`),
+      !isPublished && paragraph(linkButton(linkTo('publish', { election: uuid }), t.publishAgain)),
+      heading(t.title),
+      questionsHtml(texts, reading.value?.record.draft.questions ?? finishedQuestions(draft)),
+    ],
   }
 }
 
@@ -68,17 +71,16 @@ function writing(
   const t = texts.draft
   return {
     title: t.title,
-    back: [linkTo('election', { election: draft.uuid }), t.toTasks],
     mistakes,
-    body: html`<div class="beside">${draftForm(texts, { draft, version, mistakes, warnings: warningsOf(draft, now) })}
-${previewFrame(texts, draft.uuid)}</div>`,
+    body: block({ class: 'beside' }, [
+      draftForm(texts, { draft, version, mistakes, warnings: warningsOf(draft, now) }),
+      previewFrame(texts, draft.uuid),
+    ]),
   }
 }
 
-async function take(visit: Visit, form: Form): Promise<Answer> {
+async function take(visit: Visit, election: ElectionVisit, form: Form): Promise<Answer> {
   const { texts, now } = visit
-  const election = await visitElection(visit, form.text('election'))
-  if (election === undefined) return unknownElection(visit)
   const { draft: file } = election.folder
   const does = form.text('does')
   const isQuiet = does === 'quietly'
@@ -89,7 +91,7 @@ async function take(visit: Visit, form: Form): Promise<Answer> {
   try {
     saved = await save(file, form, isQuiet)
   } catch (error) {
-    // The disk may be full: what was typed stays in the form.
+    // The disk may be full. The form keeps the typed text.
     if (isQuiet) return quietAnswer()
     return writing(visit, draftFrom(form, before), { '': problemText(texts, error) }, form.text('version'))
   }
@@ -133,16 +135,14 @@ async function save(
     const isOwn = form.text('version') === version || (last?.window === window && last.version === version)
     isLate = !isOwn && versionOf(wanted) !== version
     if (isLate) return current
-    // A button ends the window, so that a save by the script that arrives late changes nothing.
+    // After a button, forget the window, so that a late save by its script changes nothing.
     lastSaved.set(file.path, { window: isQuiet ? window : '', version: versionOf(wanted) })
     return wanted
   })
   return isLate ? undefined : saved
 }
 
-/**
- * Tells the script which content its form has now. Nothing: it was not saved, and the next button says why.
- */
+/** Tells the script the new version of the draft. Without a version, the draft was not saved. */
 function quietAnswer(version?: string): Answer {
   return { content: JSON.stringify({ version }), type: 'application/json' }
 }

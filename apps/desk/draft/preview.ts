@@ -1,26 +1,33 @@
-/** What pages show of a draft besides its form: the questions in full, and the warnings. */
+/** Draws the questions of a draft, and the warnings about it. */
 
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
 import { statedMethod } from '../../../core/election/internal.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { rangeValues } from '../../locales/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
+import { largePanel, list, remark, section, stack, subheading } from '../frame/components.ts'
 import type { DraftWarning } from './warnings.ts'
 
 /** Returns the questions as voters will read them. */
 export function questionsHtml(texts: Texts, questions: readonly AnyQuestion[]): Html {
   const t = texts.draft
-  return html`${questions.map(
-    (
-      question,
-      i,
-    ) => html`<section class="ballot"><h3>${questions.length > 1 ? html`<span class="place">${t.questionOf({ number: i + 1 })}</span>` : undefined}${foreign(question.question)}</h3>
-<p class="quiet">${ruleOf(texts, question)}</p>${gradesHtml(question)}${blankHtml(texts, question)}${answersHtml(question)}
-${isNumbers(question) ? html`<p class="quiet">${t.counted.published}</p>` : undefined}</section>`,
-  )}`
+  const numberOf = (i: number): Html | undefined =>
+    questions.length > 1 ? html`<span class="place">${t.questionOf({ number: i + 1 })}</span>` : undefined
+  return stack(
+    questions.map((question, i) =>
+      section({ class: 'ballot' }, [
+        subheading([numberOf(i), foreign(question.question)]),
+        remark(ruleOf(texts, question)),
+        gradesHtml(question),
+        blankHtml(texts, question),
+        answersHtml(question),
+        isNumbers(question) && remark(t.counted.published),
+      ]),
+    ),
+  )
 }
 
-/** What voters do with the answers. */
+/** Says how voters answer a question: by choosing, ranking or grading. */
 function ruleOf(texts: Texts, question: AnyQuestion): string {
   const t = texts.draft
   if (isLists(question)) return t.counted.listsRule
@@ -37,26 +44,26 @@ function ruleOf(texts: Texts, question: AnyQuestion): string {
 /** Lists the grades, because the name of one can look like a list of several. */
 function gradesHtml(question: AnyQuestion): Html | undefined {
   const grades = (isNumbers(question) && statedMethod(question)?.grades) || []
-  const items = grades.map((grade) => html`<li>${foreign(grade)}</li>`)
-  return grades.length === 0 ? undefined : html`<ol class="quiet">${items}</ol>`
+  const items = grades.map(foreign)
+  return grades.length === 0 ? undefined : list(items, 'numbers', { class: 'quiet' })
 }
 
 /** Says if a ranking or grading forbids a blank vote. The rule of a plain question already says it. */
 function blankHtml({ draft }: Texts, question: AnyQuestion): Html | undefined {
   const isForbidden = isNumbers(question) && statedMethod(question)?.isBlankAllowed === false
-  return isForbidden ? html`<p class="quiet">${draft.counted.noBlank}</p>` : undefined
+  return isForbidden ? remark(draft.counted.noBlank) : undefined
 }
 
 function answersHtml(question: AnyQuestion): Html {
-  const items = (answers: readonly string[]): readonly Html[] =>
-    answers.map((answer) => html`<li>${foreign(answer)}</li>`)
-  if (!isLists(question)) return html`<ul>${items(question.answers.flat())}</ul>`
-  return html`<ul>${question.answers.map(([list = '', ...candidates]) => html`<li>${foreign(list)}<ul>${items(candidates)}</ul></li>`)}</ul>`
+  if (!isLists(question)) return list(question.answers.flat().map(foreign))
+  return list(
+    question.answers.map(([name = '', ...candidates]) => [foreign(name), list(candidates.map(foreign))]),
+  )
 }
 
 /** Shows warnings; nothing if there are none. */
 export function warningsHtml(texts: Texts, warnings: readonly DraftWarning[]): Html | undefined {
   if (warnings.length === 0) return undefined
   const t = texts.draft
-  return html`<div class="panel"><h3>${t.warningsHeading}</h3><ul>${warnings.map((one) => html`<li>${t.warnings[one]}</li>`)}</ul></div>`
+  return largePanel([subheading(t.warningsHeading), list(warnings.map((one) => t.warnings[one]))])
 }

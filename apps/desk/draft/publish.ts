@@ -1,6 +1,6 @@
 /**
- * Publishes an election: shows everything once more, wants its name typed, and says that nobody can change it
- * afterwards.
+ * The page that publishes an election. It shows the draft once more, warns that it cannot be changed
+ * afterwards, and asks the clerk to type its name.
  */
 
 import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
@@ -13,13 +13,24 @@ import type { ExchangePlan } from '../../office/drafts/exchange-plan.ts'
 import { foreign, html, listed } from '../../office/html.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { custodySection } from '../elections/custody.ts'
-import { type ElectionVisit, visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, facts, field, form, hidden, passphraseField } from '../frame/parts.ts'
-import { workingScreen, workReport } from '../frame/working.ts'
+import {
+  actions,
+  facts,
+  heading,
+  lead,
+  linkButton,
+  panel,
+  paragraph,
+  sheet,
+  withLink,
+} from '../frame/components.ts'
+import { button, electionForm, field, passphraseField } from '../frame/fields.ts'
+import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { risksHtml } from '../network/risks.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
@@ -33,20 +44,16 @@ import { questionsHtml, warningsHtml } from './preview.ts'
 import { sendDraft } from './send.ts'
 import { warningsOf } from './warnings.ts'
 
-export const publishPage: Page = {
+export const publishPage: Page = electionPage({
   path: 'publish',
-  show: async (visit) => {
-    const uuid = visit.query.election ?? ''
-    const working = workingScreen(visit, linkTo('publish', { election: uuid }))
-    if (working !== undefined) return working
-    const election = await visitElection(visit, uuid)
-    if (election === undefined) return unknownElection(visit)
-    if (election.reading.value !== undefined || election.poll !== undefined)
-      return { goTo: linkTo('election', { election: uuid }) }
-    return checking(visit, election, {})
+  show: (visit, election) => {
+    const isPublished = election.reading.value !== undefined || election.poll !== undefined
+    return isPublished
+      ? { goTo: linkTo('election', { election: election.uuid }) }
+      : checking(visit, election, {})
   },
   take,
-}
+})
 
 async function checking(
   visit: Visit,
@@ -54,50 +61,72 @@ async function checking(
   mistakes: Mistakes,
   sent?: Form,
 ): Promise<Answer> {
-  const { texts, town, now } = visit
+  const { texts, network, now } = visit
   const t = texts.publish
   const draft = await folder.draft.read()
   const address = linkTo('draft', { election: uuid })
   if (Object.keys(mistakesOf(draft, now, texts)).length > 0) return { goTo: address }
-  const genesis = (await town!.offices()).value?.next ?? town!.trust.genesis
+  const genesis = (await network!.offices()).value?.next ?? network!.trust.genesis
   const surroundings = { genesis, now, newUuid: () => createUuid(systemRandom) }
   const read = planned(draft, surroundings, await listedWeights(folder, draft))
-  const back = [linkTo('election', { election: uuid }), texts.draft.toTasks] as const
   if (!read.ok)
     return {
       title: t.title,
-      back,
-      body: html`<p>${t.refused}</p><p lang="en" class="exact">${read.error.detail}</p><p><a class="button" href="${address}">${t.change}</a></p>`,
+      body: [
+        paragraph(t.refused),
+        paragraph(read.error.detail, { lang: 'en', class: 'exact' }),
+        paragraph(linkButton(address, t.change)),
+      ],
     }
   const warnings = warningsOf(draft, now)
   const groups = groupNames(draft)
   const mayPublish = situation.administrator !== undefined
   return {
     title: t.title,
-    back,
     mistakes,
-    body: html`${workReport(visit, linkTo('publish', { election: uuid }))}
-<p class="lead">${t.story}</p>
-<div class="sheet"><h2>${foreign(draft.name)}</h2>${draft.description === '' ? undefined : html`<p class="lines">${foreign(draft.description)}</p>`}
-${questionsHtml(texts, read.value.draft.questions)}</div>
-${factsOf(visit, read.value, draft)}
-${await custodySection(visit, { record: { draft: read.value.draft, administrator: situation.administrator } })}
-${warningsHtml(texts, warnings)}
-${await risksHtml(texts, town!)}
-${situation.files.isTried ? undefined : html`<p>${t.notTried} <a href="${linkTo('trial', { election: uuid })}">${texts.elections.tasks.trial}</a></p>`}
-<p><a class="button secondary" href="${address}">${t.change}</a></p>
-${
-  mayPublish
-    ? form(
-        'publish',
-        html`<h2>${t.forGood}</h2><p>${t.forGoodStory}</p>${hidden('election', uuid)}
-${field({ name: 'proofreader', label: t.proofreader, hint: t.proofreaderHint, value: sent?.text('proofreader') ?? '', more: { autocomplete: 'off' } })}
-${field({ name: 'name', label: t.typeName, hint: t.typeNameHint({ name: draft.name }), value: sent?.text('name') ?? '', more: { autocomplete: 'off' } }, mistakes)}
-${passphraseField(texts, 'administrator', mistakes)}
-${actions(button(groups.length === 0 ? t.publish : t.publishGroups({ count: groups.length })))}`,
-      )
-    : html`<p class="panel">${texts.elections.obstacles['not-administrator']}</p>`
-}`,
+    body: [
+      workReport(visit, linkTo('publish', { election: uuid })),
+      lead(t.story),
+      sheet([
+        heading(foreign(draft.name)),
+        draft.description !== '' && paragraph(foreign(draft.description), { class: 'lines' }),
+        questionsHtml(texts, read.value.draft.questions),
+      ]),
+      factsOf(visit, read.value, draft),
+      await custodySection(visit, {
+        record: { draft: read.value.draft, administrator: situation.administrator },
+      }),
+      warningsHtml(texts, warnings),
+      await risksHtml(texts, network!),
+      !situation.files.isTried &&
+        paragraph(withLink(t.notTried, linkTo('trial', { election: uuid }), texts.elections.tasks.trial)),
+      paragraph(linkButton(address, t.change, 'secondary')),
+      mayPublish
+        ? electionForm('publish', uuid, [
+            heading(t.forGood),
+            paragraph(t.forGoodStory),
+            field({
+              name: 'proofreader',
+              label: t.proofreader,
+              hint: t.proofreaderHint,
+              value: sent?.text('proofreader') ?? '',
+              more: { autocomplete: 'off' },
+            }),
+            field(
+              {
+                name: 'name',
+                label: t.typeName,
+                hint: t.typeNameHint({ name: draft.name }),
+                value: sent?.text('name') ?? '',
+                more: { autocomplete: 'off' },
+              },
+              mistakes,
+            ),
+            passphraseField(texts, 'administrator', mistakes),
+            actions(button(groups.length === 0 ? t.publish : t.publishGroups({ count: groups.length }))),
+          ])
+        : panel(texts.elections.obstacles['not-administrator']),
+    ],
   }
 }
 
@@ -108,8 +137,8 @@ interface Planned {
 }
 
 /**
- * The votes of everybody on the list, if an exchange depends on them. The groups of a poll get their lists
- * later.
+ * Returns the weights of all listed voters, if an exchange depends on them. The groups of a poll have no
+ * lists yet.
  */
 async function listedWeights(
   folder: ElectionFolder,
@@ -145,9 +174,7 @@ function factsOf(
   const t = texts.publish
   const { opensAt, closesAt, registrars, registrarThreshold } = draft
   return facts([
-    ...(groups.length === 0
-      ? []
-      : [[t.groups, html`${listed(groups)}<br>${t.groupsStory({ count: groups.length })}`] as const]),
+    groups.length > 0 && [t.groups, html`${listed(groups)}<br>${t.groupsStory({ count: groups.length })}`],
     ...accessFacts(texts, content, draft, plan),
     [t.opens, formatOf(texts).timeInZone(opensAt, timeZone)],
     [t.closes, formatOf(texts).timeInZone(closesAt, timeZone)],
@@ -155,11 +182,9 @@ function factsOf(
   ])
 }
 
-async function take(visit: Visit, sent: Form): Promise<Answer> {
+async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const { texts, folder: desk, work } = visit
   const t = texts.publish
-  const election = await visitElection(visit, sent.text('election'))
-  if (election === undefined) return unknownElection(visit)
   const { uuid, folder, reading, poll, situation } = election
   const tasks = linkTo('election', { election: uuid })
   if (reading.value !== undefined || poll !== undefined || situation.administrator === undefined)
@@ -174,7 +199,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (Object.keys(mistakes).length > 0) return checking(visit, election, mistakes, sent)
   await keepProofreader(folder, sent.text('proofreader'))
   const place = linkTo('publish', { election: uuid })
-  await work.begin(place, (person) => sendDraft(visit, election, person), sent.exact('passphrase'))
+  await work.begin(place, (prompter) => sendDraft(visit, election, prompter), sent.exact('passphrase'))
   return { goTo: work.at(place)?.state === 'done' ? tasks : place }
 }
 

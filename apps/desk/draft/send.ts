@@ -1,6 +1,6 @@
 /**
- * Sends a draft to the network, as `psephos election draft` does. What may have left the desk is in its files
- * first, so that it can be killed at any moment.
+ * Sends a draft to the network, as `psephos election draft` does. The desk notes this in its files first, so
+ * that it can be killed at any moment.
  */
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
@@ -9,8 +9,7 @@ import { systemRandom } from '../../../node/random.ts'
 import { draftFromFile } from '../../office/drafts/draft.ts'
 import type { Prompter } from '../../office/prompter.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import { keyPath } from '../keys/offices.ts'
-import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import { signingOptions } from '../keys/offices.ts'
 import type { Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
 import { preparePoll, type ReadyPoll } from './groups.ts'
@@ -27,14 +26,14 @@ const REFUSALS: readonly string[] = [
  * Publishes the draft of an election, or of a poll for several groups, and waits until it is final. The clerk
  * must be an administrator.
  */
-export async function sendDraft(visit: Visit, election: ElectionVisit, person: Prompter): Promise<void> {
-  const { folder: desk, town } = visit
+export async function sendDraft(visit: Visit, election: ElectionVisit, prompter: Prompter): Promise<void> {
+  const { network } = visit
   const { uuid, folder } = election
   const publisher = toHex(election.situation.administrator!)
   const setPublishing = (isPublishing: boolean): Promise<unknown> =>
     folder.journal.change((journal) => ({ ...journal, isPublishing, publisher }))
   const poll = await pollOf(visit, election)
-  // The question comes when the draft is about to be sent. From then on, it may be on the chain.
+  // `confirms` is called just before the draft is sent. From then on, the draft may be on the chain.
   const confirms = async (): Promise<boolean> => {
     await poll?.keep()
     await setPublishing(true)
@@ -47,35 +46,30 @@ export async function sendDraft(visit: Visit, election: ElectionVisit, person: P
     exchange === undefined || exchange === false || voters === undefined
       ? {}
       : { ...voters.options, voters: join(folder.path, voters.file) }
-  const options = {
-    ...town!.options,
-    ...list,
-    key: keyPath(desk, 'administrator'),
-    timeout: FINALITY_TIMEOUT_S,
-  }
+  const options = { ...signingOptions(visit, 'administrator'), ...list }
   try {
-    await draftFromFile(poll?.file ?? folder.draft.path, options, { ...person, confirms })
+    await draftFromFile(poll?.file ?? folder.draft.path, options, { ...prompter, confirms })
   } catch (error) {
     if (codeOf(error) === 'election-exists') {
       // The refusal can also be about one of its exchanges or groups.
-      town!.forget(uuid)
-      if ((await town!.election(uuid)).value !== undefined) return
+      network!.forget(uuid)
+      if ((await network!.election(uuid)).value !== undefined) return
     }
     if (REFUSALS.includes(codeOf(error) ?? '')) await setPublishing(false)
     throw error
   } finally {
-    town!.forget(uuid)
-    for (const group of poll?.drafts ?? []) town!.forget(group.uuid)
+    network!.forget(uuid)
+    for (const group of poll?.drafts ?? []) network!.forget(group.uuid)
   }
 }
 
 async function pollOf(
-  { folder: desk, town, now }: Visit,
+  { folder: desk, network, now }: Visit,
   { folder, situation }: ElectionVisit,
 ): Promise<ReadyPoll | undefined> {
   if ((await folder.draft.read()).electorates === undefined) return undefined
-  const { trust } = town!
-  const genesis = (await town!.offices()).value?.next ?? trust.genesis
+  const { trust } = network!
+  const genesis = (await network!.offices()).value?.next ?? trust.genesis
   const origin = { networkId: trust.networkId, administrator: situation.administrator! }
   return preparePoll(desk, folder, origin, { genesis, now, newUuid: () => createUuid(systemRandom) })
 }

@@ -1,4 +1,4 @@
-/** Finds what is allowed in a draft, but often not meant. */
+/** Finds times in a draft that are allowed, but often a mistake. */
 import { calendarTime } from '../../../core/base/index.ts'
 import { readTime } from '../../office/reading/times.ts'
 import type { DraftContent } from './content.ts'
@@ -6,10 +6,7 @@ import type { DraftContent } from './content.ts'
 const DAY_MS = 86_400_000
 /** Days that the registrars, the printer and the post need before the opening. */
 const PREPARATION_DAYS = 10
-/**
- * Days in which a letter arrives if everybody hurries: one for the signatures, one for the printer, two for
- * the post.
- */
+/** Minimum days until a letter arrives: one for the signatures, one for the printer, two for the post. */
 const LETTER_DAYS = 4
 
 export type DraftWarning = 'weekend' | 'night' | 'clock-change' | 'short' | 'soon' | 'letters-late'
@@ -34,7 +31,7 @@ export function warningsOf(
   return found.flatMap(([warning, isTrue]) => (isTrue ? [warning] : []))
 }
 
-/** What the clocks of a zone show. */
+/** Returns the weekday, hour and offset of a time in a zone. */
 function clockAt(
   ms: number,
   timeZone: string,

@@ -8,24 +8,25 @@ import { custodyOf, type Drafted } from '../../../client/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import { loadTexts as custodyTexts } from '../../locales/compiled/custody.ts'
-import { foreign, type Html, html, visible } from '../../office/html.ts'
+import { foreign, type Html, visible } from '../../office/html.ts'
 import { foundersOf } from '../../office/names.ts'
 import { custodyHtml, lineHtml } from '../../office/report/custody.ts'
 import { custodyWords } from '../../pages/index.ts'
 import { countWords } from '../afterwards/counted.ts'
+import { heading, paragraph, stack } from '../frame/components.ts'
 import type { Visit } from '../page.ts'
 
-/**
- * Formats the sentences under a heading. Without an answer of the network, only its founders count as its
- * trustees.
- */
+/** Draws the section. If the network does not answer, the trustees are taken from the genesis file. */
 export async function custodySection(visit: Visit, election: Drafted): Promise<Html> {
-  const { town } = visit
+  const { network } = visit
   const { tag } = visit.texts
-  const offices = (await town!.offices()).value ?? foundersOf(town!.trust)
+  const offices = (await network!.offices()).value ?? foundersOf(network!.trust)
   const texts = await custodyTexts(tag)
-  return html`<h2>${texts.title}</h2>${custodyHtml(custodyOf(election, offices), custodyWords(tag, texts))}
-${await countingHtml(visit, election.record.draft.questions)}`
+  return stack([
+    heading(texts.title),
+    custodyHtml(custodyOf(election, offices), custodyWords(tag, texts)),
+    await countingHtml(visit, election.record.draft.questions),
+  ])
 }
 
 async function countingHtml({ texts }: Visit, questions: readonly AnyQuestion[]): Promise<readonly Html[]> {
@@ -35,7 +36,7 @@ async function countingHtml({ texts }: Visit, questions: readonly AnyQuestion[])
   return questions.flatMap((question) => {
     if (!isNumbers(question) || exchangeIn([question]) !== undefined) return []
     const lines = [methodText(question, words) ?? words.texts.noMethod, ...tieRules(question, words)]
-    const rules = lines.map((rule) => html`<p>${lineHtml(rule)}</p>`)
-    return [html`<h2>${foreign(question.question)}</h2>${rules}`]
+    const rules = lines.map((rule) => paragraph(lineHtml(rule)))
+    return [stack([heading(foreign(question.question)), rules])]
   })
 }

@@ -1,15 +1,16 @@
 /** Begins an election with a usual question, or with those of an earlier draft. */
+
 import { join } from 'node:path'
 import { createUuid } from '../../../core/election/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { readInput } from '../../office/files.ts'
-import { html } from '../../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { type DraftContent, questionOf, TEMPLATES } from '../draft/content.ts'
 import { ElectionFolder } from '../folder/election.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, choices, form, hidden } from '../frame/parts.ts'
+import { actions } from '../frame/components.ts'
+import { button, choices, form, hidden } from '../frame/fields.ts'
 import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
 import { storeList } from '../voters/list.ts'
 
@@ -20,28 +21,27 @@ export const newElectionPage: Page = {
     return {
       title: t.template,
       back: ['elections', t.title],
-      body: form(
-        'new',
-        html`${newId()}
-${choices({
-  name: 'template',
-  legend: t.new,
-  hint: t.templateHint,
-  value: 'yes-no',
-  options: TEMPLATES.map((value) => ({
-    value,
-    text: t.templates[value].name,
-    hint: t.templates[value].example,
-  })),
-})}
-${actions(button(t.begin))}`,
-      ),
+      body: form('new', [
+        newId(),
+        choices({
+          name: 'template',
+          legend: t.new,
+          hint: t.templateHint,
+          value: 'yes-no',
+          options: TEMPLATES.map((value) => ({
+            value,
+            text: t.templates[value].name,
+            hint: t.templates[value].example,
+          })),
+        }),
+        actions(button(t.begin)),
+      ]),
     }
   },
   take,
 }
 
-/** The form has the id of the new election, so that sending it twice makes one election. */
+/** Draws a hidden field with a new election's id, so that sending the form twice makes only one election. */
 export function newId(): ReturnType<typeof hidden> {
   return hidden('election', createUuid(systemRandom))
 }

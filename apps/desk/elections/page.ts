@@ -1,4 +1,5 @@
 /** The elections of the network and of this desk. */
+
 import { fromHex } from '../../../core/base/index.ts'
 import { checkedExchangesAmong } from '../../../core/election/any/index.ts'
 import { type ElectionSummary, pollIdIn } from '../../../core/ledger/index.ts'
@@ -7,6 +8,21 @@ import { foundersOf, nameOf } from '../../office/names.ts'
 import { publishedPoll } from '../draft/groups.ts'
 import { ElectionFolder, electionsIn } from '../folder/election.ts'
 import { formatOf } from '../format.ts'
+import {
+  type Content,
+  details,
+  heading,
+  link,
+  linkButton,
+  list,
+  panel,
+  paragraph,
+  remark,
+  reminder,
+  rowLink,
+  stack,
+  withLink,
+} from '../frame/components.ts'
 import type { Listed, NetworkCache } from '../network/network-cache.ts'
 import { linkTo, type Page, type Visit } from '../page.ts'
 import { dueLists } from '../polling/attendance-file.ts'
@@ -16,15 +32,15 @@ import { type Entry, entriesOf, phaseText } from './poll.ts'
 export const electionsPage: Page = {
   path: 'elections',
   show: async (visit) => {
-    const { texts, town, folder, now } = visit
+    const { texts, network, folder, now } = visit
     const t = texts.elections
-    const reading = await town!.elections()
-    const published = await withoutExchanges(town!, reading.value ?? [])
+    const reading = await network!.elections()
+    const published = await withoutExchanges(network!, reading.value ?? [])
     const known = new Set(published.map(({ uuid }) => uuid))
     const local = (await electionsIn(folder)).filter((uuid) => !known.has(uuid))
-    const entries = entriesOf(published, await membersAmong(town!, published))
+    const entries = entriesOf(published, await membersAmong(network!, published))
     const drafts = await Promise.all(local.map((uuid) => draftRow(visit, uuid)))
-    const authors = await authorsOf(town!, published)
+    const authors = await authorsOf(network!, published)
     const rowsIn = (phases: readonly ElectionSummary['phase'][]): readonly Html[] =>
       entries.filter(({ first }) => phases.includes(first.phase)).map((entry) => row(visit, entry, authors))
     const groups: readonly (readonly [string, readonly (Html | undefined)[]])[] = [
@@ -37,22 +53,35 @@ export const electionsPage: Page = {
     const shown = groups.filter(([, rows]) => rows.some((one) => one !== undefined))
     return {
       title: t.title,
-      body: html`${reading.problem && html`<p class="panel">${reading.readAt ? t.asOf({ time: formatOf(texts).recentTime(reading.readAt, now) }) : t.ownFiles}</p>`}
-${due.map((uuid) => html`<p class="nag">${texts.attendance.reminder({ election: titleOf(uuid) })} <a href="${linkTo('attendance', { election: uuid })}">${texts.attendance.title}</a></p>`)}
-<p><a class="button" href="new">${t.new}</a></p>
-${shown.length === 0 && reading.problem === undefined ? html`<p>${t.none}</p>` : undefined}
-${shown.map(([title, rows]) => html`<h2>${title}</h2><ul class="rows tasks">${rows}</ul>`)}`,
+      body: [
+        reading.problem &&
+          panel(
+            reading.readAt ? t.asOf({ time: formatOf(texts).recentTime(reading.readAt, now) }) : t.ownFiles,
+          ),
+        due.map((uuid) =>
+          reminder(
+            withLink(
+              texts.attendance.reminder({ election: titleOf(uuid) }),
+              linkTo('attendance', { election: uuid }),
+              texts.attendance.title,
+            ),
+          ),
+        ),
+        paragraph(linkButton('new', t.new)),
+        shown.length === 0 && reading.problem === undefined && paragraph(t.none),
+        shown.map(([title, rows]) => stack([heading(title), list(rows, 'tasks')])),
+      ],
     }
   },
 }
 
 /** Leaves out exchanges, because they are among the tasks of their elections. */
-async function withoutExchanges(town: NetworkCache, all: readonly Listed[]): Promise<readonly Listed[]> {
+async function withoutExchanges(network: NetworkCache, all: readonly Listed[]): Promise<readonly Listed[]> {
   const administrators = all.map(({ administrator }) => administrator)
   const hasSafeguards = all.every((one) => one.hasSafeguards)
   const exchanges = await checkedExchangesAmong(
     { elections: all, administrators, hasSafeguards },
-    async (uuid) => (await town.election(uuid)).value?.record.draft.questions,
+    async (uuid) => (await network.election(uuid)).value?.record.draft.questions,
   )
   return all.filter(({ uuid }) => !exchanges.has(uuid))
 }
@@ -61,18 +90,20 @@ async function withoutExchanges(town: NetworkCache, all: readonly Listed[]): Pro
  * Names the administrator of each election, by its uuid, because one can copy the draft of another. Empty if
  * one administrator has drafted them all.
  */
-async function authorsOf(town: NetworkCache, all: readonly Listed[]): Promise<ReadonlyMap<string, string>> {
+async function authorsOf(
+  network: NetworkCache,
+  all: readonly Listed[],
+): Promise<ReadonlyMap<string, string>> {
   if (new Set(all.map(({ administrator }) => administrator)).size < 2) return new Map()
-  const offices = (await town.offices()).value ?? foundersOf(town.trust)
+  const offices = (await network.offices()).value ?? foundersOf(network.trust)
   return new Map(all.map((one) => [one.uuid, nameOf(offices, 'administrator', fromHex(one.administrator)!)]))
 }
 
-async function draftRow({ texts, folder, town }: Visit, uuid: string): Promise<Html | undefined> {
+async function draftRow({ texts, folder, network }: Visit, uuid: string): Promise<Html | undefined> {
   const election = new ElectionFolder(folder, uuid)
-  // A registrar's desk can have files of an election that others drafted. Those of a group come from the
-  // draft of its poll.
+  // A registrar's desk can have files of an election that others drafted. A group is listed under its poll.
   if (pollIdIn(uuid) !== undefined || !(await election.hasDraft())) return undefined
-  if ((await publishedPoll(election, town!)) !== undefined) return undefined
+  if ((await publishedPoll(election, network!)) !== undefined) return undefined
   const { name } = await election.draft.read()
   return rowOf(uuid, name || texts.elections.unnamed, texts.elections.isDraft)
 }
@@ -82,19 +113,16 @@ function row(
   { id, name, first, groups }: Entry,
   authors: ReadonlyMap<string, string>,
 ): Html {
-  const list = html`<ul>${groups.map(
-    (group) =>
-      html`<li><a href="${linkTo('election', { election: group.election.uuid })}">${foreign(group.name)}</a></li>`,
-  )}</ul>`
+  const links = list(
+    groups.map((group) => link(linkTo('election', { election: group.election.uuid }), foreign(group.name))),
+  )
   const more =
-    groups.length === 0
-      ? undefined
-      : html`<details><summary>${texts.elections.groupsOf({ count: groups.length })}</summary>${list}</details>`
+    groups.length === 0 ? undefined : details(texts.elections.groupsOf({ count: groups.length }), links)
   const author = authors.get(first.uuid)
-  const by = author && html`<p class="quiet">${texts.keys.offices.administrator}: ${foreign(author)}</p>`
-  return rowOf(id, name, phaseText(texts, first), html`${by}${more}`)
+  const by = author && remark(html`${texts.keys.offices.administrator}: ${foreign(author)}`)
+  return rowOf(id, name, phaseText(texts, first), [by, more])
 }
 
-function rowOf(uuid: string, name: string, about: string, more?: Html): Html {
-  return html`<li><a href="${linkTo('election', { election: uuid })}"><span>${foreign(name)}</span> <span class="quiet">${about}</span></a>${more}</li>`
+function rowOf(uuid: string, name: string, about: string, more?: Content): Html {
+  return stack([rowLink(linkTo('election', { election: uuid }), foreign(name), about), more])
 }

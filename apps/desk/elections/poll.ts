@@ -2,19 +2,18 @@
  * Several groups of voters with the same questions: one entry in the list of elections, and a page that leads
  * to the tasks of each group.
  */
+
 import { type ElectionSummary, pollIdIn } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { foreign, type Html, html } from '../../office/html.ts'
+import { foreign, type Html } from '../../office/html.ts'
 import { formatOf } from '../format.ts'
+import { linkButton, list, paragraph, rowLink } from '../frame/components.ts'
 import { linkTo, type Screen, type Visit } from '../page.ts'
 import { tasksOf } from '../tasks/index.ts'
 import { membersOf } from './members.ts'
 import { visitElection } from './situation.ts'
 
-/**
- * The tasks of so many groups are read for the page of a poll. The page of a larger one shows their phases
- * alone.
- */
+/** Maximum groups whose next tasks the page of a poll shows. For a larger poll it shows only their phases. */
 const GROUPS_READ_MAX = 24
 
 /** An election, or all those of a poll. */
@@ -22,7 +21,7 @@ export interface Entry {
   /** The uuid of the election or the id of the poll. */
   readonly id: string
   readonly name: string
-  /** The election whose phase says most: one that goes on, if there is one. */
+  /** The election whose phase is shown: a running one, if there is one. */
   readonly first: ElectionSummary
   /** Empty for an ordinary election. */
   readonly groups: readonly Group[]
@@ -77,10 +76,10 @@ export function phaseText(texts: Texts, { phase, opensAt, closesAt }: ElectionSu
 
 /** Returns the page of a poll; undefined if the network has none with this id. */
 export async function pollScreen(visit: Visit, id: string): Promise<Screen | undefined> {
-  const { texts, town } = visit
+  const { texts, network } = visit
   const t = texts.elections
-  const elections = (await town!.elections()).value ?? []
-  const members = new Set(await membersOf(town!, id))
+  const elections = (await network!.elections()).value ?? []
+  const members = new Set(await membersOf(network!, id))
   const entry = entriesOf(elections, members).find((one) => one.id === id && one.groups.length > 0)
   if (entry === undefined) return undefined
   const { name, groups } = entry
@@ -93,14 +92,17 @@ export async function pollScreen(visit: Visit, id: string): Promise<Screen | und
   return {
     title: name,
     back: ['elections', t.title],
-    body: html`<p>${t.pollStory({ count: groups.length })}</p><ul class="rows tasks">${rows}</ul>
-${groups.some(({ election }) => election.phase === 'tallied') ? html`<p><a class="button" href="${linkTo('poll-result', { poll: id })}">${texts.afterwards.result.ofAll}</a></p>` : undefined}`,
+    body: [
+      paragraph(t.pollStory({ count: groups.length })),
+      list(rows, 'tasks'),
+      groups.some(({ election }) => election.phase === 'tallied') &&
+        paragraph(linkButton(linkTo('poll-result', { poll: id }), texts.afterwards.result.ofAll)),
+    ],
   }
 }
 
 function groupRow({ name, election }: Group, about: string): Html {
-  return html`<li><a href="${linkTo('election', { election: election.uuid })}"><span>${foreign(name)}</span> <span class="quiet">${about}</span></a></li>
-`
+  return rowLink(linkTo('election', { election: election.uuid }), foreign(name), about)
 }
 
 async function nextTask(visit: Visit, { election: { uuid, phase } }: Group): Promise<string | undefined> {

@@ -1,10 +1,11 @@
-/** Gathers what the pages of one election need: its files, its certified record and the clerk's offices. */
+/** Loads an election for its pages: its files, its certified record and the clerk's offices. */
+
 import { stat } from 'node:fs/promises'
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type Refusal, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import { readText } from '../../office/files.ts'
-import { type Html, html } from '../../office/html.ts'
+import type { Html } from '../../office/html.ts'
 import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
 import { foundersOf, nameOf } from '../../office/names.ts'
 import { formHash } from '../../office/voters/roll-forms.ts'
@@ -14,6 +15,7 @@ import { publishedPoll, sentGroups } from '../draft/groups.ts'
 import { mistakesOf } from '../draft/mistakes.ts'
 import { countedIn, exchangesWithVoters } from '../enrolment/counted.ts'
 import { ElectionFolder, type Journal } from '../folder/election.ts'
+import { stack } from '../frame/components.ts'
 import { heldOffices } from '../keys/offices.ts'
 import { mailsSent } from '../mail/store.ts'
 import type { Reading } from '../network/network-cache.ts'
@@ -27,7 +29,7 @@ import { settleComparedList } from '../voters/compared-list.ts'
 import { custodySection } from './custody.ts'
 import { termsSection } from './terms.ts'
 
-/** An election as its pages see it. */
+/** An election with its files and its certified record. */
 export interface ElectionVisit {
   readonly uuid: string
   readonly folder: ElectionFolder
@@ -45,11 +47,11 @@ export interface ElectionVisit {
 /** Reads an election. Returns undefined if neither the desk nor the network has it. */
 export async function visitElection(visit: Visit, uuid: string): Promise<ElectionVisit | undefined> {
   if (!isUuid(uuid)) return undefined
-  const { town, now } = visit
+  const { network, now } = visit
   const folder = new ElectionFolder(visit.folder, uuid)
   const [read, offices, held, hasDraft] = await Promise.all([
-    town!.election(uuid),
-    town!.offices(),
+    network!.election(uuid),
+    network!.offices(),
     heldOffices(visit.folder),
     folder.hasDraft(),
   ])
@@ -63,7 +65,7 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
   const reading = unlessTaken(read, journal)
   const draft = await folder.draft.read()
   const roll = await folder.roll()
-  const exchanges = reading.value && (await town!.exchanges(reading.value)).value
+  const exchanges = reading.value && (await network!.exchanges(reading.value)).value
   const paper = await paperFileOf(folder).read()
   const counted = await countedIn(folder)
   const keyOf = (office: string): Uint8Array | undefined =>
@@ -99,8 +101,8 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     nameOf: (key) => offices.value?.nameOf('registrar', key) ?? toHex(key).slice(0, 16),
   }
   const administratorOf = ({ record }: CertifiedElection): string =>
-    nameOf(offices.value ?? foundersOf(town!.trust), 'administrator', record.administrator)
-  const poll = draft.electorates && (await publishedPoll(folder, town!))
+    nameOf(offices.value ?? foundersOf(network!.trust), 'administrator', record.administrator)
+  const poll = draft.electorates && (await publishedPoll(folder, network!))
   return {
     uuid,
     folder,
@@ -110,8 +112,10 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     poll,
     custody:
       reading.value &&
-      html`${termsSection(visit.texts, reading.value.record.draft, administratorOf(reading.value), draft.timeZone)}
-${await custodySection(visit, reading.value)}`,
+      stack([
+        termsSection(visit.texts, reading.value.record.draft, administratorOf(reading.value), draft.timeZone),
+        await custodySection(visit, reading.value),
+      ]),
     name: reading.value?.record.draft.name ?? draft.name,
   }
 }
@@ -133,13 +137,13 @@ function isTaken(election: CertifiedElection | undefined, { publisher }: Journal
  * none has.
  */
 export async function takenId(
-  { town }: Visit,
+  { network }: Visit,
   { uuid, folder, journal, reading }: ElectionVisit,
 ): Promise<Refusal<'id-taken'> | undefined> {
   if (reading.value !== undefined || journal.publisher === undefined) return undefined
-  const listed = new Set((await town!.elections()).value?.map((one) => one.uuid))
+  const listed = new Set((await network!.elections()).value?.map((one) => one.uuid))
   for (const sent of [uuid, ...(await sentGroups(folder))].filter((one) => listed.has(one))) {
-    const { value, problem } = await town!.election(sent)
+    const { value, problem } = await network!.election(sent)
     if (value !== undefined && isTaken(value, journal)) {
       const key = toHex(value.record.administrator)
       return { code: 'id-taken', detail: `the administrator with the key ${key} took the id ${sent} first` }

@@ -1,19 +1,35 @@
-/** One page says what to do next for an election, what is done, and who is awaited until when. */
+/**
+ * The page of an election's tasks. It shows the next task, the finished ones, and the people who are awaited.
+ */
+
 import { isPollId } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { formatOf } from '../format.ts'
-import { button, form, hidden, readyText } from '../frame/parts.ts'
+import {
+  details,
+  heading,
+  largePanel,
+  link,
+  linkButton,
+  list,
+  panel,
+  paragraph,
+  remark,
+  stack,
+} from '../frame/components.ts'
+import { button, form, hidden, readyText } from '../frame/fields.ts'
 import { linkTo, type Page, type Screen, type Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
 import { mayLogIn } from '../tasks/enrolment.ts'
 import { type DeskFiles, type Task, type TaskId, tasksOf } from '../tasks/index.ts'
 import { filesHtml } from '../voters/files.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
+import { unknownElection } from './election-page.ts'
 import { newId } from './new.ts'
 import { pollScreen } from './poll.ts'
 import { type ElectionVisit, takenId, visitElection } from './situation.ts'
 
-export const electionPage: Page = {
+export const tasksPage: Page = {
   path: 'election',
   show: async (visit) => {
     const uuid = visit.query.election ?? ''
@@ -27,18 +43,9 @@ export const electionPage: Page = {
     if (taken === undefined) return screen
     return {
       ...screen,
-      body: html`<div class="panel">${problemHtml(visit.texts, taken)}</div>${screen.body}`,
+      body: [largePanel(problemHtml(visit.texts, taken)), screen.body],
     }
   },
-}
-
-/** What the pages of an election show if there is none. */
-export function unknownElection({ texts }: Visit): Screen {
-  const t = texts.elections
-  return {
-    title: t.unknown,
-    body: html`<p>${t.unknownStory}</p><p><a class="button" href="elections">${t.title}</a></p>`,
-  }
 }
 
 /** The pages on which tasks are done. */
@@ -75,19 +82,33 @@ function screenOf(visit: Visit, election: ElectionVisit): Screen {
   const tasks = tasksOf(situation)
   const next = tasks.find(({ state, isOptional }) => state === 'todo' && isOptional !== true)
   const to = linkTo('enrolment', { election: uuid })
-  const evidence = html`<a href="${to}">${texts.enrolment.bringTitle}</a>`
-  const parts = (['before', 'during', 'after'] as const).map(
-    (part) =>
-      html`<h2>${t.parts[part]}</h2><ul class="rows tasks">${tasks.filter((task) => task.part === part).map((task) => row(visit, election, task))}</ul>`,
+  const evidence = link(to, texts.enrolment.bringTitle)
+  const parts = (['before', 'during', 'after'] as const).map((part) =>
+    stack([
+      heading(t.parts[part]),
+      list(
+        tasks.filter((task) => task.part === part).map((task) => row(visit, election, task)),
+        'tasks',
+      ),
+    ]),
   )
   return {
     title,
     back,
-    body: html`${reading.problem && html`<p class="panel">${reading.readAt ? t.asOf({ time: formatOf(texts).recentTime(reading.readAt, now) }) : t.ownFiles}</p>`}
-${outdatedListHtml(texts, election)}
-${next === undefined ? html`<p>${t.nothing}</p>` : html`<p><a class="button" href="${linkTo(PAGES[next.id]!, { election: uuid })}">${t.next}: ${t.tasks[next.id]}</a></p>`}
-${mayLogIn(situation) ? html`<p>${texts.enrolment.ifLogIn} ${evidence}</p>` : undefined}
-${parts}`,
+    body: [
+      reading.problem &&
+        panel(
+          reading.readAt ? t.asOf({ time: formatOf(texts).recentTime(reading.readAt, now) }) : t.ownFiles,
+        ),
+      outdatedListHtml(texts, election),
+      next === undefined
+        ? paragraph(t.nothing)
+        : paragraph(
+            linkButton(linkTo(PAGES[next.id]!, { election: uuid }), html`${t.next}: ${t.tasks[next.id]}`),
+          ),
+      mayLogIn(situation) && paragraph(html`${texts.enrolment.ifLogIn} ${evidence}`),
+      parts,
+    ],
   }
 }
 
@@ -96,15 +117,18 @@ function row(visit: Visit, election: ElectionVisit, task: Task): Html {
   const t = texts.elections
   const { id, state, obstacle, isOptional } = task
   const page = PAGES[id]
-  const isWish = isOptional === true && state === 'todo'
-  const name = html`<span>${t.tasks[id]}</span> <span class="state state-${isWish ? 'optional' : state}">${isWish ? t.optional : t.states[state]}</span>`
+  const isOffered = isOptional === true && state === 'todo'
+  const [look, text] = isOffered ? ['optional', t.optional] : [state, t.states[state]]
+  const name = html`<span>${t.tasks[id]}</span> <span class="state state-${look}">${text}</span>`
   const isOpen = page !== undefined && state !== 'blocked'
-  return html`<li>${isOpen ? html`<a href="${linkTo(page, { election: election.uuid })}">${name}</a>` : html`<p>${name}</p>`}
-${obstacle && html`<p class="quiet">${t.obstacles[obstacle]}</p>`}${awaitedHtml(visit, election, task)}</li>
-`
+  return stack([
+    isOpen ? link(linkTo(page, { election: election.uuid }), name) : paragraph(name),
+    obstacle && remark(t.obstacles[obstacle]),
+    awaitedHtml(visit, election, task),
+  ])
 }
 
-/** Who is awaited for a task, with a text to send them. */
+/** Names the people who are awaited for a task, with a text to send them. */
 export function awaitedHtml(
   { texts }: Visit,
   { uuid, name, situation }: ElectionVisit,
@@ -116,9 +140,9 @@ export function awaitedHtml(
   const time = until === 0 ? '' : formatOf(texts).time(until)
   if (names.length === 0) {
     if (id === 'result') return undefined
-    if (id === 'exchange') return html`<p class="quiet">${texts.enrolment.exchangeUntil({ time })}</p>`
+    if (id === 'exchange') return remark(texts.enrolment.exchangeUntil({ time }))
     const isOpen = situation.election?.record.phase === 'open'
-    return html`<p class="quiet">${isOpen ? t.until({ time }) : t.from({ time })}</p>`
+    return remark(isOpen ? t.until({ time }) : t.from({ time }))
   }
   const messages: Partial<Record<TaskId, string>> = {
     codes: t.codesText({ election: name, until: time }),
@@ -135,16 +159,23 @@ export function awaitedHtml(
   const sentence = (some: readonly string[], count: number): Html | undefined => {
     if (some.length === 0) return undefined
     const who = { names: formatOf(texts).names(some), needed: count, isSome: count < some.length }
-    return html`<p class="quiet">${t.awaits({ ...who, until: time, hasUntil: time !== '' })}</p>`
+    return remark(t.awaits({ ...who, until: time, hasUntil: time !== '' }))
   }
   const apart = needed < names.length ? mandatory : 0
-  return html`${sentence(names.slice(0, apart), apart)}${sentence(names.slice(apart), needed - apart)}
-<details><summary>${t.askThem}</summary>${readyText(texts, `text-${id}`, t.askThem, text)}${files}</details>`
+  return stack([
+    sentence(names.slice(0, apart), apart),
+    sentence(names.slice(apart), needed - apart),
+    details(t.askThem, html`${readyText(texts, `text-${id}`, t.askThem, text)}${files}`),
+  ])
 }
 
 function abandoned({ texts }: Visit, uuid: string, files: DeskFiles, reason?: string): Html {
   const t = texts.elections
-  return html`<p class="panel">${t.wasAbandoned}${reason === undefined ? undefined : html` ${t.reason({ reason: '' })}${foreign(reason)}`}</p>
-${files.hasDraft ? form('new', html`${newId()}${hidden('from', uuid)}${button(t.again)}`) : undefined}
-${files.voters === undefined ? undefined : html`<p><a href="${linkTo('put-away', { election: uuid })}">${t.tasks['put-away']}</a></p>`}`
+  const why = reason === undefined ? undefined : html` ${t.reason({ reason: '' })}${foreign(reason)}`
+  return stack([
+    panel([t.wasAbandoned, why]),
+    files.hasDraft && form('new', [newId(), hidden('from', uuid), button(t.again)]),
+    files.voters !== undefined &&
+      paragraph(link(linkTo('put-away', { election: uuid }), t.tasks['put-away'])),
+  ])
 }

@@ -1,32 +1,43 @@
 /** Compares the lists of this desk with those on the network, and helps two clerks to get the same files. */
+
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { readInput } from '../../office/files.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { ENROLMENTS_BYTES_MAX } from '../../office/limits.ts'
-import { type ElectionVisit, visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import { versionOf } from '../folder/json-file.ts'
 import { formatOf } from '../format.ts'
-import { actions, button, choices, form, hidden } from '../frame/parts.ts'
+import {
+  actions,
+  details,
+  heading,
+  largePanel,
+  link,
+  list,
+  panel,
+  paragraph,
+  stack,
+} from '../frame/components.ts'
+import { button, choices, electionForm } from '../frame/fields.ts'
 import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { acceptedRolls, enrolledIn } from '../tasks/enrolment.ts'
 import { type Counted, countedIn, evidencePath, matchingRolls, rollHashes } from './counted.ts'
 
-/** A stored file of an enrolment desk, for another clerk. */
-export const evidencePage: Page = {
+/** Saves a stored file of an enrolment desk, so that the clerk can pass it to another clerk. */
+export const evidencePage: Page = electionPage({
   path: 'evidence',
-  show: async (visit) => {
-    const election = await visitElection(visit, visit.query.election ?? '')
-    const counted = election && (await countedIn(election.folder))
+  show: async (visit, election) => {
+    const counted = await countedIn(election.folder)
     const file = counted?.files?.find(({ fingerprint }) => fingerprint === visit.query.file)
-    if (election === undefined || file === undefined) return unknownElection(visit)
+    if (file === undefined) return unknownElection(visit)
     const content = await readInput(evidencePath(election.folder, file.name), ENROLMENTS_BYTES_MAX)
     return { content, type: 'application/octet-stream', saveAs: `${file.fingerprint.slice(0, 8)}.evidence` }
   },
-}
+})
 
-/** How the lists of this desk stand on the network. */
+/** The state of this desk's rolls on the network. */
 export interface Agreement {
   /** Whether a list can still be signed that lacks this registrar's signature. */
   readonly isToSign: boolean
@@ -61,18 +72,17 @@ export async function agreementOf(
   }
 }
 
-/**
- * Says that an accepted list does not follow from the files here; undefined if all do, or voters do not log
- * in.
- */
+/** Warns if an accepted roll does not follow from this desk's files; otherwise undefined. */
 export async function otherListHtml({ texts }: Visit, election: ElectionVisit): Promise<Html | undefined> {
   const counted = await countedIn(election.folder)
   const accepted = acceptedRolls(election.situation)
   if (counted === undefined) return undefined
   if ((await matchingRolls(election.folder, counted, accepted)).length === accepted.size) return undefined
   const t = texts.enrolment
-  return html`<div class="panel"><p>${t.otherAccepted}</p>
-<p><a href="${linkTo('enrolment', { election: election.uuid })}#bring">${t.bringTitle}</a></p></div>`
+  return largePanel([
+    paragraph(t.otherAccepted),
+    paragraph(link(`${linkTo('enrolment', { election: election.uuid })}#bring`, t.bringTitle)),
+  ])
 }
 
 /** Lists the stored files with their fingerprints, and says which desks and registrars differ. */
@@ -84,19 +94,22 @@ export function filesHtml(
 ): Html {
   const t = texts.enrolment
   const nameOf = (key: string): string => situation.nameOf(fromHex(key)!)
-  const rows = files.map(
-    ({ registrar, fingerprint, isUsed }) => html`<li>${foreign(nameOf(registrar))}
-<code dir="ltr">${fingerprint.replace(/.{4}(?!$)/g, '$& ')}</code>
-${isUsed ? undefined : html`<strong>${t.unused}</strong>`}
-<a href="${linkTo('evidence', { election: uuid, file: fingerprint })}">${t.saveFile}</a></li>`,
+  const rows = files.map(({ registrar, fingerprint, isUsed }) =>
+    stack([
+      foreign(nameOf(registrar)),
+      html`<code dir="ltr">${fingerprint.replace(/.{4}(?!$)/g, '$& ')}</code>`,
+      !isUsed && html`<strong>${t.unused}</strong>`,
+      link(linkTo('evidence', { election: uuid, file: fingerprint }), t.saveFile),
+    ]),
   )
-  const panel = (text: typeof t.leftOut, names: readonly string[]): Html | undefined =>
-    names.length === 0
-      ? undefined
-      : html`<p class="panel">${text({ names: formatOf(texts).names(names) })}</p>`
-  const list = html`<h2>${t.filesTitle}</h2><p>${t.filesStory}</p><ul>${rows}</ul>`
-  return html`${panel(t.leftOut, leftOut.map(nameOf))}${panel(t.otherSigned, differing)}
-${rows.length === 0 ? undefined : list}`
+  const warning = (text: typeof t.leftOut, names: readonly string[]): Html | undefined =>
+    names.length === 0 ? undefined : panel(text({ names: formatOf(texts).names(names) }))
+  const stored = stack([heading(t.filesTitle), paragraph(t.filesStory), list(rows)])
+  return stack([
+    warning(t.leftOut, leftOut.map(nameOf)),
+    warning(t.otherSigned, differing),
+    rows.length > 0 && stored,
+  ])
 }
 
 /** Offers to remove the files of one registrar. */
@@ -114,8 +127,6 @@ export function removalHtml(
     }))
     .filter(({ value }) => files?.some(({ registrar }) => registrar === value) ?? true)
   const question = { name: 'registrar', legend: t.removeWhose, hint: t.removeHint, value: '', options }
-  const fields = html`${hidden('election', uuid)}${choices(question, mistakes)}
-${actions(button(t.remove, 'remove', 'secondary'))}`
-  return html`<details${mistakes.registrar === undefined ? undefined : html` open`}>
-<summary>${t.remove}</summary>${form('enrolment', fields)}</details>`
+  const fields = [choices(question, mistakes), actions(button(t.remove, 'remove', 'secondary'))]
+  return details(t.remove, electionForm('enrolment', uuid, fields), mistakes.registrar !== undefined)
 }

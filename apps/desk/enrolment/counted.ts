@@ -1,4 +1,4 @@
-/** What the clerk's desk has stored about the evidence of enrolment desks, and where its files are. */
+/** The stored count of the enrolment desks' evidence, and the paths of its files. */
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { toHex } from '../../../core/base/index.ts'
@@ -29,7 +29,7 @@ export interface KeptFile {
   readonly isUsed: boolean
 }
 
-/** What the evidence says. */
+/** The result of counting the evidence, as stored in `enrolment.json`. */
 export interface Counted {
   readonly version: 1
   /** The folder with the lists; empty until a voter has enrolled. */
@@ -43,7 +43,7 @@ export interface Counted {
   readonly standing?: Standing
   /** Names the rolls that were accepted or open at the count; empty if none was accepted. */
   readonly accepted?: string
-  /** Names the list of voters of the count. Undefined if an earlier release counted. */
+  /** The version of the list of voters that was counted. Undefined if an earlier release counted. */
   readonly list?: string
   /** The keys of the registrars whose files are missing, or are from before the end. */
   readonly awaited?: readonly string[]
@@ -51,17 +51,17 @@ export interface Counted {
   readonly undated?: readonly string[]
   /** When each file was brought, by its registrar's key. */
   readonly brought?: Readonly<Record<string, number>>
-  /** Undefined if an earlier release counted them. */
+  /** The stored files. Undefined if an earlier release counted them. */
   readonly files?: readonly KeptFile[]
   /** The keys of the registrars whose desks do not count, because their final files differ. */
   readonly leftOut?: readonly string[]
-  /** The names of the registrars whose desks have told what they have. */
+  /** The names of the registrars whose desks' files were counted. */
   readonly desks: readonly string[]
   readonly enrolled: number
   readonly eligible: number
   readonly rolls: readonly MadeRoll[]
   readonly hasMissing: boolean
-  /** What differs between the desks, in English, with the names of people. */
+  /** The differences between the desks, with the names of people. */
   readonly faults: readonly string[]
 }
 
@@ -97,7 +97,7 @@ export const fileOf = ({ path }: ElectionFolder): JsonFile<Counted> =>
 
 export const folderOf = ({ path }: ElectionFolder): string => join(path, 'enrolment')
 
-/** Returns what the evidence says; undefined as long as there is none. */
+/** Returns the stored count; undefined if no evidence was brought. */
 export async function countedIn(folder: ElectionFolder): Promise<Counted | undefined> {
   const file = fileOf(folder)
   return (await exists(file.path)) ? file.read() : undefined
@@ -116,7 +116,7 @@ export function exchangesWithVoters({
     : undefined
 }
 
-/** The path of a list to sign. */
+/** Returns the path of a roll to sign. */
 export function rollPath(
   folder: ElectionFolder,
   { lists, isExchange }: Counted,
@@ -125,17 +125,17 @@ export function rollPath(
   return join(folderOf(folder), lists, ...(isExchange ? [election] : []), 'roll.json')
 }
 
-/** The path of the register beside a list to sign: who has which entry. */
+/** Returns the path of a roll's register, which names the person behind each entry. */
 export function registerPath(folder: ElectionFolder, counted: Counted, roll: MadeRoll): string {
   return join(dirname(rollPath(folder, counted, roll)), 'register.csv')
 }
 
-/** The parts of the path of the list of people who have not enrolled, below the folder of the desk. */
+/** Returns the path of the list of people who have not enrolled, as parts below the desk's folder. */
 export function missingPath({ uuid, path }: ElectionFolder, { lists }: Counted): readonly string[] {
   return ['elections', uuid, basename(folderOf({ path } as ElectionFolder)), lists, 'missing.csv']
 }
 
-/** The path of a stored file of an enrolment desk. */
+/** Returns the path of a stored file of an enrolment desk. */
 export function evidencePath(folder: ElectionFolder, name: string): string {
   return join(folderOf(folder), basename(name))
 }

@@ -1,12 +1,13 @@
 /**
- * What enrolment desks have, on the clerk's desk: the evidence of each desk, as `psephos enrolment export`
- * wrote it, and the lists that follow from it. They are in the folder `enrolment` of the election, and are
- * made anew when a file is brought.
+ * Stores the evidence of enrolment desks (from `psephos enrolment export`), and makes rolls from it. Both are
+ * in the election's folder `enrolment`. The rolls are made again whenever a file is brought.
  */
+
 import { randomUUID } from 'node:crypto'
-import { readdir, rename, rm, stat } from 'node:fs/promises'
+import { readdir, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { calendarTime, reasonOf } from '../../../core/base/index.ts'
+import { moveDurably } from '../../../node/file-system.ts'
 import { agreeingFiles } from '../../enrolment/agreement.ts'
 import { exportTime, isOlder } from '../../enrolment/completeness.ts'
 import { type EvidenceHead, fingerprintOf, readHead } from '../../enrolment/evidence.ts'
@@ -41,7 +42,10 @@ export interface Expected {
    * The ids (UUID) of the elections or held exchanges that can still accept a roll, with or without voters.
    */
   readonly open: readonly string[]
-  /** Whether a registrar has published a roll. It can follow from any file, so then none is dropped. */
+  /**
+   * Whether a registrar has published a roll. Then no file is dropped, because the roll may follow from any
+   * of them.
+   */
   readonly isPublished: boolean
 }
 
@@ -109,7 +113,7 @@ export async function bringEvidence(
     const kept = await keepCount(folder, { ...counted, files: named }).catch((error: unknown) => {
       throw withFiles(error, files, expected)
     })
-    await rename(path, join(directory, name))
+    await moveDurably(path, join(directory, name))
     for (const one of dropped) if (basename(one.path) !== name) await rm(one.path)
     await keepRegisters(folder, kept, expected)
   } finally {
@@ -150,12 +154,12 @@ export async function removeEvidence(
   const left = await storedFiles(folder, expected, removed)
   const counted = await keepCount(folder, await countAll(folder, left, expected, prompter))
   for (const path of removed) await rm(path)
-  // A count tells the desk that voters log in, which one registrar's file must not decide for good.
+  // A stored count means that voters log in. One registrar's file must not decide that for good.
   if (left.length === 0) await rm(fileOf(folder).path)
   else await keepRegisters(folder, counted, expected)
 }
 
-/** Notes the clerk's word that no more files will come. */
+/** Notes the clerk's statement that no more files will come. */
 export async function confirmCount(folder: ElectionFolder): Promise<void> {
   await fileOf(folder).change((counted) => ({ ...counted, standing: 'agreed' }))
 }
@@ -221,7 +225,8 @@ async function countAll(
 }
 
 /**
- * Names the files of a failed count. It blames none, because a file can fail only together with honest ones.
+ * Adds the names of all files to the error of a count. It blames none, because the error may need several
+ * files together.
  */
 function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: Expected): unknown {
   const code = codeOf(error)

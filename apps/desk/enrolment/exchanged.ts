@@ -1,16 +1,17 @@
 /** The list of voters that follows from the exchange: the desk computes it, and the clerk signs it. */
+
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { exchangeIn } from '../../../core/election/any/index.ts'
 import { isShortExchange } from '../../office/exchange/compare.ts'
 import { writeExchangedRoll } from '../../office/exchange/roll.ts'
 import { type Html, html } from '../../office/html.ts'
-import { shown } from '../elections/shown.ts'
-import { type ElectionVisit, visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, form, hidden, passphraseField } from '../frame/parts.ts'
+import { actions, heading, linkButton, list, panel, paragraph, stack } from '../frame/components.ts'
+import { button, electionForm, passphraseField } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -20,41 +21,43 @@ import { countedIn } from './counted.ts'
 import { gapsHtml } from './gaps.ts'
 import { signOnce } from './signing.ts'
 
-export const exchangedPage: Page = {
-  path: 'exchanged',
-  show: shown('exchanged', screenOf),
-  take,
-}
+export const exchangedPage: Page = electionPage({ path: 'exchanged', show: screenOf, take })
 
 async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {
   const { texts } = visit
   const { uuid, situation } = election
   const t = texts.enrolment
   const task = tasksOf(situation).find(({ id }) => id === 'exchanged')
-  const back = [linkTo('election', { election: uuid }), texts.draft.toTasks] as const
-  const common = { title: t.exchangedTitle, back, mistakes }
+  const common = { title: t.exchangedTitle, mistakes }
   const report = workReport(visit, linkTo('exchanged', { election: uuid }))
   if (task?.state !== 'todo') {
     const text = task?.obstacle === undefined ? t.signed : texts.elections.obstacles[task.obstacle]
     return {
       ...common,
-      body: html`${report}<p class="panel">${text}</p><p><a class="button" href="${back[0]}">${texts.continue}</a></p>`,
+      body: [
+        report,
+        panel(text),
+        paragraph(linkButton(linkTo('election', { election: uuid }), texts.continue)),
+      ],
     }
   }
   const sign = hasEmptyExchange(election) ? button(t.signWithout, 'without') : button(t.sign)
   return {
     ...common,
-    body: html`${report}<p>${t.exchangedStory}</p>
-${await gapsHtml(texts, election)}${election.custody}
-<h2>${t.signTitle}</h2>${sizesOf(visit, election)}${await lostHtml(visit, election)}
-${form(
-  'exchanged',
-  html`${hidden('election', uuid)}${passphraseField(texts, 'registrar', mistakes)}${actions(sign)}`,
-)}`,
+    body: [
+      report,
+      paragraph(t.exchangedStory),
+      await gapsHtml(texts, election),
+      election.custody,
+      heading(t.signTitle),
+      sizesOf(visit, election),
+      await lostHtml(visit, election),
+      electionForm('exchanged', uuid, [passphraseField(texts, 'registrar', mistakes), actions(sign)]),
+    ],
   }
 }
 
-/** The tickets and ballots of each exchange, with warnings of missing ballots and of little time. */
+/** Lists the tickets and ballots of each exchange, and warns of missing ballots and of short exchanges. */
 function sizesOf({ texts }: Visit, { situation }: ElectionVisit): Html {
   const t = texts.enrolment
   const records = livingExchanges(situation).map(({ record }) => record)
@@ -65,11 +68,11 @@ function sizesOf({ texts }: Visit, { situation }: ElectionVisit): Html {
       from: formatOf(texts).time(draft.opensAt),
       to: formatOf(texts).time(draft.closesAt),
     })
-    const warning = isShortExchange(record) ? html`<p class="panel">${times}</p>` : undefined
-    return html`<li>${t.exchangeSizes({ weight, tickets: roll?.voters ?? 0, ballots: voted })}${warning}</li>`
+    const warning = isShortExchange(record) ? panel(times) : undefined
+    return html`${t.exchangeSizes({ weight, tickets: roll?.voters ?? 0, ballots: voted })}${warning}`
   })
   const lacksBallots = records.some(({ roll, voted }) => voted < (roll?.voters ?? 0))
-  return html`<ul>${lines}</ul>${lacksBallots ? html`<p class="panel">${t.notAllExchanged}</p>` : undefined}`
+  return stack([list(lines), lacksBallots && panel(t.notAllExchanged)])
 }
 
 /** Names the groups whose exchanges were abandoned, with the number of people who had enrolled, if known. */
@@ -86,7 +89,7 @@ async function lostHtml({ texts }: Visit, { folder, situation }: ElectionVisit):
     })
     const enrolled =
       sizes.length === 0 ? '' : ` ${texts.enrolment.hadEnrolled({ enrolled: Math.max(...sizes) })}`
-    return html`<p class="panel">${texts.enrolment.exchangeLost({ weight: Number(weight) })}${enrolled}</p>`
+    return panel(html`${texts.enrolment.exchangeLost({ weight: Number(weight) })}${enrolled}`)
   })
 }
 
@@ -94,10 +97,8 @@ function hasEmptyExchange({ situation }: ElectionVisit): boolean {
   return heldExchanges(situation).some(({ record }) => record.voted === 0 || record.phase === 'abandoned')
 }
 
-async function take(visit: Visit, sent: Form): Promise<Answer> {
-  const { texts, folder: desk, town, work } = visit
-  const election = await visitElection(visit, sent.text('election'))
-  if (election === undefined) return unknownElection(visit)
+async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
+  const { texts, folder: desk, network, work } = visit
   const { uuid, folder, journal, situation } = election
   const place = linkTo('exchanged', { election: uuid })
   if (tasksOf(situation).find(({ id }) => id === 'exchanged')?.state !== 'todo') return { goTo: place }
@@ -107,16 +108,16 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
   await work.begin(
     place,
-    async (person) => {
+    async (prompter) => {
       const out = join(folder.path, 'exchanged')
       await rm(out, { recursive: true, force: true })
       const { voters } = journal
       const list = voters && { ...voters.options, voters: join(folder.path, voters.file) }
       // The task waits for all living exchanges with voters, and the clerk has agreed to go on without the
       // others.
-      const options = { ...town!.options, ...list, out, withoutAbandoned: true }
-      const { file } = await writeExchangedRoll(uuid, options, person)
-      await signOnce(visit, uuid, file, person)
+      const options = { ...network!.options, ...list, out, withoutAbandoned: true }
+      const { file } = await writeExchangedRoll(uuid, options, prompter)
+      await signOnce(visit, uuid, file, prompter)
     },
     passphrase,
   )

@@ -1,10 +1,12 @@
-/** What a registrar must know of the administrator's exchanges before signing a list. */
+/** Warns a registrar of gaps in the administrator's exchanges before signing a roll. */
+
 import { exchangeIn } from '../../../core/election/internal.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from '../../office/exchange/weights.ts'
-import { type Html, html } from '../../office/html.ts'
+import type { Html } from '../../office/html.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../office/limits.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
+import { panel } from '../frame/components.ts'
 import { viewList } from '../voters/list.ts'
 import type { MadeRoll } from './counted.ts'
 
@@ -32,5 +34,5 @@ export async function gapsHtml(
   return [
     ...(weights.length === 0 ? [] : [t.withoutExchange({ votes: weights.join(', ') })]),
     ...(sizes.length === 0 ? [] : [t.smallGroups({ sizes: sizes.join(', ') })]),
-  ].map((text) => html`<p class="panel">${text}</p>`)
+  ].map((text) => panel(text))
 }

@@ -12,11 +12,11 @@ import type { ElectionVisit } from '../elections/situation.ts'
 import { keptPath } from '../voters/kept-register.ts'
 import { type Counted, type MadeRoll, matchingRolls, registerPath } from './counted.ts'
 
-/** What the rolls of other groups say against a roll. */
+/** The result of comparing a roll with the rolls of other groups. */
 export interface Overlap {
-  /** The names of people who are on one of them, too. */
+  /** The names of people who are also on another group's roll. */
   readonly twice: readonly string[]
-  /** Whether this desk lacks the register of one of them. */
+  /** Whether this desk lacks the register of another group's roll. */
   readonly isUnknown: boolean
 }
 
@@ -74,7 +74,7 @@ export async function overlapOf(
   return { twice: twice.map(({ name }) => name), isUnknown }
 }
 
-/** Returns the overlap of all open rolls, by what the desk has last read from the network. */
+/** Returns the overlap of all open rolls, using the desk's last reading of the network. */
 export async function overlapOfAll(election: ElectionVisit, counted: Counted): Promise<Overlap> {
   const all: Overlap[] = []
   for (const roll of counted.rolls)

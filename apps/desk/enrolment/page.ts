@@ -1,7 +1,8 @@
 /**
- * Who has enrolled: brings what the enrolment desks have, says who is missing, and signs the lists when
- * enrolment is over.
+ * The page of enrolment. The clerk brings the files of the enrolment desks, sees who has not enrolled, and
+ * signs the rolls when enrolment is over.
  */
+
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
 import { finalFrom } from '../../enrolment/completeness.ts'
 import { LATE_ENTRY_MS } from '../../enrolment/limits.ts'
@@ -9,23 +10,33 @@ import { OfficeError } from '../../office/error.ts'
 import { type Html, html } from '../../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import type { Prompter } from '../../office/prompter.ts'
-import { shown } from '../elections/shown.ts'
-import { type ElectionVisit, visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
+  details,
+  heading,
+  largePanel,
+  lead,
+  linkButton,
+  list,
+  panel,
+  paragraph,
+  remark,
+  stack,
+} from '../frame/components.ts'
+import {
   button,
   choices,
+  electionFileForm,
+  electionForm,
   field,
-  fileForm,
-  form,
-  hidden,
   passphraseField,
   readyText,
-} from '../frame/parts.ts'
+} from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -44,58 +55,67 @@ import { gapsHtml } from './gaps.ts'
 import { type Overlap, overlapOfAll } from './other-groups.ts'
 import { signAll } from './signing.ts'
 
-export const enrolmentPage: Page = {
+export const enrolmentPage: Page = electionPage({
   path: 'enrolment',
-  show: shown('enrolment', screenOf),
-  take,
-}
+  show: screenOf,
+  actions: { remove, sign, twice: sign },
+  take: bring,
+  // Which files count depends on the rolls that are accepted now.
+  readsAnew: true,
+})
 
-/** The list of people who have not enrolled, for reminders. */
-export const missingPage: Page = {
+/** Saves the list of people who have not enrolled, for reminders. */
+export const missingPage: Page = electionPage({
   path: 'missing',
-  show: async (visit) => {
-    const election = await visitElection(visit, visit.query.election ?? '')
-    const counted = election && (await countedIn(election.folder))
-    if (election === undefined || counted?.hasMissing !== true) return unknownElection(visit)
+  show: async (visit, election) => {
+    const counted = await countedIn(election.folder)
+    if (counted?.hasMissing !== true) return unknownElection(visit)
     const content = await visit.folder.read(VOTERS_BYTES_MAX, ...missingPath(election.folder, counted))
     return { content, type: 'text/csv; charset=utf-8', saveAs: 'missing.csv' }
   },
-}
+})
 
 async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {
   const { texts, now } = visit
   const { uuid, journal, folder, reading } = election
   const t = texts.enrolment
-  const back = [linkTo('election', { election: uuid }), texts.draft.toTasks] as const
-  const common = { title: t.title, back, mistakes }
+  const common = { title: t.title, mistakes }
   if (reading.value === undefined || journal.voters === undefined) {
     const obstacle = reading.value === undefined ? 'not-published' : 'no-voters'
-    return { ...common, body: html`<p class="panel">${texts.elections.obstacles[obstacle]}</p>` }
+    return { ...common, body: panel(texts.elections.obstacles[obstacle]) }
   }
   const counted = await countedIn(folder)
   const agreement = counted && (await agreementOf(election, counted))
   const overlap = counted && agreement?.isToSign ? await overlapOfAll(election, counted) : undefined
   return {
     ...common,
-    body: html`${workReport(visit, linkTo('enrolment', { election: uuid }))}
-${counted === undefined ? undefined : countedHtml(visit, election, counted)}
-${await otherListHtml(visit, election)}
-${agreement?.isSigned ? html`<p class="panel">${t.signed}</p>` : undefined}
-${counted && agreement && filesHtml(visit, election, counted, agreement)}
-${overlap?.twice.length ? html`<p class="panel">${t.twice({ names: formatOf(texts).names(overlap.twice) })}</p>` : undefined}
-${overlap && (await gapsHtml(texts, election, counted?.rolls))}
-${counted && (overlap ? signing(visit, election, counted, overlap, mistakes) : awaitedHtml(texts, election, counted))}
-${
-  !takesFiles(election)
-    ? undefined
-    : fileForm(
-        'enrolment',
-        html`<h2 id="bring">${t.bringTitle}</h2><p>${t.story}</p>${hidden('election', uuid)}
-${field({ name: 'evidence', label: t.file, hint: t.fileHint, type: 'file' }, mistakes)}
-${actions(button(t.bring, 'bring', counted !== undefined && now > counted.closesAt ? 'secondary' : undefined))}`,
-      )
-}
-${counted && takesFiles(election) ? removalHtml(texts, election, counted, mistakes) : undefined}`,
+    body: [
+      workReport(visit, linkTo('enrolment', { election: uuid })),
+      counted !== undefined && countedHtml(visit, election, counted),
+      await otherListHtml(visit, election),
+      agreement?.isSigned && panel(t.signed),
+      counted && agreement && filesHtml(visit, election, counted, agreement),
+      overlap?.twice.length ? panel(t.twice({ names: formatOf(texts).names(overlap.twice) })) : undefined,
+      overlap && (await gapsHtml(texts, election, counted?.rolls)),
+      counted &&
+        (overlap
+          ? signing(visit, election, counted, overlap, mistakes)
+          : awaitedHtml(texts, election, counted)),
+      takesFiles(election) &&
+        electionFileForm('enrolment', uuid, [
+          heading(t.bringTitle, { id: 'bring' }),
+          paragraph(t.story),
+          field({ name: 'evidence', label: t.file, hint: t.fileHint, type: 'file' }, mistakes),
+          actions(
+            button(
+              t.bring,
+              'bring',
+              counted !== undefined && now > counted.closesAt ? 'secondary' : undefined,
+            ),
+          ),
+        ]),
+      counted && takesFiles(election) && removalHtml(texts, election, counted, mistakes),
+    ],
   }
 }
 
@@ -104,7 +124,7 @@ function takesFiles({ reading }: ElectionVisit): boolean {
   return ['draft', 'frozen', 'open'].includes(reading.value?.record.phase ?? '')
 }
 
-/** How many have enrolled, and whom to remind. */
+/** Shows how many voters have enrolled, with a list and a text to remind the others. */
 function countedHtml(
   { texts, now }: Visit,
   { uuid, name, situation }: ElectionVisit,
@@ -113,7 +133,7 @@ function countedHtml(
   const t = texts.enrolment
   const { enrolled, eligible, desks, at, closesAt, faults, hasMissing } = counted
   if (counted.standing === 'few' && desks.length === 0) return html``
-  if (counted.standing === 'differing') return html`<p class="panel">${texts.errors['terms-differ']}</p>`
+  if (counted.standing === 'differing') return panel(texts.errors['terms-differ'])
   const until = formatOf(texts).time(closesAt)
   const isOpen = now < closesAt
   const asOf = t.asOf({
@@ -122,16 +142,20 @@ function countedHtml(
     time: formatOf(texts).recentTime(at, now),
   })
   const undated = (counted.undated ?? []).map((key) => situation.nameOf(fromHex(key)!))
-  return html`<p class="lead">${t.counted({ enrolled, eligible })}</p>
-<p class="quiet">${asOf} ${isOpen ? t.until({ time: until }) : t.over({ time: until })}</p>
-${undated.length === 0 ? undefined : html`<p class="panel">${t.undated({ names: formatOf(texts).names(undated) })}</p>`}
-${hasMissing ? html`<p><a class="button secondary" href="${linkTo('missing', { election: uuid })}">${t.saveMissing}</a></p>` : undefined}
-${hasMissing && isOpen ? html`<details><summary>${t.remind}</summary>${readyText(texts, 'reminder', t.remind, t.reminder({ election: name, until }))}</details>` : undefined}
-${faults.length === 0 ? undefined : html`<div class="panel"><h2>${t.faults}</h2>${faultList(faults)}</div>`}`
+  return stack([
+    lead(t.counted({ enrolled, eligible })),
+    remark(html`${asOf} ${isOpen ? t.until({ time: until }) : t.over({ time: until })}`),
+    undated.length > 0 && panel(t.undated({ names: formatOf(texts).names(undated) })),
+    hasMissing && paragraph(linkButton(linkTo('missing', { election: uuid }), t.saveMissing, 'secondary')),
+    hasMissing &&
+      isOpen &&
+      details(t.remind, readyText(texts, 'reminder', t.remind, t.reminder({ election: name, until }))),
+    faults.length > 0 && largePanel([heading(t.faults), faultList(faults)]),
+  ])
 }
 
 function faultList(faults: readonly string[]): Html {
-  return html`<ul lang="en" dir="ltr">${faults.map((fault) => html`<li>${fault}</li>`)}</ul>`
+  return list(faults, 'bullets', { lang: 'en', dir: 'ltr' })
 }
 
 function expectedOf({ reading, situation }: ElectionVisit, voters: StoredList): Expected {
@@ -177,7 +201,7 @@ function awaitedHtml(
   const names = awaited.map((key) => situation.nameOf(fromHex(key)!))
   return names.length === 0
     ? undefined
-    : html`<p>${texts.enrolment.awaited({ names: formatOf(texts).names(names) })}</p>`
+    : paragraph(texts.enrolment.awaited({ names: formatOf(texts).names(names) }))
 }
 
 function signing(
@@ -191,13 +215,12 @@ function signing(
   const { closesAt, at, rolls, enrolled, standing } = counted
   const t = texts.enrolment
   const missing = awaitedHtml(texts, election, counted)
-  if (standing === 'differing' || standing === 'few')
-    return html`<div class="panel"><p>${t.few}</p>${missing}</div>`
+  if (standing === 'differing' || standing === 'few') return largePanel([paragraph(t.few), missing])
   if (now < closesAt) return missing
   // The desks take entries for a while after the end, so earlier files can lack some.
   if (at < finalFrom(counted))
-    return html`<p class="panel">${t.bringAgain({ minutes: LATE_ENTRY_MS / 60_000 })}</p>${missing}`
-  if (rolls.length === 0) return html`${missing}<p class="panel">${t.nobody}</p>`
+    return stack([panel(t.bringAgain({ minutes: LATE_ENTRY_MS / 60_000 })), missing])
+  if (rolls.length === 0) return stack([missing, panel(t.nobody)])
   const options = [
     { value: 'yes', text: t.completeYes },
     { value: 'no', text: t.completeNo },
@@ -205,41 +228,54 @@ function signing(
   const question = { name: 'complete', legend: t.complete, hint: t.completeHint, value: '', options }
   // A new count can leave these people out.
   const isLastResort = twice.length > 0 && !isStale(counted, expectedOf(election, election.journal.voters!))
-  return form(
-    'enrolment',
-    html`${custody}<h2>${t.signTitle}</h2><p>${t.signStory({ count: enrolled })}</p>${hidden('election', uuid)}
-${isUnknown ? html`<p class="panel">${t.groupUnknown}</p>` : undefined}
-${missing}${isUnknown || isDoubtful(election, counted) ? choices(question, mistakes) : undefined}
-${isLastResort ? html`<p class="panel">${t.twice({ names: formatOf(texts).names(twice) })}</p>` : undefined}
-${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(t.sign, 'sign'), isLastResort ? button(t.signTwice, 'twice', 'secondary') : undefined)}`,
-  )
+  return electionForm('enrolment', uuid, [
+    custody,
+    heading(t.signTitle),
+    paragraph(t.signStory({ count: enrolled })),
+    isUnknown && panel(t.groupUnknown),
+    missing,
+    (isUnknown || isDoubtful(election, counted)) && choices(question, mistakes),
+    isLastResort && panel(t.twice({ names: formatOf(texts).names(twice) })),
+    passphraseField(texts, 'registrar', mistakes),
+    actions(button(t.sign, 'sign'), isLastResort ? button(t.signTwice, 'twice', 'secondary') : undefined),
+  ])
 }
 
-async function take(visit: Visit, sent: Form): Promise<Answer> {
+/** Returns the values that evidence must match; undefined if this desk takes no evidence now. */
+function expectedNow(election: ElectionVisit): Expected | undefined {
+  const { voters } = election.journal
+  return voters !== undefined && takesFiles(election) ? expectedOf(election, voters) : undefined
+}
+
+async function remove(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer | undefined> {
+  const expected = expectedNow(election)
+  if (expected === undefined) return undefined
+  const key = sent.text('registrar')
+  if (key === '') return screenOf(visit, election, { registrar: visit.texts.enrolment.noRegistrar })
+  await visit.work.begin(linkTo('enrolment', { election: election.uuid }), (prompter) =>
+    removeEvidence(election.folder, key, expected, withoutWarnings(prompter)),
+  )
+  return undefined
+}
+
+async function bring(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer | undefined> {
+  const expected = expectedNow(election)
+  if (expected === undefined) return undefined
+  const file = await sent.file('evidence')
+  if (file === undefined) return screenOf(visit, election, { evidence: visit.texts.enrolment.noFile })
+  await visit.work.begin(linkTo('enrolment', { election: election.uuid }), (prompter) =>
+    bringEvidence(election.folder, file.bytes, expected, withoutWarnings(prompter)),
+  )
+  return undefined
+}
+
+async function sign(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const { texts, folder: desk, work, now } = visit
-  // Which files count depends on the rolls that are accepted now.
-  visit.town?.forget(sent.text('election'))
-  const election = await visitElection(visit, sent.text('election'))
-  if (election === undefined) return unknownElection(visit)
-  const { uuid, folder, journal } = election
+  const { uuid, folder } = election
   const place = linkTo('enrolment', { election: uuid })
-  const { voters } = journal
-  if (voters === undefined || !takesFiles(election)) return { goTo: place }
-  const expected = expectedOf(election, voters)
-  if (sent.text('does') === 'remove') {
-    const key = sent.text('registrar')
-    if (key === '') return screenOf(visit, election, { registrar: texts.enrolment.noRegistrar })
-    await work.begin(place, (person) => removeEvidence(folder, key, expected, quiet(person)))
-    return { goTo: place }
-  }
+  const expected = expectedNow(election)
+  if (expected === undefined) return { goTo: place }
   const allowsTwice = sent.text('does') === 'twice'
-  if (sent.text('does') !== 'sign' && !allowsTwice) {
-    const file = await sent.file('evidence')
-    if (file === undefined) return screenOf(visit, election, { evidence: texts.enrolment.noFile })
-    await work.begin(place, (person) => bringEvidence(folder, file.bytes, expected, quiet(person)))
-    return { goTo: place }
-  }
   const seen = await countedIn(folder)
   if (seen === undefined || !isSignable(seen, now)) return { goTo: place }
   if (!(await agreementOf(election, seen)).isToSign) return { goTo: place }
@@ -251,19 +287,21 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
   await work.begin(
     place,
-    async (person) => {
+    async (prompter) => {
       // A new count deletes the lists of the old one.
       const approved = await outcomeOf(folder, seen)
-      const counted = isStale(seen, expected) ? await countAgain(folder, expected, quiet(person)) : seen
+      const counted = isStale(seen, expected)
+        ? await countAgain(folder, expected, withoutWarnings(prompter))
+        : seen
       const isSame = isSignable(counted, now) && (await outcomeOf(folder, counted)) === approved
       if (!isSame || (isDoubtful(election, counted) && !isComplete))
         throw new OfficeError('count-changed', 'the new count differs, so nothing was signed')
       try {
-        await signAll(visit, election, counted, { isComplete, allowsTwice }, person)
+        await signAll(visit, election, counted, { isComplete, allowsTwice }, prompter)
         await confirmCount(folder)
       } finally {
         // With the election, the desk forgets what it has read of the exchanges.
-        visit.town!.forget(uuid)
+        visit.network!.forget(uuid)
       }
     },
     passphrase,
@@ -271,12 +309,12 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   return { goTo: place }
 }
 
-/** What the clerk agrees to by signing. If a new count changes it, the clerk must see the page again. */
+/** Describes the count that the clerk signs. If a new count differs, the clerk must see the page again. */
 async function outcomeOf(folder: ElectionFolder, counted: Counted): Promise<string> {
   return JSON.stringify([counted.enrolled, counted.faults, [...(await rollHashes(folder, counted))]])
 }
 
-/** The page shows what the files say, so warnings would repeat it. */
-function quiet(person: Prompter): Prompter {
-  return { ...person, warn: () => {} }
+/** Drops the warnings of a count, because the page already shows its faults. */
+function withoutWarnings(prompter: Prompter): Prompter {
+  return { ...prompter, warn: () => {} }
 }

@@ -53,7 +53,7 @@ export async function keepRegister(folder: ElectionFolder, counted: Counted, rol
     const register = await readInput(registerPath(folder, counted, roll), CREDENTIALS_BYTES_MAX)
     return replaceFile(keptPath(folder, hash), register, 0o600)
   }
-  // Without an exchange, roll and register go where the desk looks for those of voting codes.
+  // Without an exchange, roll and register are stored in the same folder as for voting codes.
   if ((await codesIn(folder.credentials)).length > 0) return
   await rm(folder.credentials, { recursive: true, force: true })
   await createDirectory(folder.credentials, 'file-exists', async (out) => {

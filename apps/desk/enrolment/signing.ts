@@ -10,38 +10,37 @@ import type { Prompter } from '../../office/prompter.ts'
 import { readRoll } from '../../office/voters/roll.ts'
 import { publishRollFile, signRollFile } from '../../office/voters/roll-signing.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import { keyPath } from '../keys/offices.ts'
-import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import { signingOptions } from '../keys/offices.ts'
 import type { Visit } from '../page.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
 import { type Counted, type MadeRoll, rollPath } from './counted.ts'
 import { otherGroups, overlapOf } from './other-groups.ts'
 import { isKept, keepRegister } from './registers.ts'
 
-/** What the clerk has said. */
+/** The clerk's answers in the form. */
 interface Answers {
-  /** No more files will come. */
+  /** Whether the clerk has stated that no more files will come. */
   readonly isComplete: boolean
-  /** The clerk accepts that the named people are on the rolls of two groups. */
+  /** Whether the clerk accepts that the named people are on the rolls of two groups. */
   readonly allowsTwice: boolean
 }
 
 /**
- * Signs each roll that shares no person with a roll of another group. A new signature can withdraw the one
- * that was in the way of another roll, so it goes round again. If a roll fails, it signs the others and then
- * throws.
+ * Signs each roll that shares no person with a roll of another group. It repeats while it makes progress,
+ * because a new signature can withdraw an older one that blocked another roll. If a roll fails, it signs the
+ * others and then throws.
  */
 export async function signAll(
   visit: Visit,
   election: ElectionVisit,
   counted: Counted,
   { isComplete, allowsTwice }: Answers,
-  person: Prompter,
+  prompter: Prompter,
 ): Promise<void> {
   const readAgain = async ({ draft }: ElectionRecord): Promise<ElectionRecord> =>
     withNetwork(
-      visit.town!.options,
-      person,
+      visit.network!.options,
+      prompter,
       async ({ client }) => orFail(await client.election(draft.uuid)).record,
     )
   /** Returns false if the roll has to wait. */
@@ -50,7 +49,7 @@ export async function signAll(
     const { twice, isUnknown } = await overlapOf(election, counted, roll, others)
     if ((twice.length > 0 && !allowsTwice) || (isUnknown && !isComplete)) return false
     if (!(await isKept(election.folder, counted, roll))) await keepRegister(election.folder, counted, roll)
-    await signOnce(visit, roll.election, rollPath(election.folder, counted, roll), person)
+    await signOnce(visit, roll.election, rollPath(election.folder, counted, roll), prompter)
     return true
   }
   const failures: unknown[] = []
@@ -90,31 +89,26 @@ function isSpare({ uuid, situation }: ElectionVisit, roll: MadeRoll): boolean {
  * Signs a list, and first publishes it if it is not on the network. Does nothing if a list is already
  * accepted, or if the exchange was abandoned.
  */
-export async function signOnce(
-  { folder, town }: Visit,
-  uuid: string,
-  file: string,
-  person: Prompter,
-): Promise<void> {
+export async function signOnce(visit: Visit, uuid: string, file: string, prompter: Prompter): Promise<void> {
+  const { network } = visit
   const { hash } = await readRoll(file)
-  const { record } = await withNetwork(town!.options, person, async ({ client }) =>
+  const { record } = await withNetwork(network!.options, prompter, async ({ client }) =>
     orFail(await client.election(uuid)),
   )
   if (record.roll !== undefined && toHex(record.roll.hash) !== toHex(hash))
-    person.warn(
+    prompter.warn(
       `NOT COMPARED: the list that was accepted for ${uuid} is not the one of this desk, ` +
         'so a person could be on it and on another list. ' +
         'Ask for the registers of all lists, and compare them at once with psephos roll check.',
     )
   if (record.roll !== undefined || record.phase === 'abandoned') return
   const isThere = record.rolls.some((one) => toHex(one.hash) === toHex(hash) && one.received === one.chunks)
-  const key = keyPath(folder, 'registrar')
   // signAll has left out the reserves that are not needed.
   const choices = { withoutAbandoned: true, earlyReserve: 'sign' } as const
-  const options = { ...town!.options, key, timeout: FINALITY_TIMEOUT_S, ...choices }
+  const options = { ...signingOptions(visit, 'registrar'), ...choices }
   try {
-    await (isThere ? signRollFile : publishRollFile)(uuid, file, options, person)
+    await (isThere ? signRollFile : publishRollFile)(uuid, file, options, prompter)
   } finally {
-    town!.forget(uuid)
+    network!.forget(uuid)
   }
 }

@@ -24,7 +24,7 @@ export interface Brought {
 
 interface Files {
   readonly all: readonly Brought[]
-  /** The files with the terms of most files. */
+  /** The files whose terms have the majority. */
   readonly agreeing: readonly Brought[]
   readonly terms: Terms
   /** The keys of the registrars whose desks do not count. `all` has no files of them. */
@@ -32,8 +32,8 @@ interface Files {
 }
 
 /**
- * Returns the standing, the time that the files of most desks reach, and the registrars whose files are
- * awaited.
+ * Returns the standing, the time at or after which most desks exported their files, and the registrars whose
+ * files are awaited.
  */
 export function standingOf(
   { all, agreeing, terms, leftOut }: Files,

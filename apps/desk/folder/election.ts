@@ -31,7 +31,7 @@ export interface StoredList {
   readonly voters: number
 }
 
-/** What letters say besides the names and codes. */
+/** The settings of the letters: their language, the voters' page, and the office that helps. */
 export interface LetterSettings {
   readonly language: string
   readonly page: string
@@ -104,12 +104,12 @@ export class ElectionFolder {
     return exists(this.draft.path)
   }
 
-  /** The directory with the voting codes, the register and the roll. */
+  /** The path of the directory with the voting codes, the register and the roll. */
   get credentials(): string {
     return join(this.path, 'credentials')
   }
 
-  /** The path of the roll; undefined until the codes are made. */
+  /** Returns the path of the roll; undefined until the codes are made. */
   async roll(): Promise<string | undefined> {
     const path = join(this.credentials, 'roll.json')
     return (await exists(path)) ? path : undefined
@@ -117,7 +117,8 @@ export class ElectionFolder {
 }
 
 /**
- * Windows and macOS ignore case in names, and any administrator can draft an id that differs only in case.
+ * Fails if the folder belongs to an id that differs only in case. Windows and macOS ignore case in names, and
+ * any administrator can draft such an id.
  */
 function requireOwnFolder(path: string, uuid: string): void {
   const name = realName(path)

@@ -72,7 +72,7 @@ export class DeskFolder {
     return join(this.path, 'genesis.json')
   }
 
-  /** The network of the desk; undefined until the clerk has chosen it. */
+  /** Reads the genesis file of the desk's network; undefined until the clerk has chosen one. */
   async trust(): Promise<Trust | undefined> {
     return (await exists(this.genesisPath)) ? readTrust(this.genesisPath) : undefined
   }

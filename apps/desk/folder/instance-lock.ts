@@ -14,7 +14,7 @@ import type { Texts } from '../../locales/compiled/desk.ts'
 import { unwritable } from '../../office/files.ts'
 import { html } from '../../office/html.ts'
 import { languageOf } from '../languages.ts'
-import { DOOR_WAIT_MS, DOOR_WRITING_MS } from '../limits.ts'
+import { LOCK_WRITING_MS, OTHER_DESK_WAIT_MS } from '../limits.ts'
 
 const ADDRESS = /http:\/\/127\.0\.0\.1:\d{1,5}\/\?key=([\w-]+)/
 
@@ -25,33 +25,33 @@ export function lockFileOf(folder: string): string {
 
 /** Takes the folder for the desk at `url`. If another desk works there, returns the address of that one. */
 export async function takeLock(folder: string, url: string, texts: Texts): Promise<string> {
-  const door = lockFileOf(folder)
+  const lockFile = lockFileOf(folder)
   for (;;) {
     try {
-      await writeFile(door, pageTo(url, texts), { flag: 'wx', mode: 0o600 })
+      await writeFile(lockFile, pageTo(url, texts), { flag: 'wx', mode: 0o600 })
       return url
     } catch (error) {
-      if (!hasCode(error, 'EEXIST')) unwritable(door)(error)
+      if (!hasCode(error, 'EEXIST')) unwritable(lockFile)(error)
     }
-    const other = await addressAt(door)
+    const other = await addressAt(lockFile)
     if (other !== undefined && (await isOpen(other))) return other
-    // That desk was killed.
+    // The desk that wrote the file was killed.
     await releaseLock(folder, other)
   }
 }
 
-/** Removes the page, unless it leads to another desk than the one at `url`. */
+/** Removes the lock file, unless it belongs to another desk than the one at `url`. */
 export async function releaseLock(folder: string, url: string | undefined): Promise<void> {
-  const door = lockFileOf(folder)
-  const aside = `${door}.${randomUUID()}`
+  const lockFile = lockFileOf(folder)
+  const aside = `${lockFile}.${randomUUID()}`
   try {
-    // Another desk may replace the page between a look at it and its removal. So it is moved first.
-    await rename(door, aside)
+    // Move the file first, because another desk could replace it between reading and removing it.
+    await rename(lockFile, aside)
     if ((await addressIn(aside)) === url) await unlink(aside)
-    else await rename(aside, door)
+    else await rename(aside, lockFile)
   } catch (error) {
     // Another desk may have removed it.
-    if (!hasCode(error, 'ENOENT')) unwritable(door)(error)
+    if (!hasCode(error, 'ENOENT')) unwritable(lockFile)(error)
   }
 }
 
@@ -75,14 +75,14 @@ async function addressIn(path: string): Promise<string | undefined> {
 async function addressAt(path: string): Promise<string | undefined> {
   const address = await addressIn(path)
   if (address !== undefined) return address
-  await wait(DOOR_WRITING_MS)
+  await wait(LOCK_WRITING_MS)
   return addressIn(path)
 }
 
 /** Whether a desk answers at the address, and not another program that has the port now. */
 async function isOpen(url: string): Promise<boolean> {
   const secret = ADDRESS.exec(url)?.[1] ?? ''
-  const signal = AbortSignal.timeout(DOOR_WAIT_MS)
+  const signal = AbortSignal.timeout(OTHER_DESK_WAIT_MS)
   const answer = await fetch(url, { signal, redirect: 'manual' }).catch(() => undefined)
   await answer?.body?.cancel()
   return answer?.headers.getSetCookie().some((cookie) => cookie.includes(`=${secret};`)) ?? false

@@ -2,14 +2,14 @@
 import { createHash } from 'node:crypto'
 import { dirname } from 'node:path'
 import type * as z from 'zod'
-import { unicodeJson, utf8 } from '../../../core/base/index.ts'
+import { Turns, unicodeJson, utf8 } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../office/files.ts'
 import { FORM_BYTES_MAX } from '../limits.ts'
 
-/** The last change of each file. Several objects can stand for one file. */
-const turns = new Map<string, Promise<unknown>>()
+/** The queue of changes of each file. Several objects can stand for one file. */
+const turns = new Map<string, Turns>()
 
 export class JsonFile<T extends object> {
   readonly path: string
@@ -33,25 +33,22 @@ export class JsonFile<T extends object> {
     if (parsed.success) return parsed.data
     throw new OfficeError(
       'desk-damaged',
-      `${this.path} is damaged, or a newer release of psephos wrote it: restore it from a backup, or install the newer release`,
+      `${this.path} is damaged, or a newer release of psephos wrote it: ` +
+        'restore it from a backup, or install the newer release',
     )
   }
 
-  /** Replaces the content by what `update` makes of it. One change follows the other, so none is lost. */
+  /** Replaces the content with the result of `update`. Changes run one after the other, so none is lost. */
   change(update: (content: T) => T): Promise<T> {
-    const turn = turns.get(this.path) ?? Promise.resolve()
-    const changed = turn.then(async () => {
+    const queue = turns.get(this.path) ?? new Turns()
+    turns.set(this.path, queue)
+    return queue.take(async () => {
       const next = update(await this.read())
       const bytes = this.#readable(next)
       await makePrivateDirectory(dirname(this.path))
       await replaceFile(this.path, bytes, 0o600)
       return next
     })
-    turns.set(
-      this.path,
-      changed.catch(() => undefined),
-    )
-    return changed
   }
 
   /**
@@ -69,7 +66,9 @@ export class JsonFile<T extends object> {
   }
 }
 
-/** Names a content, so that a form can say which one it was filled from. */
+/**
+ * Returns a short hash of a content. A form carries it, so that the desk notices changes by another window.
+ */
 export function versionOf(content: unknown): string {
   return createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 16)
 }

@@ -1,4 +1,4 @@
-/** The frame of every page: the desk's name and its rooms, what is urgent, and one heading. */
+/** The frame of every page: navigation, urgent notices and the heading. */
 
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
@@ -6,10 +6,11 @@ import { formatOf } from '../format.ts'
 import type { HeldOffice } from '../keys/offices.ts'
 import { languageOf } from '../languages.ts'
 import { linkTo, type Screen } from '../page.ts'
+import { attributesOf, block, link, list, panel, paragraph, reminder, stack, withLink } from './components.ts'
+import { button, form, mistakeSummary } from './fields.ts'
 import { languageForm } from './language.ts'
-import { button, form, mistakeSummary } from './parts.ts'
 
-/** What a page shows besides its own content. */
+/** The data that the frame shows around a page. */
 export interface Surroundings {
   readonly texts: Texts
   /** The name of the network; undefined until the clerk has chosen one. */
@@ -30,6 +31,15 @@ export function documentOf(screen: Screen, around: Surroundings): string {
   const { texts } = around
   const { title, body, back, mistakes = {}, isWaiting = false } = screen
   const isWrong = Object.keys(mistakes).length > 0
+  const hasNetwork = around.network !== undefined
+  const main = stack([
+    back && paragraph(link(...back), { class: 'back' }),
+    backupReminder(around),
+    hasNetwork && silenceOf(around),
+    html`<h1>${title}</h1>`,
+    mistakeSummary(texts, mistakes),
+    body,
+  ])
   return html`<!DOCTYPE html>
 <html${languageOf(texts)}>
 <head>
@@ -41,18 +51,13 @@ export function documentOf(screen: Screen, around: Surroundings): string {
 <link rel="stylesheet" href="style.css">
 <script type="module" src="script.js"></script>
 </head>
-<body${isWaiting ? html` data-waits="yes"` : undefined}>
+<body${attributesOf({ 'data-waits': isWaiting && 'yes' })}>
 <header>
-${around.network === undefined ? html`<p>${texts.desk}</p>` : roomsOf(around)}
+${hasNetwork ? navigationOf(around) : paragraph(texts.desk)}
 ${languageForm(texts, around.place)}
 </header>
 <main id="main">
-${back === undefined ? undefined : html`<p class="back"><a href="${back[0]}">${back[1]}</a></p>`}
-${nagOf(around)}
-${around.network === undefined ? undefined : silenceOf(around)}
-<h1>${title}</h1>
-${mistakeSummary(texts, mistakes)}
-${body}
+${main}
 </main>
 <p class="heard" role="status" id="status"></p>
 <footer>
@@ -62,30 +67,30 @@ ${form('close', button(texts.closing.close, undefined, 'secondary'))}</footer>
 `.text
 }
 
-function roomsOf({ texts, network, path }: Surroundings): Html {
-  const rooms = [
-    ['elections', texts.rooms.elections],
-    ['keys', texts.rooms.keys],
-    ['network', texts.rooms.network],
-  ] as const
-  return html`<p>${texts.desk} <span class="quiet" dir="auto">${network}</span></p>
-<nav aria-label="${texts.rooms.label}"><ul>${rooms.map(
-    ([room, name]) =>
-      html`<li><a href="${room}"${room === path ? html` aria-current="page"` : undefined}>${name}</a></li>`,
-  )}</ul></nav>`
+function navigationOf({ texts, network, path }: Surroundings): Html {
+  const links = (['elections', 'keys', 'network'] as const).map((page) =>
+    link(page, texts.rooms[page], { 'aria-current': page === path && 'page' }),
+  )
+  return stack([
+    paragraph(html`${texts.desk} <span class="quiet" dir="auto">${network}</span>`),
+    html`<nav aria-label="${texts.rooms.label}">${list(links)}</nav>`,
+  ])
 }
 
 /** Reminds of keys that exist only once. */
-function nagOf({ texts, offices, path }: Surroundings): Html | undefined {
+function backupReminder({ texts, offices, path }: Surroundings): Html | undefined {
   if (path === 'backup' || offices.every(({ isBackedUp }) => isBackedUp)) return undefined
-  return html`<p class="nag">${texts.keys.nag} <a href="${linkTo('backup')}">${texts.keys.nagLink}</a></p>`
+  return reminder(withLink(texts.keys.nag, linkTo('backup'), texts.keys.nagLink))
 }
 
-/** Says that the network is away. A script keeps this right while the page stays open. */
+/** Says that the network does not answer. A script updates this while the page is open. */
 function silenceOf({ texts, silentSince, now, place }: Surroundings): Html {
   const t = texts.network
-  const isHidden = silentSince === undefined ? html` hidden` : undefined
-  return html`<div role="status">
-<p class="panel" id="silence"${isHidden}>${silentSince ? t.silentSince({ time: formatOf(texts).recentTime(silentSince, now) }) : t.silent}</p>
-<p class="panel" id="answers" hidden>${t.answersAgain} <a href="${place}">${texts.lookAgain}</a></p></div>`
+  const silence = silentSince
+    ? t.silentSince({ time: formatOf(texts).recentTime(silentSince, now) })
+    : t.silent
+  return block({ role: 'status' }, [
+    panel(silence, { id: 'silence', hidden: silentSince === undefined }),
+    panel(withLink(t.answersAgain, place, texts.lookAgain), { id: 'answers', hidden: true }),
+  ])
 }

@@ -1,10 +1,11 @@
-/** The choice of a language: of all pages, which the desk remembers, and of a single text for voters. */
+/** Lets the clerk choose the language of all pages, or of a single text for voters. */
 
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { LANGUAGES } from '../../locales/index.ts'
 import { type Html, html } from '../../office/html.ts'
 import { linkTo, type Page } from '../page.ts'
-import { button, form, hidden } from './parts.ts'
+import { stack } from './components.ts'
+import { button, form, hidden, select } from './fields.ts'
 
 export const languagePage: Page = {
   path: 'language',
@@ -15,7 +16,7 @@ export const languagePage: Page = {
     const place = sent.text('place')
     if (Object.hasOwn(LANGUAGES, language))
       await folder.settings.change((settings) => ({ ...settings, language }))
-    // Only to a page of the desk.
+    // Redirect only to a page of the desk.
     return { goTo: /^[a-z-]+(?:\?[\w=&%.-]*)?$/.test(place) ? place : 'elections' }
   },
 }
@@ -24,28 +25,34 @@ export const languagePage: Page = {
 export function languageForm(texts: Texts, place: string): Html {
   return form(
     'language',
-    html`${hidden('place', place)}<label for="desk-language" class="heard">${texts.language}</label>
-${languageList('desk-language', texts)} ${button(texts.choose, undefined, 'plain')}`,
+    [
+      hidden('place', place),
+      html`<label for="desk-language" class="heard">${texts.language}</label>`,
+      html`${languageList('desk-language', texts)} ${button(texts.choose, undefined, 'plain')}`,
+    ],
     { class: 'language' },
   )
 }
 
 /**
- * Shows a page again, with its text for voters in another language. `own` has the language that it has now,
- * and `id` is that of the text.
+ * Draws a form that reloads a page with its text for voters in another language. `own` is the text's present
+ * language, and `id` is the id of its element.
  */
 export function textLanguageForm(
   texts: Texts,
   own: Texts,
   { page, id, query }: { page: string; id: string; query: Readonly<Record<string, string>> },
 ): Html {
-  return html`<form action="${linkTo(page)}#${id}" class="language">${Object.entries(query).map(([name, value]) => hidden(name, value))}
-<label for="text-language">${texts.textLanguage}</label> ${languageList('text-language', own)} ${button(texts.choose, undefined, 'plain')}</form>`
+  const content = stack([
+    Object.entries(query).map(([name, value]) => hidden(name, value)),
+    html`<label for="text-language">${texts.textLanguage}</label>`,
+    languageList('text-language', own),
+    button(texts.choose, undefined, 'plain'),
+  ])
+  return html`<form action="${linkTo(page)}#${id}" class="language">${content}</form>`
 }
 
 function languageList(id: string, { tag: chosen }: Texts): Html {
-  return html`<select id="${id}" name="language">${Object.entries(LANGUAGES).map(
-    ([tag, { name }]) =>
-      html`<option value="${tag}" lang="${tag}"${tag === chosen ? html` selected` : undefined}>${name}</option>`,
-  )}</select>`
+  const options = Object.entries(LANGUAGES).map(([tag, { name }]) => ({ value: tag, lang: tag, text: name }))
+  return select({ id, name: 'language', chosen, options })
 }

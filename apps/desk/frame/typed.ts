@@ -1,19 +1,15 @@
 /**
- * Keeps what somebody has typed while the language of the page changes, which loads the page again.
- * Passphrases and files are not kept.
+ * Keeps the content of fields when a change of language reloads the page. Passphrases and files are not kept.
  */
 
-/** The place in the browser's memory of this tab. It is emptied as soon as the page is back. */
+/** The key in the tab's session storage. It is removed as soon as the page has loaded. */
 const PLACE = 'typed'
 const FIELDS =
   'main :is(input:not([type="hidden"], [type="password"], [type="file"]), textarea:not([readonly]))'
 
 type Field = HTMLInputElement | HTMLTextAreaElement
 
-/**
- * The fields of a page in their order. A field that nobody has changed is null, because its text may depend
- * on the language.
- */
+/** The fields of a page in order. An unchanged field is null, because its text may depend on the language. */
 interface Typed {
   readonly page: string
   readonly fields: readonly (string | boolean | null)[]
@@ -29,7 +25,7 @@ function typedIn(field: Field): string | boolean | null {
   return field.value === field.defaultValue ? null : field.value
 }
 
-/** Remembers the fields when `form` is sent, and fills them in again if this page was loaded by that. */
+/** Stores the fields when `form` is sent, and restores them on the page that follows. */
 export function keepTyped(form: HTMLFormElement): void {
   const page = location.pathname + location.search
   const kept = JSON.parse(sessionStorage.getItem(PLACE) ?? 'null') as Typed | null

@@ -1,9 +1,10 @@
 /** Leads to copies of the keys on another medium, and checks them. */
+
 import { join } from 'node:path'
 import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
-import { html } from '../../office/html.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, field, fileForm } from '../frame/parts.ts'
+import { actions, link, linkButton, list, panel, paragraph, withDetail } from '../frame/components.ts'
+import { button, field, fileForm } from '../frame/fields.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { heldOffices, showBackup } from './offices.ts'
 import { officeOf } from './page.ts'
@@ -28,19 +29,24 @@ async function screenOf({ texts, folder }: Visit, mistakes: Mistakes = {}): Prom
     title: t.backupTitle,
     back: ['keys', t.title],
     mistakes,
-    body: html`${held.length > 0 && missing.length === 0 ? html`<p class="panel">${t.allCopied}</p>` : html`<p>${t.backupStory}</p>`}
-<ul class="rows">${held.map(
-      ({ office, isBackedUp }) =>
-        html`<li><a href="${linkTo('key-file', { office })}">${t.saveKey[office]}</a> <span class="quiet">${isBackedUp ? t.isCopied : t.notCopied}</span></li>`,
-    )}</ul>
-${
-  missing.length === 0
-    ? html`<p><a class="button" href="elections">${texts.continue}</a></p>`
-    : fileForm(
-        'backup',
-        html`${field({ name: 'copy', label: t.copyFile, type: 'file' }, mistakes)}${actions(button(t.check))}`,
-      )
-}`,
+    body: [
+      held.length > 0 && missing.length === 0 ? panel(t.allCopied) : paragraph(t.backupStory),
+      list(
+        held.map(({ office, isBackedUp }) =>
+          withDetail(
+            link(linkTo('key-file', { office }), t.saveKey[office]),
+            isBackedUp ? t.isCopied : t.notCopied,
+          ),
+        ),
+        'rows',
+      ),
+      missing.length === 0
+        ? paragraph(linkButton('elections', texts.continue))
+        : fileForm('backup', [
+            field({ name: 'copy', label: t.copyFile, type: 'file' }, mistakes),
+            actions(button(t.check)),
+          ]),
+    ],
   }
 }
 

@@ -1,4 +1,5 @@
-/** The offices that this clerk holds: their keys in the desk's folder, and how they stand in the network. */
+/** The clerk's offices: their keys in the desk's folder, and their names in the network. */
+
 import { join } from 'node:path'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
@@ -13,7 +14,10 @@ import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
 import { ofFile } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'
 import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/keys.ts'
+import type { NetworkOptions } from '../../office/network.ts'
 import type { DeskFolder } from '../folder/folder.ts'
+import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import type { Visit } from '../page.ts'
 
 export const OFFICES = ['administrator', 'registrar'] as const
 export type DeskOffice = (typeof OFFICES)[number]
@@ -29,6 +33,14 @@ export interface HeldOffice {
 
 export function keyPath({ path }: DeskFolder, office: DeskOffice): string {
   return join(path, 'keys', office, `${office}.key`)
+}
+
+/** Returns the options with which an action of `office/` signs a transaction and waits for it. */
+export function signingOptions(
+  { folder, network }: Visit,
+  office: DeskOffice,
+): NetworkOptions & { readonly key: string; readonly timeout: number } {
+  return { ...network!.options, key: keyPath(folder, office), timeout: FINALITY_TIMEOUT_S }
 }
 
 /** Reads which offices this desk holds. */
@@ -52,7 +64,7 @@ export function createKey(folder: DeskFolder, card: KeyHolder, protection: Prote
   })
 }
 
-/** Stores a key that the clerk brings, encrypted with the passphrase. `file` is the path of the file. */
+/** Stores a key that the clerk brings, encrypted with the passphrase. */
 export function storeKey(
   folder: DeskFolder,
   holder: KeyHolder,
@@ -66,7 +78,7 @@ export function storeKey(
 
 type KeyHolder = Pick<OfficeCard, 'name'> & { readonly office: DeskOffice }
 
-/** Key and card get their names together, so that there is never one without the other. */
+/** Creates the key and its card in a new directory, so that either both exist or neither. */
 async function inNewDirectory(
   { path }: DeskFolder,
   office: DeskOffice,
@@ -108,7 +120,7 @@ export async function showBackup(folder: DeskFolder, copy: Uint8Array): Promise<
   return undefined
 }
 
-/** The name under which a key holds an office in the network now; undefined if it does not. */
+/** Returns the name under which a key holds an office in the network; undefined if it holds none. */
 export function nameInNetwork(
   { next }: Pick<CertifiedGenesis, 'next'>,
   office: DeskOffice,

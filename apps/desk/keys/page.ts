@@ -1,14 +1,25 @@
 /** The keys of the clerk: which offices this desk holds, and how to get a key. */
+
 import { join } from 'node:path'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { isPartyName } from '../../../node/home/card.ts'
 import { MAX_CARD_BYTES, MAX_NAME_LENGTH } from '../../../node/home/limits.ts'
 import { openKey } from '../../../node/keys/keys.ts'
 import { faultOfPassphrase, normalisePassphrase } from '../../../node/keys/keystore.ts'
-import { type Html, html } from '../../office/html.ts'
+import type { Html } from '../../office/html.ts'
 import { cardFileOf } from '../../office/keys.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, field, fileForm, form, hidden, readyText } from '../frame/parts.ts'
+import {
+  actions,
+  details,
+  heading,
+  linkButton,
+  paragraph,
+  remark,
+  section,
+  stack,
+} from '../frame/components.ts'
+import { button, field, fileForm, form, hidden, readyText } from '../frame/fields.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
 import {
@@ -50,22 +61,33 @@ async function showKeys(visit: Visit): Promise<Screen> {
   const held = await heldOffices(folder)
   const parts = OFFICES.map(async (office) => {
     const one = held.find((each) => each.office === office)
-    return html`<section><h2>${texts.keys.offices[office]}</h2><p class="quiet">${texts.keys.duties[office]}</p>
-${one === undefined ? html`<p>${texts.keys.none}</p><p><a class="button secondary" href="${linkTo('key', { office })}">${texts.keys.getFor[office]}</a></p>` : await standingOf(visit, one)}</section>`
+    return section({}, [
+      heading(texts.keys.offices[office]),
+      remark(texts.keys.duties[office]),
+      one === undefined
+        ? [
+            paragraph(texts.keys.none),
+            paragraph(linkButton(linkTo('key', { office }), texts.keys.getFor[office], 'secondary')),
+          ]
+        : await standingOf(visit, one),
+    ])
   })
-  return { title: texts.keys.title, body: html`<p>${texts.keys.story}</p>${await Promise.all(parts)}` }
+  return { title: texts.keys.title, body: [paragraph(texts.keys.story), await Promise.all(parts)] }
 }
 
-async function standingOf({ texts, town }: Visit, { office, name, publicKey }: HeldOffice): Promise<Html> {
+async function standingOf({ texts, network }: Visit, { office, name, publicKey }: HeldOffice): Promise<Html> {
   const t = texts.keys
-  const reading = await town!.offices()
-  if (reading.value === undefined) return html`<p>${t.unknownOffice({ name })}</p>`
+  const reading = await network!.offices()
+  if (reading.value === undefined) return paragraph(t.unknownOffice({ name }))
   const known = nameInNetwork(reading.value, office, publicKey)
-  if (known !== undefined) return html`<p>${t.inOffice({ name: known })}</p>`
-  const message = t.messageText({ network: town!.trust.genesis.network, office: t.offices[office], name })
-  return html`<p>${t.notInOffice({ name })}</p>
-<p><a class="button secondary" href="${linkTo('card', { office })}">${t.card}</a></p><p class="quiet">${t.cardStory}</p>
-${readyText(texts, `message-${office}`, t.message, message)}`
+  if (known !== undefined) return paragraph(t.inOffice({ name: known }))
+  const message = t.messageText({ network: network!.trust.genesis.network, office: t.offices[office], name })
+  return stack([
+    paragraph(t.notInOffice({ name })),
+    paragraph(linkButton(linkTo('card', { office }), t.card, 'secondary')),
+    remark(t.cardStory),
+    readyText(texts, `message-${office}`, t.message, message),
+  ])
 }
 
 /** Tells the browser not to fill in a stored passphrase. */
@@ -79,24 +101,52 @@ function getting({ texts }: Visit, office: DeskOffice, mistakes: Mistakes = {}, 
     title: t.getFor[office],
     back: ['keys', t.title],
     mistakes,
-    body: html`<p>${t.duties[office]}</p>
-<h2>${t.new}</h2>
-${form(
-  'key',
-  html`${hidden('office', office)}
-${field({ name: 'name', label: t.name, ...name, more: { maxlength: MAX_NAME_LENGTH, autocomplete: 'organization' } }, mistakes)}
-${field({ name: 'passphrase', label: t.newPassphrase, hint: t.newPassphraseHint, type: 'password', more: NEW }, mistakes)}
-${field({ name: 'again', label: t.again, type: 'password', more: NEW }, mistakes)}
-${actions(button(t.create, 'create'))}`,
-)}
-<details${isFile ? html` open` : undefined}><summary>${t.bring}</summary>
-${fileForm(
-  'key',
-  html`${hidden('office', office)}
-${field({ name: 'file', label: t.file, hint: t.fileHint, type: 'file' }, mistakes)}
-${field({ name: 'file-passphrase', label: t.filePassphrase, hint: t.filePassphraseHint, type: 'password' }, mistakes)}
-${actions(button(t.take, 'take', 'secondary'))}`,
-)}</details>`,
+    body: [
+      paragraph(t.duties[office]),
+      heading(t.new),
+      form('key', [
+        hidden('office', office),
+        field(
+          {
+            name: 'name',
+            label: t.name,
+            ...name,
+            more: { maxlength: MAX_NAME_LENGTH, autocomplete: 'organization' },
+          },
+          mistakes,
+        ),
+        field(
+          {
+            name: 'passphrase',
+            label: t.newPassphrase,
+            hint: t.newPassphraseHint,
+            type: 'password',
+            more: NEW,
+          },
+          mistakes,
+        ),
+        field({ name: 'again', label: t.again, type: 'password', more: NEW }, mistakes),
+        actions(button(t.create, 'create')),
+      ]),
+      details(
+        t.bring,
+        fileForm('key', [
+          hidden('office', office),
+          field({ name: 'file', label: t.file, hint: t.fileHint, type: 'file' }, mistakes),
+          field(
+            {
+              name: 'file-passphrase',
+              label: t.filePassphrase,
+              hint: t.filePassphraseHint,
+              type: 'password',
+            },
+            mistakes,
+          ),
+          actions(button(t.take, 'take', 'secondary')),
+        ]),
+        isFile,
+      ),
+    ],
   }
 }
 
@@ -120,8 +170,12 @@ async function takeNew({ texts, folder }: Visit, office: DeskOffice, sent: Form)
   return mistakes
 }
 
-/** Takes a key that the network knows, so that a wrong file shows at once. */
-async function takeFile({ texts, folder, town }: Visit, office: DeskOffice, sent: Form): Promise<Mistakes> {
+/** Imports a key file. The network must know the key, so that a wrong file is noticed at once. */
+async function takeFile(
+  { texts, folder, network }: Visit,
+  office: DeskOffice,
+  sent: Form,
+): Promise<Mistakes> {
   const t = texts.keys
   const file = await sent.file('file')
   if (file === undefined) return { file: t.noFile }
@@ -135,7 +189,7 @@ async function takeFile({ texts, folder, town }: Visit, office: DeskOffice, sent
       ? { 'file-passphrase': t.wrongPassphrase }
       : { file: t.badFile }
   }
-  const offices = await town!.offices()
+  const offices = await network!.offices()
   if (offices.value === undefined) return { '': texts.errors['no-peer'] }
   const name = nameInNetwork(offices.value, office, publicKeyOf(key))
   if (name === undefined) return { file: t.strangeKey }

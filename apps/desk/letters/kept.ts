@@ -7,13 +7,13 @@ import { lastRead } from '../../office/last-read.ts'
 import { type LettersOptions, type ReadyLetters, readLetters } from '../../office/letters/letters.ts'
 import { credentialsIn } from '../../office/voters/credentials-file.ts'
 
-/** How long they stay after they were last asked for: a clerk prints a batch in less. */
+/** How long the letters stay in memory after their last use. Printing a batch takes less time. */
 const KEPT_MS = 60_000
 
 const last = lastRead<ReadyLetters>()
 let leaving: NodeJS.Timeout | undefined
 
-/** Returns what `readLetters` does, and reads the files again only if one of them has changed. */
+/** Calls `readLetters`, or returns its last result if no file has changed. */
 export async function keptLetters(
   directory: string,
   options: Omit<LettersOptions, 'out'>,

@@ -4,23 +4,37 @@ import { foreign, type Html, html } from '../../office/html.ts'
 import type { Recipient } from '../../office/mail/recipients.ts'
 import { waitingAmong } from '../../office/mail/send.ts'
 import { faultsOf, type Mailing, type MailText } from '../../office/mail/text.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import { versionOf } from '../folder/json-file.ts'
 import { type Form, isOutdated } from '../forms.ts'
+import {
+  actions,
+  details,
+  facts,
+  heading,
+  linkButton,
+  panel,
+  paragraph,
+  reminder,
+  sheet,
+  stack,
+  withLink,
+} from '../frame/components.ts'
+import { button, field, hidden } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { actions, button, facts, field, form, hidden } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
 import { votersTexts } from '../languages.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { decide, needLetters, outcomes } from './outcomes.ts'
-import { hiddenFields, passwordField, serverFirst } from './parts.ts'
+import { mailingForm, passwordField, serverFirst } from './parts.ts'
 import { LEFT_TO_RIGHT_MARK, pause, placeOf, progressScreen, startSending, writerOf } from './sending.ts'
 import { knownPassword, mailFile, rememberPassword } from './store.ts'
 import {
   isEarly,
   isInTime,
   isReady,
-  type MailRoom,
+  type MailVisit,
   mailingOf,
   needsWarning,
   obstacleText,
@@ -28,101 +42,121 @@ import {
   visitMail,
 } from './view.ts'
 
-export const mailingPage: Page = {
+export const mailingPage: Page = electionPage({
   path: 'mailing',
-  show: async (visit) => {
-    const { election = '', mailing: name = '' } = visit.query
-    const [room, mailing] = [await visitMail(visit, election), mailingOf(name)]
-    if (room === undefined || mailing === undefined) return unknownElection(visit)
-    return progressScreen(visit, room, mailing) ?? screenOf(visit, room, mailing)
+  show: async (visit, election) => {
+    const mailing = mailingOf(visit.query.mailing ?? '')
+    if (mailing === undefined) return unknownElection(visit)
+    const mails = await visitMail(visit, election)
+    return progressScreen(visit, mails, mailing) ?? screenOf(visit, mails, mailing)
   },
   take,
-}
+})
 
 async function screenOf(
   visit: Visit,
-  room: MailRoom,
+  mails: MailVisit,
   mailing: Mailing,
   mistakes: Mistakes = {},
   sent?: Form,
 ): Promise<Screen> {
   const { texts } = visit
-  const { election } = room
+  const { election } = mails
   const t = texts.mail
   const common = {
     title: t.mailings[mailing].name,
     back: [linkTo('mail', { election: election.uuid }), t.title] as const,
     mistakes,
   }
-  if (room.obstacle === undefined && needsWarning(room, mailing))
+  if (mails.obstacle === undefined && needsWarning(mails, mailing))
     return {
       ...common,
-      body: html`<p class="nag">${t.warnings[mailing]}</p>
-${form('mailing', html`${hiddenFields(room, mailing)}${actions(button(t.agree[mailing], 'agree'), html`<a class="button secondary" href="${common.back[0]}">${texts.back}</a>`)}`)}`,
+      body: [
+        reminder(t.warnings[mailing]),
+        mailingForm(mails, mailing, [
+          actions(button(t.agree[mailing], 'agree'), linkButton(common.back[0], texts.back, 'secondary')),
+        ]),
+      ],
     }
   return {
     ...common,
-    body: html`${workReport(visit, placeOf(room, mailing))}${outcomes(visit, room, mailing, mistakes, sent)}${mailing === 'codes' ? needLetters(visit, room) : undefined}
-${await nextStep(visit, room, mailing, mistakes, sent)}`,
+    body: [
+      workReport(visit, placeOf(mails, mailing)),
+      outcomes(visit, mails, mailing, mistakes, sent),
+      mailing === 'codes' && needLetters(visit, mails),
+      await nextStep(visit, mails, mailing, mistakes, sent),
+    ],
   }
 }
 
-/** The way to the next e-mails: the server, the text, an example. */
+/** Draws the next step towards sending: setting up the server, writing the text, or checking an example. */
 async function nextStep(
   visit: Visit,
-  room: MailRoom,
+  mails: MailVisit,
   mailing: Mailing,
   mistakes: Mistakes,
   sent?: Form,
 ): Promise<Html> {
   const t = visit.texts.mail
-  const { recipients, record, server, settings } = room
-  // Only the pass itself finds out who has not voted.
+  const { recipients, record, server, settings } = mails
+  // The voters who have not voted are only looked up during sending.
   const isOver = mailing === 'absent' && record.isDone(mailing)
   const waiting = isOver ? [] : waitingAmong(recipients, mailing, record)
   const [first] = waiting
-  const hindrance =
-    obstacleText(visit, room) ??
-    (isInTime(room, mailing) ? undefined : isEarly(room) ? t.notYet : t.isOver) ??
+  const obstacle =
+    obstacleText(visit, mails) ??
+    (isInTime(mails, mailing) ? undefined : isEarly(mails) ? t.notYet : t.isOver) ??
     (first === undefined ? t.nobodyWaits : undefined)
-  if (hindrance !== undefined || first === undefined) return html`<p class="panel">${hindrance}</p>`
-  if (!server.isTested) return serverFirst(visit.texts, room)
+  if (obstacle !== undefined || first === undefined) return panel(obstacle)
+  if (!server.isTested) return serverFirst(visit.texts, mails)
   const isWrong = sent?.text('does') === 'text'
   return settings.texts[mailing] === undefined || isWrong
-    ? writing(visit, room, mailing, mistakes, sent)
-    : example(visit, room, { mailing, first, count: waiting.length, mistakes })
+    ? writing(visit, mails, mailing, mistakes, sent)
+    : example(visit, mails, { mailing, first, count: waiting.length, mistakes })
 }
 
 async function writing(
   visit: Visit,
-  room: MailRoom,
+  mails: MailVisit,
   mailing: Mailing,
   mistakes: Mistakes,
   sent?: Form,
 ): Promise<Html> {
   const t = visit.texts.mail
-  const ready = await textOf(visit, room, mailing)
+  const ready = await textOf(visit, mails, mailing)
   const typed = (name: keyof MailText): string =>
     sent?.names.includes(name) ? sent.exact(name) : ready[name]
-  const { election, page, settings } = room
+  const { election, page, settings } = mails
   const isUnchanged = settings.texts[mailing] === undefined
   const isSilent = page === '' && isUnchanged
   const own = await votersTexts(visit, election.journal.letters)
   const query = { election: election.uuid, mailing }
-  return html`${isUnchanged ? textLanguageForm(visit.texts, own, { page: 'mailing', id: 'text', query }) : undefined}
-${isSilent ? html`<p class="panel">${t.noPage} <a href="${linkTo('letters', { election: election.uuid })}">${t.toLetters}</a></p>` : undefined}
-${form(
-  'mailing',
-  html`${hiddenFields(room, mailing)}${hidden('before', versionOf(settings.texts[mailing] ?? null))}
-${field({ name: 'subject', label: t.subject, value: typed('subject') }, mistakes)}
-${field({ name: 'text', label: t.text, hint: mailing === 'codes' ? t.codeHint : t.textHint, value: typed('text'), lines: 20 }, mistakes)}
-${actions(button(t.toSpecimen, 'text'))}`,
-)}`
+  return stack([
+    isUnchanged && textLanguageForm(visit.texts, own, { page: 'mailing', id: 'text', query }),
+    isSilent && panel(withLink(t.noPage, linkTo('letters', { election: election.uuid }), t.toLetters)),
+    mailingForm(mails, mailing, [
+      hidden('before', versionOf(settings.texts[mailing] ?? null)),
+      field({ name: 'subject', label: t.subject, value: typed('subject') }, mistakes),
+      field(
+        {
+          name: 'text',
+          label: t.text,
+          hint: mailing === 'codes' ? t.codeHint : t.textHint,
+          value: typed('text'),
+          lines: 20,
+        },
+        mistakes,
+      ),
+      actions(button(t.toSpecimen, 'text')),
+    ]),
+  ])
 }
 
-/** Names what the clerk has seen, so that nothing else is sent. */
-async function seenIn(visit: Visit, room: MailRoom, mailing: Mailing): Promise<string> {
-  return versionOf([await textOf(visit, room, mailing), room.server])
+/**
+ * Returns the version of the text and the server's settings, so that only what the clerk has seen is sent.
+ */
+async function seenIn(visit: Visit, mails: MailVisit, mailing: Mailing): Promise<string> {
+  return versionOf([await textOf(visit, mails, mailing), mails.server])
 }
 
 interface Example {
@@ -135,41 +169,48 @@ interface Example {
 
 async function example(
   visit: Visit,
-  room: MailRoom,
+  mails: MailVisit,
   { mailing, first, count, mistakes }: Example,
 ): Promise<Html> {
   const { texts, folder } = visit
-  const { server } = room
+  const { server } = mails
   const t = texts.mail
-  const write = await writerOf(room, mailing, await textOf(visit, room, mailing))
+  const write = await writerOf(mails, mailing, await textOf(visit, mails, mailing))
   const mail = await write(first)
   const isAsked = server.user !== '' && knownPassword(folder) === undefined
-  return html`<h2>${t.specimen({ name: first.name })}</h2>
-<div class="sheet">${facts([
-    [t.from, html`${foreign(server.name)} <bdi>${server.from}</bdi>`],
-    [t.to, html`<bdi>${first.address}</bdi>`],
-    [t.subject, foreign(mail.subject)],
-  ])}<p class="lines" dir="auto">${mail.text.replaceAll(LEFT_TO_RIGHT_MARK, '')}</p></div>
-<details><summary>${t.changeText}</summary>${await writing(visit, room, mailing, mistakes)}
-${form('mailing', html`${hiddenFields(room, mailing)}${button(t.resetText, 'reset', 'plain')}`)}</details>
-<p>${t.sendStory({ minutes: Math.max(1, Math.ceil(count / server.pace)) })}</p>
-${form(
-  'mailing',
-  html`${hiddenFields(room, mailing)}${hidden('seen', await seenIn(visit, room, mailing))}
-${isAsked ? passwordField(texts, false, mistakes) : undefined}
-${actions(button(mailing === 'absent' ? t.sendAbsent : t.send({ count, mailing }), 'send'))}`,
-)}`
+  return stack([
+    heading(t.specimen({ name: first.name })),
+    sheet([
+      facts([
+        [t.from, html`${foreign(server.name)} <bdi>${server.from}</bdi>`],
+        [t.to, html`<bdi>${first.address}</bdi>`],
+        [t.subject, foreign(mail.subject)],
+      ]),
+      paragraph(mail.text.replaceAll(LEFT_TO_RIGHT_MARK, ''), { class: 'lines', dir: 'auto' }),
+    ]),
+    details(t.changeText, [
+      await writing(visit, mails, mailing, mistakes),
+      mailingForm(mails, mailing, [button(t.resetText, 'reset', 'plain')]),
+    ]),
+    paragraph(t.sendStory({ minutes: Math.max(1, Math.ceil(count / server.pace)) })),
+    mailingForm(mails, mailing, [
+      hidden('seen', await seenIn(visit, mails, mailing)),
+      isAsked && passwordField(texts, false, mistakes),
+      actions(button(mailing === 'absent' ? t.sendAbsent : t.send({ count, mailing }), 'send')),
+    ]),
+  ])
 }
 
-async function take(visit: Visit, sent: Form): Promise<Answer> {
+async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const { work } = visit
-  const [room, mailing] = [await visitMail(visit, sent.text('election')), mailingOf(sent.text('mailing'))]
-  if (room === undefined || mailing === undefined) return unknownElection(visit)
-  const file = mailFile(room.election.folder)
-  const place = placeOf(room, mailing)
+  const mailing = mailingOf(sent.text('mailing'))
+  if (mailing === undefined) return unknownElection(visit)
+  const mails = await visitMail(visit, election)
+  const file = mailFile(mails.election.folder)
+  const place = placeOf(mails, mailing)
   const goOn = { goTo: place }
   const does = sent.text('does')
-  // What a page showed before the work began is not true any more.
+  // Ignore forms while e-mails are being sent, because their page is outdated.
   if (work.at(place)?.state === 'running' && does !== 'pause') return goOn
   switch (does) {
     case 'agree':
@@ -180,12 +221,12 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
       return goOn
     case 'text': {
       const text = { subject: sent.text('subject'), text: `${sent.text('text')}\n` }
-      const mistakes = Object.entries(faultsOf(mailing, text, room.election.name)).map(
+      const mistakes = Object.entries(faultsOf(mailing, text, mails.election.name)).map(
         ([name, fault]) => [name, visit.texts.mail.faults[fault]] as const,
       )
-      if (mistakes.length > 0) return screenOf(visit, room, mailing, Object.fromEntries(mistakes), sent)
-      if (isOutdated(sent, room.settings.texts[mailing] ?? null, text))
-        return screenOf(visit, room, mailing, { '': visit.texts.changedElsewhere }, sent)
+      if (mistakes.length > 0) return screenOf(visit, mails, mailing, Object.fromEntries(mistakes), sent)
+      if (isOutdated(sent, mails.settings.texts[mailing] ?? null, text))
+        return screenOf(visit, mails, mailing, { '': visit.texts.changedElsewhere }, sent)
       await file.change((before) => ({ ...before, texts: { ...before.texts, [mailing]: text } }))
       return goOn
     }
@@ -193,29 +234,29 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
       pause(work, place)
       return goOn
     case 'send':
-      return send(visit, room, mailing, sent)
+      return send(visit, mails, mailing, sent)
     default: {
-      const mistakes = await decide(visit, room, mailing, sent)
-      return mistakes === undefined ? goOn : screenOf(visit, room, mailing, mistakes, sent)
+      const mistakes = await decide(visit, mails, mailing, sent)
+      return mistakes === undefined ? goOn : screenOf(visit, mails, mailing, mistakes, sent)
     }
   }
 }
 
-async function send(visit: Visit, room: MailRoom, mailing: Mailing, sent: Form): Promise<Answer> {
+async function send(visit: Visit, mails: MailVisit, mailing: Mailing, sent: Form): Promise<Answer> {
   const { texts, folder } = visit
-  if (!isReady(room, mailing)) return { goTo: placeOf(room, mailing) }
-  if (sent.text('seen') !== (await seenIn(visit, room, mailing)))
-    return screenOf(visit, room, mailing, { '': texts.mail.changedElsewhere })
-  const password = passwordFrom(visit, room, sent)
+  if (!isReady(mails, mailing)) return { goTo: placeOf(mails, mailing) }
+  if (sent.text('seen') !== (await seenIn(visit, mails, mailing)))
+    return screenOf(visit, mails, mailing, { '': texts.mail.changedElsewhere })
+  const password = passwordFrom(visit, mails, sent)
   if (password === undefined)
-    return screenOf(visit, room, mailing, { password: texts.mailServer.faults.password })
+    return screenOf(visit, mails, mailing, { password: texts.mailServer.faults.password })
   if (password !== '') rememberPassword(folder, password)
-  await startSending(visit, room, { mailing, password })
-  return { goTo: placeOf(room, mailing) }
+  await startSending(visit, mails, { mailing, password })
+  return { goTo: placeOf(mails, mailing) }
 }
 
-/** The password in a form, or the one that the desk knows. Undefined if one is needed and missing. */
-export function passwordFrom({ folder }: Visit, { server }: MailRoom, sent: Form): string | undefined {
+/** Returns the password from the form, or else the remembered one. Undefined if one is needed and missing. */
+export function passwordFrom({ folder }: Visit, { server }: MailVisit, sent: Form): string | undefined {
   const password = sent.exact('password') || (knownPassword(folder) ?? '')
   return server.user !== '' && password === '' ? undefined : password
 }

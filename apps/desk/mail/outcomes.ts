@@ -1,4 +1,4 @@
-/** What became of the e-mails of a mailing, and what the clerk decides about them. */
+/** Shows the states of a mailing's e-mails, and lets the clerk correct them or send them again. */
 
 import { foreign, type Html, html } from '../../office/html.ts'
 import { addressesIn, addressKey } from '../../office/mail/addresses.ts'
@@ -7,105 +7,191 @@ import type { MailState } from '../../office/mail/record.ts'
 import type { Mailing } from '../../office/mail/text.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, facts, field, form } from '../frame/parts.ts'
+import {
+  actions,
+  details,
+  facts,
+  heading,
+  link,
+  list,
+  panel,
+  paragraph,
+  remark,
+  section,
+  stack,
+  withDetail,
+  withLink,
+} from '../frame/components.ts'
+import { button, field, hidden } from '../frame/fields.ts'
 import { linkTo, type Mistakes, type Visit } from '../page.ts'
-import { hiddenFields } from './parts.ts'
+import { mailingForm } from './parts.ts'
 import { bookOf } from './store.ts'
-import type { MailRoom } from './view.ts'
+import type { MailVisit } from './view.ts'
 
-/** Voters that a page names. */
+/** Maximum names in one list. */
 const NAMES_SHOWN = 50
 const FOUND_MAX = 20
 
-/** The voters of a mailing with one state. */
-function votersWith(room: MailRoom, mailing: Mailing, what: MailState['what']): readonly Recipient[] {
-  return room.recipients.filter(({ voter }) => room.record.stateOf(mailing, voter).what === what)
+/** Returns the voters whose e-mail has this state. */
+function votersWith(mails: MailVisit, mailing: Mailing, what: MailState['what']): readonly Recipient[] {
+  return mails.recipients.filter(({ voter }) => mails.record.stateOf(mailing, voter).what === what)
 }
 
-/** Shows what happened until now; nothing before the first e-mail. */
+/** Shows the states of the e-mails so far; nothing before the first e-mail. */
 export function outcomes(
   visit: Visit,
-  room: MailRoom,
+  mails: MailVisit,
   mailing: Mailing,
   mistakes: Mistakes,
   sent?: Form,
 ): Html | undefined {
   const t = visit.texts.mail
-  const { record } = room
-  const count = (what: MailState['what']): number => votersWith(room, mailing, what).length
-  const unsure = votersWith(room, mailing, 'sending')
-  if (record.progressOf(mailing).settled === 0 && unsure.length === 0) return later(visit, room, mailing)
+  const { record } = mails
+  const count = (what: MailState['what']): number => votersWith(mails, mailing, what).length
+  const unsure = votersWith(mails, mailing, 'sending')
+  if (record.progressOf(mailing).settled === 0 && unsure.length === 0) return later(visit, mails, mailing)
   const shown = (['handed', 'refused', 'returned'] as const).filter((what) => count(what) > 0)
-  return html`${
-    unsure.length === 0
-      ? undefined
-      : html`<section class="part"><h2>${t.unsure({ count: unsure.length })}</h2><p>${t.unsureStory}</p>${names(visit, unsure)}
-${form('mailing', html`${hiddenFields(room, mailing)}${actions(button(t.wasSent({ count: unsure.length }), 'was-sent', 'secondary'), button(t.sendAgain({ count: unsure.length }), 'send-again', 'secondary'))}`)}</section>`
-  }
-<h2>${t.result}</h2>${facts(shown.map((what) => [t.states[what], count(what)]))}<p class="quiet">${t.resultStory}</p>
-${later(visit, room, mailing)}${refused(visit, room, mailing)}
-${record.isDone(mailing) && (mailing === 'reminder' || mailing === 'absent') ? form('mailing', html`${hiddenFields(room, mailing)}<input type="hidden" name="round" value="${record.roundOf(mailing) + 1}">${button(t.anew, 'anew', 'secondary')}`) : undefined}
-<details${mistakes.name === undefined && sent?.text('does') !== 'find' ? undefined : html` open`}><summary>${t.one}</summary><p>${t.oneStory}</p>
-${form('mailing', html`${hiddenFields(room, mailing)}${field({ name: 'name', label: t.name, type: 'search', value: sent?.text('name') ?? '' }, mistakes)}${actions(button(t.find, 'find', 'secondary'))}`)}
-${sent?.text('does') === 'find' && mistakes.name === undefined ? found(visit, room, mailing, sent.text('name')) : undefined}</details>
-<details${mistakes.returned === undefined ? undefined : html` open`}><summary>${t.cameBack}</summary><p>${t.cameBackStory({ address: room.server.from })}</p>
-${form('mailing', html`${hiddenFields(room, mailing)}${field({ name: 'returned', label: t.cameBackText, lines: 8, value: sent?.exact('returned') ?? '' }, mistakes)}${actions(button(t.mark, 'returned', 'secondary'))}`)}</details>`
+  return stack([
+    unsure.length > 0 &&
+      section({ class: 'part' }, [
+        heading(t.unsure({ count: unsure.length })),
+        paragraph(t.unsureStory),
+        names(visit, unsure),
+        mailingForm(mails, mailing, [
+          actions(
+            button(t.wasSent({ count: unsure.length }), 'was-sent', 'secondary'),
+            button(t.sendAgain({ count: unsure.length }), 'send-again', 'secondary'),
+          ),
+        ]),
+      ]),
+    heading(t.result),
+    facts(shown.map((what) => [t.states[what], count(what)])),
+    remark(t.resultStory),
+    later(visit, mails, mailing),
+    refused(visit, mails, mailing),
+    record.isDone(mailing) &&
+      (mailing === 'reminder' || mailing === 'absent') &&
+      mailingForm(mails, mailing, [
+        hidden('round', String(record.roundOf(mailing) + 1)),
+        button(t.anew, 'anew', 'secondary'),
+      ]),
+    details(
+      t.one,
+      [
+        paragraph(t.oneStory),
+        mailingForm(mails, mailing, [
+          field({ name: 'name', label: t.name, type: 'search', value: sent?.text('name') ?? '' }, mistakes),
+          actions(button(t.find, 'find', 'secondary')),
+        ]),
+        sent?.text('does') === 'find' &&
+          mistakes.name === undefined &&
+          found(visit, mails, mailing, sent.text('name')),
+      ],
+      mistakes.name !== undefined || sent?.text('does') === 'find',
+    ),
+    details(
+      t.cameBack,
+      [
+        paragraph(t.cameBackStory({ address: mails.server.from })),
+        mailingForm(mails, mailing, [
+          field(
+            { name: 'returned', label: t.cameBackText, lines: 8, value: sent?.exact('returned') ?? '' },
+            mistakes,
+          ),
+          actions(button(t.mark, 'returned', 'secondary')),
+        ]),
+      ],
+      mistakes.returned !== undefined,
+    ),
+  ])
 }
 
 function names({ texts }: Visit, voters: readonly Recipient[], about?: (voter: Recipient) => string): Html {
   const rest = voters.length - NAMES_SHOWN
-  return html`<ul>${voters.slice(0, NAMES_SHOWN).map((one) => html`<li>${foreign(one.name)} <span class="quiet">${foreign(about?.(one) ?? one.address ?? '')}</span></li>`)}</ul>${rest > 0 ? html`<p>${texts.mail.more({ count: rest })}</p>` : undefined}`
+  return stack([
+    list(
+      voters
+        .slice(0, NAMES_SHOWN)
+        .map((one) => withDetail(foreign(one.name), foreign(about?.(one) ?? one.address ?? ''))),
+    ),
+    rest > 0 && paragraph(texts.mail.more({ count: rest })),
+  ])
 }
 
-/** Who needs a letter, because the codes cannot come by e-mail. */
-export function needLetters(visit: Visit, room: MailRoom): Html | undefined {
+/** Lists the voters who need a letter, because their codes cannot be sent by e-mail. */
+export function needLetters(visit: Visit, mails: MailVisit): Html | undefined {
   const t = visit.texts.mail
-  const { recipients, record, election } = room
+  const { recipients, record, election } = mails
   const voters = recipients.filter(({ voter, address }) => {
     const { what } = record.stateOf('codes', voter)
     return what === 'refused' || what === 'returned' || (address === undefined && what === 'waiting')
   })
   if (voters.length === 0) return undefined
-  return html`<details><summary>${t.needLetters({ count: voters.length })}</summary><p>${t.needLettersStory} <a href="${linkTo('letters', { election: election.uuid })}">${t.toLetters}</a></p>${names(visit, voters)}</details>`
+  return details(t.needLetters({ count: voters.length }), [
+    paragraph(withLink(t.needLettersStory, linkTo('letters', { election: election.uuid }), t.toLetters)),
+    names(visit, voters),
+  ])
 }
 
-/** E-mails that the server did not take now. */
-function later({ texts }: Visit, room: MailRoom, mailing: Mailing): Html | undefined {
-  const reasons = votersWith(room, mailing, 'waiting').flatMap(({ voter }) => {
-    const { reason } = room.record.stateOf(mailing, voter)
+/** Says how many e-mails the server has postponed, and why. */
+function later({ texts }: Visit, mails: MailVisit, mailing: Mailing): Html | undefined {
+  const reasons = votersWith(mails, mailing, 'waiting').flatMap(({ voter }) => {
+    const { reason } = mails.record.stateOf(mailing, voter)
     return reason === undefined ? [] : [reason]
   })
   return reasons[0] === undefined
     ? undefined
-    : html`<p class="panel" dir="auto">${texts.mail.later({ count: reasons.length, reason: reasons[0] })}</p>`
+    : panel(texts.mail.later({ count: reasons.length, reason: reasons[0] }), { dir: 'auto' })
 }
 
-function refused(visit: Visit, room: MailRoom, mailing: Mailing): Html | undefined {
+function refused(visit: Visit, mails: MailVisit, mailing: Mailing): Html | undefined {
   const t = visit.texts.mail
-  const voters = votersWith(room, mailing, 'refused')
+  const voters = votersWith(mails, mailing, 'refused')
   if (voters.length === 0) return undefined
-  const reason = ({ voter }: Recipient): string => room.record.stateOf(mailing, voter).reason ?? ''
-  return html`<details><summary>${t.refused({ count: voters.length })}</summary>${names(visit, voters, reason)}
-${form('mailing', html`${hiddenFields(room, mailing)}${button(t.retry, 'retry', 'secondary')}`)}</details>`
+  const reason = ({ voter }: Recipient): string => mails.record.stateOf(mailing, voter).reason ?? ''
+  return details(t.refused({ count: voters.length }), [
+    names(visit, voters, reason),
+    mailingForm(mails, mailing, [button(t.retry, 'retry', 'secondary')]),
+  ])
 }
 
-/** The voters with a part of a name, each with a link to the page that sends the e-mail again. */
-function found({ texts }: Visit, { recipients, election }: MailRoom, mailing: Mailing, name: string): Html {
+/** Lists the voters whose names contain `name`, each with a link to send the e-mail again. */
+function found({ texts }: Visit, { recipients, election }: MailVisit, mailing: Mailing, name: string): Html {
   const t = texts.mail
   const matches = recipients.filter((one) => nameKey(one.name).includes(nameKey(name)))
-  return html`<p role="status">${matches.length > FOUND_MAX ? t.foundMany({ count: matches.length, shown: FOUND_MAX }) : t.found({ count: matches.length })}</p>
-<ul class="rows">${matches.slice(0, FOUND_MAX).map((one) => html`<li><a href="${linkTo('mail-voter', { election: election.uuid, mailing, voter: one.voter })}">${foreign(one.name)}</a> <span class="quiet">${foreign(one.address ?? '')} ${foreign(one.id ?? '')}</span></li>`)}</ul>`
+  return stack([
+    paragraph(
+      matches.length > FOUND_MAX
+        ? t.foundMany({ count: matches.length, shown: FOUND_MAX })
+        : t.found({ count: matches.length }),
+      { role: 'status' },
+    ),
+    list(
+      matches
+        .slice(0, FOUND_MAX)
+        .map((one) =>
+          withDetail(
+            link(
+              linkTo('mail-voter', { election: election.uuid, mailing, voter: one.voter }),
+              foreign(one.name),
+            ),
+            html`${foreign(one.address ?? '')} ${foreign(one.id ?? '')}`,
+          ),
+        ),
+      'rows',
+    ),
+  ])
 }
 
-/** Does what a button of {@link outcomes} says. Returns mistakes, or undefined if the browser can go on. */
+/** Handles the buttons of {@link outcomes}. Returns mistakes to show, or undefined to reload the page. */
 export async function decide(
   { texts }: Visit,
-  room: MailRoom,
+  mails: MailVisit,
   mailing: Mailing,
   sent: Form,
 ): Promise<Mistakes | undefined> {
   const t = texts.mail
-  const book = bookOf(room.election.folder)
+  const book = bookOf(mails.election.folder)
   const noteAll = async (
     voters: readonly Recipient[],
     what: 'handed' | 'waiting' | 'returned',
@@ -114,24 +200,24 @@ export async function decide(
   }
   switch (sent.text('does')) {
     case 'was-sent':
-      return noteAll(votersWith(room, mailing, 'sending'), 'handed')
+      return noteAll(votersWith(mails, mailing, 'sending'), 'handed')
     case 'send-again':
-      return noteAll(votersWith(room, mailing, 'sending'), 'waiting')
+      return noteAll(votersWith(mails, mailing, 'sending'), 'waiting')
     case 'retry':
-      return noteAll(votersWith(room, mailing, 'refused'), 'waiting')
+      return noteAll(votersWith(mails, mailing, 'refused'), 'waiting')
     case 'anew':
       await book.note({ what: 'anew', mailing, round: Number(sent.text('round')) })
       return undefined
     case 'find': {
       const name = sent.text('name')
       if (nameKey(name) === '') return { name: t.noName }
-      const isKnown = room.recipients.some((one) => nameKey(one.name).includes(nameKey(name)))
+      const isKnown = mails.recipients.some((one) => nameKey(one.name).includes(nameKey(name)))
       return isKnown ? {} : { name: t.noVoter({ name }) }
     }
     case 'returned': {
       const addresses = addressesIn(sent.exact('returned'))
-      const voters = votersWith(room, mailing, 'handed').filter(
-        ({ address = '' }) => addresses.has(addressKey(address)) && !isOwn(room, address),
+      const voters = votersWith(mails, mailing, 'handed').filter(
+        ({ address = '' }) => addresses.has(addressKey(address)) && !isOwn(mails, address),
       )
       return voters.length === 0 ? { returned: t.noneFound } : noteAll(voters, 'returned')
     }
@@ -140,7 +226,7 @@ export async function decide(
   }
 }
 
-/** Whether an address is the office's own, which stands in each returned message. */
-function isOwn({ server }: MailRoom, address: string): boolean {
+/** Whether an address is the office's own, which appears in every returned message. */
+function isOwn({ server }: MailVisit, address: string): boolean {
   return [server.from, server.replyTo].some((own) => addressKey(own) === addressKey(address))
 }

@@ -1,15 +1,16 @@
-/** Parts that the pages of the room of e-mails share. */
+/** Parts that the pages about e-mails share. */
 
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { type Html, html } from '../../office/html.ts'
+import type { Html } from '../../office/html.ts'
 import type { Mailing } from '../../office/mail/text.ts'
-import { field, hidden } from '../frame/parts.ts'
+import { type Content, linkButton, paragraph, stack } from '../frame/components.ts'
+import { electionForm, field, hidden } from '../frame/fields.ts'
 import { linkTo, type Mistakes } from '../page.ts'
-import type { MailRoom } from './view.ts'
+import type { MailVisit } from './view.ts'
 
-/** What a form says about its own mailing. */
-export function hiddenFields({ election }: MailRoom, mailing: Mailing): Html {
-  return html`${hidden('election', election.uuid)}${hidden('mailing', mailing)}`
+/** Draws a form for the page of a mailing. */
+export function mailingForm({ election }: MailVisit, mailing: Mailing, content: Content): Html {
+  return electionForm('mailing', election.uuid, [hidden('mailing', mailing), content])
 }
 
 /** Asks for the password of the mail server. If the desk knows it already, the field can stay empty. */
@@ -22,7 +23,10 @@ export function passwordField(texts: Texts, isKnown: boolean, mistakes: Mistakes
 }
 
 /** Leads to the settings of the mail server. */
-export function serverFirst(texts: Texts, { election }: MailRoom): Html {
+export function serverFirst(texts: Texts, { election }: MailVisit): Html {
   const t = texts.mail
-  return html`<p>${t.serverFirst}</p><p><a class="button" href="${linkTo('mail-server', { election: election.uuid })}">${t.setServer}</a></p>`
+  return stack([
+    paragraph(t.serverFirst),
+    paragraph(linkButton(linkTo('mail-server', { election: election.uuid }), t.setServer)),
+  ])
 }

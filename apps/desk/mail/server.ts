@@ -5,21 +5,22 @@
 
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { OfficeError } from '../../office/error.ts'
-import { type Html, html } from '../../office/html.ts'
+import type { Html } from '../../office/html.ts'
 import { addressIn } from '../../office/mail/addresses.ts'
 import { MAILS_PER_MINUTE_MAX } from '../../office/mail/limits.ts'
 import { MailConnection, type MailServer } from '../../office/mail/server.ts'
 import type { DeskFolder } from '../folder/folder.ts'
 import { versionOf } from '../folder/json-file.ts'
 import { type Form, isOutdated } from '../forms.ts'
-import { actions, button, choices, type Field, field, form, hidden } from '../frame/parts.ts'
+import { actions, details, linkButton, panel, paragraph, stack } from '../frame/components.ts'
+import { button, choices, electionForm, type Field, field, hidden } from '../frame/fields.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
 import { passwordField } from './parts.ts'
 import { forgetPassword, knownPassword, rememberPassword, type ServerSettings, serverFile } from './store.ts'
 
-/** The election to which the page leads back is in its address. */
+/** The settings hold for all elections. The election in the address is only used for the link back. */
 export const mailServerPage: Page = {
   path: 'mail-server',
   show: async (visit) => {
@@ -51,21 +52,30 @@ function screenOf(
   const back = linkTo('mail', { election })
   const place = placeOf(election, to)
   const hasArrived = to !== '' && work.at(place)?.state === 'done' && settings.isTested === true
-  const editing = html`<p>${t.story}</p>
-${form(
-  'mail-server',
-  html`${hidden('election', election)}${hidden('before', versionOf(valuesOf(stored)))}${fieldsOf(texts, settings, mistakes)}
-${passwordField(texts, knownPassword(folder) !== undefined, mistakes)}
-${field({ name: 'to', label: t.to, value: to || settings.replyTo || settings.from, more: ADDRESS }, mistakes)}
-${actions(button(t.test, 'test'))}`,
-)}`
+  const editing = stack([
+    paragraph(t.story),
+    electionForm('mail-server', election, [
+      hidden('before', versionOf(valuesOf(stored))),
+      fieldsOf(texts, settings, mistakes),
+      passwordField(texts, knownPassword(folder) !== undefined, mistakes),
+      field(
+        { name: 'to', label: t.to, value: to || settings.replyTo || settings.from, more: ADDRESS },
+        mistakes,
+      ),
+      actions(button(t.test, 'test')),
+    ]),
+  ])
   return {
     title: t.title,
     back: [back, texts.mail.title],
     mistakes,
     body: hasArrived
-      ? html`<p class="panel" dir="auto">${t.tested({ to })}</p>${actions(html`<a class="button" href="${back}">${t.arrived}</a>`)}<details><summary>${t.change}</summary>${editing}</details>`
-      : html`${workReport(visit, place)}${editing}`,
+      ? [
+          panel(t.tested({ to }), { dir: 'auto' }),
+          actions(linkButton(back, t.arrived)),
+          details(t.change, editing),
+        ]
+      : [workReport(visit, place), editing],
   }
 }
 
@@ -93,17 +103,19 @@ function fieldsOf(texts: Texts, settings: MailServer, mistakes: Mistakes): Html 
       more: { ...PLAIN, autocomplete: 'username' },
     },
   ]
-  return html`${first.map((one) => field(one, mistakes))}
-${choices({
-  name: 'encryption',
-  legend: t.encryption,
-  value: encryption,
-  options: (['starttls', 'tls', 'none'] as const).map((value) => {
-    const { name: text, about: hint } = t.encryptions[value]
-    return { value, text, hint }
-  }),
-})}
-${rest.map((one) => field(one, mistakes))}`
+  return stack([
+    first.map((one) => field(one, mistakes)),
+    choices({
+      name: 'encryption',
+      legend: t.encryption,
+      value: encryption,
+      options: (['starttls', 'tls', 'none'] as const).map((value) => {
+        const { name: text, about: hint } = t.encryptions[value]
+        return { value, text, hint }
+      }),
+    }),
+    rest.map((one) => field(one, mistakes)),
+  ])
 }
 
 async function take(visit: Visit, sent: Form): Promise<Answer> {
@@ -130,7 +142,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   return { goTo: place }
 }
 
-/** The settings without the order in which they are stored. */
+/** Returns the settings in a fixed order, so that they can be compared. */
 function valuesOf({
   host,
   port,

@@ -1,7 +1,6 @@
 /**
- * What the room of e-mails keeps: the mail server of the office for all elections (`mail-server.json`), and
- * for each election the texts (`mail.json`) and the book of all e-mails (`mail.jsonl`). The password is only
- * in memory, as long as the desk runs.
+ * The files about e-mails: the office's mail server (`mail-server.json`), and for each election the texts
+ * (`mail.json`) and the record of all e-mails (`mail.jsonl`). The password is kept only in memory.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -39,7 +38,7 @@ export function serverFile({ path }: DeskFolder): JsonFile<ServerSettings> {
   return new JsonFile(join(path, 'mail-server.json'), SERVER, { version: 1 })
 }
 
-/** What the clerk has written and agreed to. */
+/** The content of `mail.json`. */
 export interface MailSettings {
   readonly version: 1
   readonly texts: Readonly<Partial<Record<Mailing, MailText>>>
@@ -78,7 +77,7 @@ export function forgetPassword(folder: DeskFolder): void {
   passwords.delete(folder)
 }
 
-/** Says for the tasks of an election what was sent. */
+/** Summarises the sent e-mails for the list of tasks. */
 export async function mailsSent(folder: ElectionFolder): Promise<MailsSent> {
   const record = await bookOf(folder).read()
   const hasCodes = record.isDone('codes') && (await exists(await registerIn(folder.credentials)))

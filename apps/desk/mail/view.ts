@@ -1,4 +1,7 @@
-/** A mailing as its pages see it: the voters, what became of their e-mails, the text, and the server. */
+/**
+ * Loads the data of the pages about e-mails: the voters, the states of their e-mails, the texts and the
+ * server.
+ */
 
 import { parsePageAddress } from '../../../client/index.ts'
 import { type Recipient, readRecipients } from '../../office/mail/recipients.ts'
@@ -11,15 +14,15 @@ import {
   type RiskyMailing,
   withoutFields,
 } from '../../office/mail/text.ts'
-import { type ElectionVisit, visitElection } from '../elections/situation.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import { formatOf } from '../format.ts'
 import { votersTexts } from '../languages.ts'
 import type { Visit } from '../page.ts'
 import { type Obstacle, tasksOf } from '../tasks/index.ts'
 import { bookOf, type MailSettings, mailFile, type ServerSettings, serverFile } from './store.ts'
 
-/** The room of e-mails of one election. */
-export interface MailRoom {
+/** The e-mails of one election. */
+export interface MailVisit {
   readonly election: ElectionVisit
   /** Why nothing can be sent; `others` if the letters and e-mails come from another desk. */
   readonly obstacle?: Obstacle | 'others' | undefined
@@ -28,15 +31,12 @@ export interface MailRoom {
   readonly record: MailRecord
   readonly settings: MailSettings
   readonly server: ServerSettings
-  /** Where people vote, and who helps them, as the letters say it. */
+  /** The voters' page and the office that helps, as in the letters. */
   readonly page: string
   readonly contact: string
 }
 
-/** Reads the room. Returns undefined if there is no such election. */
-export async function visitMail(visit: Visit, uuid: string): Promise<MailRoom | undefined> {
-  const election = await visitElection(visit, uuid)
-  if (election === undefined) return undefined
+export async function visitMail(visit: Visit, election: ElectionVisit): Promise<MailVisit> {
   const { folder, journal, situation } = election
   // E-mails announce or bring the codes, so they wait for the same things as letters.
   const task = tasksOf(situation).find(({ id }) => id === 'letters')
@@ -61,38 +61,38 @@ export function mailingOf(name: string): Mailing | undefined {
 }
 
 /** Whether people cannot vote yet. */
-export function isEarly({ election }: MailRoom): boolean {
+export function isEarly({ election }: MailVisit): boolean {
   const phase = election.reading.value?.record.phase
   return phase === 'draft' || phase === 'frozen'
 }
 
 /** Whether a mailing makes sense now: reminders while people vote, the others until the voting ends. */
-export function isInTime(room: MailRoom, mailing: Mailing): boolean {
-  if (room.election.reading.value?.record.phase === 'open') return true
-  return isEarly(room) && (mailing === 'notice' || mailing === 'codes')
+export function isInTime(mails: MailVisit, mailing: Mailing): boolean {
+  if (mails.election.reading.value?.record.phase === 'open') return true
+  return isEarly(mails) && (mailing === 'notice' || mailing === 'codes')
 }
 
 /** Whether the clerk must read a warning first. */
-export function needsWarning({ settings }: MailRoom, mailing: Mailing): mailing is RiskyMailing {
+export function needsWarning({ settings }: MailVisit, mailing: Mailing): mailing is RiskyMailing {
   return (mailing === 'codes' || mailing === 'absent') && !settings.agreed.includes(mailing)
 }
 
-/** Whether the desk can send a mailing now, as soon as the clerk says so. */
-export function isReady(room: MailRoom, mailing: Mailing): boolean {
-  const { obstacle, server, settings } = room
-  const isPossible = obstacle === undefined && isInTime(room, mailing) && !needsWarning(room, mailing)
+/** Whether a mailing is ready to be sent. */
+export function isReady(mails: MailVisit, mailing: Mailing): boolean {
+  const { obstacle, server, settings } = mails
+  const isPossible = obstacle === undefined && isInTime(mails, mailing) && !needsWarning(mails, mailing)
   return isPossible && server.isTested && settings.texts[mailing] !== undefined
 }
 
-/** Says in words why nothing can be sent; undefined if that is not so. */
-export function obstacleText({ texts }: Visit, { obstacle }: MailRoom): string | undefined {
+/** Explains why nothing can be sent; undefined if sending is possible. */
+export function obstacleText({ texts }: Visit, { obstacle }: MailVisit): string | undefined {
   if (obstacle === undefined) return undefined
   return obstacle === 'others' ? texts.mail.ofOthers : texts.elections.obstacles[obstacle]
 }
 
-/** Returns what the clerk has written, or the ready text in the voters' language. */
-export async function textOf(visit: Visit, room: MailRoom, mailing: Mailing): Promise<MailText> {
-  const { election, settings, page, contact } = room
+/** Returns the clerk's text of a mailing, or else the default text in the voters' language. */
+export async function textOf(visit: Visit, mails: MailVisit, mailing: Mailing): Promise<MailText> {
+  const { election, settings, page, contact } = mails
   const written = settings.texts[mailing]
   if (written !== undefined) return written
   const draft = election.reading.value?.record.draft
@@ -114,6 +114,6 @@ export async function textOf(visit: Visit, room: MailRoom, mailing: Mailing): Pr
 }
 
 /** Whether codes can go into links, because people vote at a web address. */
-export function isWebPage({ page }: Pick<MailRoom, 'page'>): boolean {
+export function isWebPage({ page }: Pick<MailVisit, 'page'>): boolean {
   return parsePageAddress(page).ok
 }

@@ -1,6 +1,6 @@
 /**
- * The network of the desk, as its pages read it: certified answers, the last one if the network is silent
- * now. The connection stays open while the desk runs.
+ * Reads certified answers from the network for the pages. If the network does not answer, it returns the last
+ * answer. The connection stays open while the desk runs.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type {
@@ -13,14 +13,14 @@ import type {
   Trust,
   VoterStanding,
 } from '../../../client/index.ts'
-import { type Refusal, type Result, toHex } from '../../../core/base/index.ts'
+import { type Refusal, type Result, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionSummary } from '../../../core/ledger/index.ts'
 import { genesisPeers, type NetworkOptions, openClient } from '../../office/network.ts'
 import { READING_FRESH_MS, READING_WAIT_MS, SILENT_WAIT_MS } from '../limits.ts'
 
-/** What was read of the network. */
+/** An answer of the network, with its age. */
 export interface Reading<T> {
-  /** Undefined if nothing was read yet, and also if it is certified that there is no such thing. */
+  /** Undefined if nothing was read yet, or if the network certifies that the item does not exist. */
   readonly value?: T
   /** When the value was read, in milliseconds since 1970. Undefined if nothing was read yet. */
   readonly readAt?: number
@@ -34,13 +34,13 @@ export type Listed = ElectionSummary & { readonly administrator: string; readonl
 type Question<T> = (client: Client) => Promise<Result<T, Refusal>>
 type Entry = Reading<unknown> & {
   readonly running?: Promise<void> | undefined
-  /** Whether the desk has changed the thing since. */
+  /** Whether the desk has changed the item since it was read. */
   readonly isOutdated?: boolean
 }
 
 export class NetworkCache {
   readonly trust: Trust
-  /** What the commands need to find the network. */
+  /** The options with which the actions of `office/` find the network. */
   readonly options: NetworkOptions
   readonly #peers: readonly string[]
   readonly #entries = new Map<string, Entry>()
@@ -81,32 +81,32 @@ export class NetworkCache {
     })
   }
 
-  /** The exchanges in which voters get credentials for an election; none if it has none. */
+  /** Reads the exchanges in which voters get credentials for an election. */
   exchanges(election: CertifiedElection): Promise<Reading<readonly CertifiedExchange[]>> {
     return this.#read(`exchanges ${election.record.draft.uuid}`, (client) => client.exchanges(election))
   }
 
-  /** What is certified about a voter, by the public credential. */
+  /** Reads the standing of a voter, by the public credential. */
   voter(uuid: string, credential: Uint8Array): Promise<Reading<VoterStanding>> {
     return this.#read(`voter ${uuid} ${toHex(credential)}`, (client) => client.voter(uuid, credential))
   }
 
-  /** Several groups that vote on the same questions. */
+  /** Reads a poll: several groups that vote on the same questions. */
   poll(id: string): Promise<Reading<CertifiedPoll>> {
     return this.#read(`poll ${id}`, (client) => client.poll(id))
   }
 
-  /** Who holds which office. */
+  /** Reads the holders of all offices. */
   offices(): Promise<Reading<CertifiedGenesis>> {
     return this.#read('offices', (client) => client.genesis())
   }
 
-  /** What the validators have decided, such as the protocol version. */
+  /** Reads the validators' decisions, such as the protocol version. */
   governance(): Promise<Reading<CertifiedGovernance>> {
     return this.#read('governance', (client) => client.governance())
   }
 
-  /** Reads an election anew next time, because the desk has just changed it. */
+  /** Marks an election as outdated, so that the next read asks the network. */
   forget(uuid: string): void {
     for (const key of ['elections', `election ${uuid}`, `exchanges ${uuid}`]) {
       const { value, readAt } = this.#entries.get(key) ?? {}
@@ -171,5 +171,5 @@ export class NetworkCache {
 
 function refusalOf(error: unknown): Refusal {
   const code = error instanceof Error && 'code' in error ? String(error.code) : 'no-peer'
-  return { code, detail: error instanceof Error ? error.message : String(error) }
+  return { code, detail: reasonOf(error) }
 }

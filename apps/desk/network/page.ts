@@ -11,7 +11,8 @@ import { readSite } from '../../office/site.ts'
 import { idText } from '../../office/text.ts'
 import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, facts, field, fileForm } from '../frame/parts.ts'
+import { actions, details, facts, lead, paragraph, remark } from '../frame/components.ts'
+import { button, field, fileForm } from '../frame/fields.ts'
 import type { Answer, Mistakes, Page, Screen, Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
 import { risksHtml } from './risks.ts'
@@ -19,7 +20,7 @@ import { risksHtml } from './risks.ts'
 export const networkPage: Page = { path: 'network', needsNoNetwork: true, show, take }
 
 async function show(visit: Visit): Promise<Screen> {
-  return visit.town === undefined ? choosing(visit, {}) : chosen(visit)
+  return visit.network === undefined ? choosing(visit, {}) : chosen(visit)
 }
 
 function choosing({ texts }: Visit, mistakes: Mistakes, form?: Form): Screen {
@@ -29,21 +30,45 @@ function choosing({ texts }: Visit, mistakes: Mistakes, form?: Form): Screen {
   return {
     title: t.title,
     mistakes,
-    body: html`<p class="lead">${t.welcome}</p>
-${fileForm(
-  'network',
-  html`${field({ name: 'address', label: t.address, hint: t.addressHint, ...typed('address'), more: { ...more, inputmode: 'url' } }, mistakes)}
-<details${mistakes.genesis === undefined ? undefined : html` open`}><summary>${t.orFile}</summary>${field({ name: 'genesis', label: t.orFile, hint: t.orFileHint, type: 'file' }, mistakes)}</details>
-${field({ name: 'id', label: t.id, hint: t.idHint, lines: 2, ...typed('id'), more: { ...more, class: 'id' } }, mistakes)}
-${actions(button(t.find))}`,
-)}`,
+    body: [
+      lead(t.welcome),
+      fileForm('network', [
+        field(
+          {
+            name: 'address',
+            label: t.address,
+            hint: t.addressHint,
+            ...typed('address'),
+            more: { ...more, inputmode: 'url' },
+          },
+          mistakes,
+        ),
+        details(
+          t.orFile,
+          field({ name: 'genesis', label: t.orFile, hint: t.orFileHint, type: 'file' }, mistakes),
+          mistakes.genesis !== undefined,
+        ),
+        field(
+          {
+            name: 'id',
+            label: t.id,
+            hint: t.idHint,
+            lines: 2,
+            ...typed('id'),
+            more: { ...more, class: 'id' },
+          },
+          mistakes,
+        ),
+        actions(button(t.find)),
+      ]),
+    ],
   }
 }
 
-async function chosen({ texts, town, folder, now }: Visit): Promise<Screen> {
+async function chosen({ texts, network, folder, now }: Visit): Promise<Screen> {
   const t = texts.network
-  const { trust, options } = town!
-  const [reading, risks] = await Promise.all([town!.offices(), risksHtml(texts, town!)])
+  const { trust, options } = network!
+  const [reading, risks] = await Promise.all([network!.offices(), risksHtml(texts, network!)])
   const parties = reading.value?.next ?? trust.genesis
   const names = (all: readonly { readonly name: string }[]): string => {
     const own = all.map(({ name }) => name)
@@ -51,26 +76,35 @@ async function chosen({ texts, town, folder, now }: Visit): Promise<Screen> {
   }
   return {
     title: t.title,
-    body: html`${reading.value && reading.problem === undefined ? html`<p>${t.reachable({ time: formatOf(texts).recentTime(reading.value.time, now) })}</p>` : undefined}
-${risks}
-${facts([
-  [t.name, trust.genesis.network],
-  [t.validators, names(parties.validators)],
-  [t.administrators, names(parties.administrators)],
-  [t.registrars, names(parties.registrars)],
-  [
-    t.peers,
-    options.peer === undefined ? t.peersOfGenesis : html`<bdi dir="ltr">${options.peer.join(', ')}</bdi>`,
-  ],
-  [t.idName, html`<span class="exact id">${idText(trust.networkId)}</span>`],
-])}
-<p class="quiet">${t.otherStory}</p>
-<details><summary>${texts.details}</summary><p>${texts.folder} <bdi dir="ltr" class="exact">${folder.path}</bdi></p></details>`,
+    body: [
+      reading.value &&
+        reading.problem === undefined &&
+        paragraph(t.reachable({ time: formatOf(texts).recentTime(reading.value.time, now) })),
+      risks,
+      facts([
+        [t.name, trust.genesis.network],
+        [t.validators, names(parties.validators)],
+        [t.administrators, names(parties.administrators)],
+        [t.registrars, names(parties.registrars)],
+        [
+          t.peers,
+          options.peer === undefined
+            ? t.peersOfGenesis
+            : html`<bdi dir="ltr">${options.peer.join(', ')}</bdi>`,
+        ],
+        [t.idName, html`<span class="exact id">${idText(trust.networkId)}</span>`],
+      ]),
+      remark(t.otherStory),
+      details(
+        texts.details,
+        paragraph(html`${texts.folder} <bdi dir="ltr" class="exact">${folder.path}</bdi>`),
+      ),
+    ],
   }
 }
 
 async function take(visit: Visit, form: Form): Promise<Answer> {
-  if (visit.town !== undefined) return { goTo: 'network' }
+  if (visit.network !== undefined) return { goTo: 'network' }
   const { texts, folder } = visit
   const t = texts.network
   const wrong = (mistakes: Mistakes): Screen => choosing(visit, mistakes, form)

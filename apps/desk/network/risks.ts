@@ -1,17 +1,24 @@
-/** Tells the clerk what is at risk in a network with an older protocol version, and what to do. */
+/** Warns the clerk of the risks of an older protocol version, and advises an upgrade. */
+
 import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { type Html, html } from '../../office/html.ts'
+import type { Html } from '../../office/html.ts'
 import { risksOf, versionIn } from '../../office/risks.ts'
+import { heading, largePanel, list, paragraph } from '../frame/components.ts'
 import type { NetworkCache } from './network-cache.ts'
 
 /** Shows the risks; nothing if there are none, or if the network has not answered. */
-export async function risksHtml({ network: t }: Texts, town: NetworkCache): Promise<Html | undefined> {
-  const { value } = await town.governance()
+export async function risksHtml(texts: Texts, network: NetworkCache): Promise<Html | undefined> {
+  const t = texts.network
+  const { value } = await network.governance()
   if (value === undefined) return undefined
   const version = versionIn(value)
-  const risks = risksOf(version).map((risk) => html`<li>${t.risks[risk]}</li>`)
+  const risks = risksOf(version).map((risk) => t.risks[risk])
   if (risks.length === 0) return undefined
-  return html`<div class="panel"><h2>${t.oldRules({ version })}</h2><p>${t.untilUpgraded}</p>
-<ul>${risks}</ul><p>${t.askForUpgrade({ version: NEWEST_VERSION })}</p></div>`
+  return largePanel([
+    heading(t.oldRules({ version })),
+    paragraph(t.untilUpgraded),
+    list(risks),
+    paragraph(t.askForUpgrade({ version: NEWEST_VERSION })),
+  ])
 }

@@ -2,9 +2,11 @@
  * The list of who has voted, in the folder of an election: `who-voted.xlsx` with the names, and
  * `attendance.json` with the reason and the date of its destruction.
  */
-import { rename, rm } from 'node:fs/promises'
+
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
+import { moveDurably } from '../../../node/file-system.ts'
 import { exists } from '../../../node/home/home.ts'
 import { deletePrivate } from '../../office/voters/forget.ts'
 import { ElectionFolder, electionsIn } from '../folder/election.ts'
@@ -35,7 +37,7 @@ export function attendanceFile({ path }: Folder): JsonFile<Attendance> {
   return new JsonFile(join(path, 'attendance.json'), SCHEMA, { version: 1 })
 }
 
-/** The path of the list, which may not exist. */
+/** Returns the path of the list, which may not exist. */
 export function attendancePath({ path }: Folder): string {
   return join(path, 'who-voted.xlsx')
 }
@@ -46,18 +48,18 @@ export async function attendanceUntil(folder: Folder): Promise<string | undefine
   return (await attendanceFile(folder).read()).until
 }
 
-/** Makes the list with `write`, which gets the path of a new file. A part of a list never gets its name. */
+/** Makes the list with `write`, which gets a temporary path. Only a complete list gets the final name. */
 export async function makeAttendance(
   folder: Folder,
   about: Pick<Attendance, 'reason' | 'until'>,
   write: (path: string) => Promise<unknown>,
 ): Promise<void> {
-  // A list without its date would stay for ever.
+  // Store the date first, because a list without one would never be deleted.
   await attendanceFile(folder).change((before) => ({ ...before, ...about, deletedAt: undefined }))
   const draft = join(folder.path, 'who-voted.new.xlsx')
   await rm(draft, { force: true })
   await write(draft)
-  await rename(draft, attendancePath(folder))
+  await moveDurably(draft, attendancePath(folder))
 }
 
 export async function deleteAttendance(folder: Folder, now: number): Promise<void> {

@@ -10,12 +10,22 @@ import { readList } from '../../office/reading/read.ts'
 import { BASE_STYLE } from '../../office/report/style.ts'
 import { writeAttendance } from '../../office/voters/attendance.ts'
 import { contestDay } from '../afterwards/journal.ts'
-import { shown } from '../elections/shown.ts'
-import { type ElectionVisit, visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, facts, field, form, hidden, passphraseField } from '../frame/parts.ts'
+import {
+  actions,
+  facts,
+  linkButton,
+  NEW_TAB,
+  panel,
+  paragraph,
+  reminder,
+  stack,
+  table,
+} from '../frame/components.ts'
+import { button, electionForm, field, passphraseField } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -29,20 +39,19 @@ import {
 } from './attendance-file.ts'
 import { registerOf } from './people.ts'
 
-export const attendancePage: Page = {
+export const attendancePage: Page = electionPage({
   path: 'attendance',
-  show: shown('attendance', screenOf),
-  take,
-}
+  show: screenOf,
+  actions: { destroy },
+  take: make,
+})
 
-/** The list as a spreadsheet, or with `print` as a page for the printer. */
-export const attendanceFilePage: Page = {
+/** Saves the list as a spreadsheet, or with `print` shows it as a page to print. */
+export const attendanceFilePage: Page = electionPage({
   path: 'attendance-file',
-  show: async (visit) => {
+  show: async (visit, election) => {
     const { query, folder: desk } = visit
-    const election = await visitElection(visit, query.election ?? '')
-    if (election === undefined || (await attendanceUntil(election.folder)) === undefined)
-      return unknownElection(visit)
+    if ((await attendanceUntil(election.folder)) === undefined) return unknownElection(visit)
     const content = await desk.read(VOTERS_BYTES_MAX, 'elections', election.uuid, 'who-voted.xlsx')
     if (query.print === undefined)
       return {
@@ -56,28 +65,30 @@ export const attendanceFilePage: Page = {
       policy: "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'none'",
     }
   },
-}
+})
 
 const PRINT_STYLE = `${BASE_STYLE}@page { margin: 18mm 16mm }
 h1 { font-size: 16pt } table { width: 100%; border-collapse: collapse }
-th, td { text-align: start; padding: .3em .7em .3em 0; border-bottom: .5pt solid #999; overflow-wrap: anywhere }
+th, td { text-align: start; padding: .3em .7em .3em 0; border-bottom: .5pt solid #999;
+  overflow-wrap: anywhere }
 thead th { border-bottom: 1pt solid #111 } tr { break-inside: avoid }
 `
 
 async function printed({ texts }: Visit, { name, folder }: ElectionVisit, list: Uint8Array): Promise<string> {
   const t = texts.attendance
   const read = readList(list)
-  const [heading, ...rows] = read.ok ? (read.value.sheets[0]?.rows ?? []) : []
+  const [head, ...rows] = read.ok ? (read.value.sheets[0]?.rows ?? []) : []
   const { reason, until } = await attendanceFile(folder).read()
-  const width = heading?.cells.length ?? 0
-  return html`${pageHead({ language: texts.tag, direction: LANGUAGES[texts.tag].direction, title: t.title, style: PRINT_STYLE })}
-<body><main><h1>${t.title}: ${foreign(name)}</h1><p>${t.reason}: ${foreign(reason)}</p><p><strong>${t.deleteOn({ day: formatOf(texts).day(until) })}</strong></p>
-<table><thead><tr>${heading?.cells.map((cell) => html`<th scope="col">${cell}</th>`)}</tr></thead>
-<tbody>${rows.map(
-    ({ cells }) =>
-      html`<tr>${Array.from({ length: width }, (_, i) => html`<td>${foreign(cells[i] ?? '')}</td>`)}</tr>
-`,
-  )}</tbody></table></main></body></html>
+  const columns = head?.cells ?? []
+  const content = stack([
+    html`<h1>${t.title}: ${foreign(name)}</h1>`,
+    paragraph(html`${t.reason}: ${foreign(reason)}`),
+    paragraph(html`<strong>${t.deleteOn({ day: formatOf(texts).day(until) })}</strong>`),
+    table({ columns, rows: rows.map(({ cells }) => columns.map((_, i) => foreign(cells[i] ?? ''))) }),
+  ])
+  const { direction } = LANGUAGES[texts.tag]
+  return html`${pageHead({ language: texts.tag, direction, title: t.title, style: PRINT_STYLE })}
+<body><main>${content}</main></body></html>
 `.text
 }
 
@@ -90,36 +101,43 @@ async function screenOf(
   const { texts } = visit
   const { uuid, folder, situation } = election
   const t = texts.attendance
-  const common = {
-    title: t.title,
-    back: [linkTo('election', { election: uuid }), texts.draft.toTasks] as const,
-    mistakes,
-  }
+  const common = { title: t.title, mistakes }
   const report = workReport(visit, linkTo('attendance', { election: uuid }))
   const until = await attendanceUntil(folder)
-  if (until !== undefined)
-    return { ...common, body: html`${report}${await madeHtml(visit, election, until)}` }
+  if (until !== undefined) return { ...common, body: [report, await madeHtml(visit, election, until)] }
   const record = situation.election?.record
-  if (record === undefined || !CLOSED.includes(record.phase))
-    return { ...common, body: html`<p class="panel">${t.notYet}</p>` }
+  if (record === undefined || !CLOSED.includes(record.phase)) return { ...common, body: panel(t.notYet) }
   const { deletedAt } = await attendanceFile(folder).read()
   const gone =
-    deletedAt === undefined
-      ? undefined
-      : html`<p>${t.deletedOn({ time: formatOf(texts).time(deletedAt) })}</p>`
+    deletedAt === undefined ? undefined : paragraph(t.deletedOn({ time: formatOf(texts).time(deletedAt) }))
   if (!isRegistrar(situation) || (await registerOf(election)) === undefined)
-    return { ...common, body: html`${gone}<p class="panel">${t.noRegister}</p>` }
+    return { ...common, body: [gone, panel(t.noRegister)] }
   return {
     ...common,
-    body: html`${report}${gone}<p>${t.story}</p><p class="panel">${t.danger}</p>
-${form(
-  'attendance',
-  html`${hidden('election', uuid)}
-${field({ name: 'reason', label: t.reasonField, hint: t.reasonHint, value: sent?.text('reason') ?? '' }, mistakes)}
-${field({ name: 'until', label: t.untilField, hint: t.untilHint, type: 'date', value: sent?.text('until') ?? contestDay({ version: 1, destroyed: {} }, record) }, mistakes)}
-${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(t.make, 'make'))}`,
-)}`,
+    body: [
+      report,
+      gone,
+      paragraph(t.story),
+      panel(t.danger),
+      electionForm('attendance', uuid, [
+        field(
+          { name: 'reason', label: t.reasonField, hint: t.reasonHint, value: sent?.text('reason') ?? '' },
+          mistakes,
+        ),
+        field(
+          {
+            name: 'until',
+            label: t.untilField,
+            hint: t.untilHint,
+            type: 'date',
+            value: sent?.text('until') ?? contestDay({ version: 1, destroyed: {} }, record),
+          },
+          mistakes,
+        ),
+        passphraseField(texts, 'registrar', mistakes),
+        actions(button(t.make, 'make')),
+      ]),
+    ],
   }
 }
 
@@ -131,29 +149,37 @@ async function madeHtml(
   const t = texts.attendance
   const { reason } = await attendanceFile(folder).read()
   const day = formatOf(texts).day(until)
-  return html`${isDue(until, now) ? html`<p class="nag">${t.isDue}</p>` : undefined}
-${facts([
-  [t.reason, foreign(reason)],
-  [t.until, day],
-])}
-<p><a class="button secondary" href="${linkTo('attendance-file', { election: uuid, print: 1 })}" target="_blank" rel="noopener">${t.print}</a>
-<a class="button secondary" href="${linkTo('attendance-file', { election: uuid })}">${t.save}</a></p>
-<p>${t.copies}</p>
-${form('attendance', html`${hidden('election', uuid)}${actions(button(t.destroy, 'destroy', isDue(until, now) ? undefined : 'secondary'))}`)}`
+  return stack([
+    isDue(until, now) && reminder(t.isDue),
+    facts([
+      [t.reason, foreign(reason)],
+      [t.until, day],
+    ]),
+    paragraph(
+      stack([
+        linkButton(linkTo('attendance-file', { election: uuid, print: 1 }), t.print, 'secondary', NEW_TAB),
+        linkButton(linkTo('attendance-file', { election: uuid }), t.save, 'secondary'),
+      ]),
+    ),
+    paragraph(t.copies),
+    electionForm(
+      'attendance',
+      uuid,
+      actions(button(t.destroy, 'destroy', isDue(until, now) ? undefined : 'secondary')),
+    ),
+  ])
 }
 
-async function take(visit: Visit, sent: Form): Promise<Answer> {
-  const { texts, folder: desk, town, work, now } = visit
-  const election = await visitElection(visit, sent.text('election'))
-  if (election === undefined) return unknownElection(visit)
+async function destroy({ now }: Visit, { folder }: ElectionVisit): Promise<undefined> {
+  if ((await attendanceUntil(folder)) !== undefined) await deleteAttendance(folder, now)
+}
+
+async function make(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
+  const { texts, folder: desk, network, work, now } = visit
   const { uuid, folder, situation } = election
   const t = texts.attendance
   const place = linkTo('attendance', { election: uuid })
   const isThere = (await attendanceUntil(folder)) !== undefined
-  if (sent.text('does') === 'destroy') {
-    if (isThere) await deleteAttendance(folder, now)
-    return { goTo: place }
-  }
   const register = await registerOf(election)
   const phase = situation.election?.record.phase
   const mayMake = phase !== undefined && CLOSED.includes(phase) && isRegistrar(situation)
@@ -167,9 +193,9 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     }),
   } as Mistakes
   if (Object.keys(mistakes).length > 0) return screenOf(visit, election, mistakes, sent)
-  await work.begin(place, (person) =>
+  await work.begin(place, (prompter) =>
     makeAttendance(folder, { reason, until }, (out) =>
-      writeAttendance(uuid, { ...town!.options, register, out }, person, t.table),
+      writeAttendance(uuid, { ...network!.options, register, out }, prompter, t.table),
     ),
   )
   return { goTo: place }

@@ -1,12 +1,12 @@
-/** Decides how a voter stands whose code does not work. */
+/** Finds out why a voter's code does not work. */
 import type { VoterStanding } from '../../../client/index.ts'
 
-/** How a voter stands whose code does not work. */
+/** The state of a voter whose code does not work. */
 export type VoterCase = 'not-on-roll' | 'on-paper' | 'ticked' | 'voted' | 'not-voted'
 
 /**
- * Decides what the clerk says. `isTicked`: whether the polling station has ticked the voter off, so that a
- * strike will follow.
+ * Returns the state of a voter. `isTicked` is set if the polling station has ticked the voter off, but has
+ * not struck the voter off yet.
  */
 export function caseOf(
   { isOnRoll, isStruckOff, tracker }: Pick<VoterStanding, 'isOnRoll' | 'isStruckOff' | 'tracker'>,

@@ -3,15 +3,17 @@
  * credential under this name, or if it has scanned the voter's telephone code itself. A code in another
  * registrar's file proves nothing, because the maker of the credentials can make codes for all of them.
  */
+
 import { toHex } from '../../../core/base/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import type { Person } from '../../office/voters/directory.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { readPaperCode } from '../../office/voters/paper-codes.ts'
+import { quiet } from '../frame/components.ts'
 import type { KnownVoter } from './search.ts'
 
-/** Returns the voters whose names are only the word of another registrar. */
+/** Returns the voters whose names come only from another registrar, so that this desk cannot check them. */
 export function uncheckedAmong(
   voters: readonly KnownVoter[],
   people: readonly KnownVoter[] = [],
@@ -25,8 +27,8 @@ export function uncheckedAmong(
 }
 
 /**
- * Finds the voter whose credential a code gives up. Any voter can hand in a ticket as a credential, so none
- * counts.
+ * Finds the voter whose credential a code gives up. Tickets are ignored, because any voter can hand in a
+ * ticket as a credential.
  */
 export function ownerOfCode(people: readonly KnownVoter[], credential: string): KnownVoter | undefined {
   return people.find((one) => one.credential === credential && !one.isTicket)
@@ -93,5 +95,5 @@ function meansNamesake({ name, about }: KnownVoter, holder: Person, marks: Reado
 export function nameHtml(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
   const label = code === undefined ? undefined : `${texts.paper.station} `
   const mark = isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined
-  return html`${foreign(name)} <span class="quiet">${label}${foreign(about)}</span>${mark}`
+  return html`${foreign(name)} ${quiet(html`${label}${foreign(about)}`)}${mark}`
 }

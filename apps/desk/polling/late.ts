@@ -1,14 +1,14 @@
-/**
- * After the voting: what is left of the voters on paper. Who was not struck off in time can have voted twice.
- */
+/** After the voting, finds voters on paper who were not struck off in time. They may have voted twice. */
+
 import { fromHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { type Html, html } from '../../office/html.ts'
+import type { Html } from '../../office/html.ts'
 import { withNetwork } from '../../office/network.ts'
 import { type StruckKeys, struckKeys, votedTwice } from '../../office/voters/double-votes.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import { actions, button, form, hidden } from '../frame/parts.ts'
+import { actions, heading, list, panel, paragraph, stack } from '../frame/components.ts'
+import { button, electionForm } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import { linkTo, type Visit } from '../page.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
@@ -21,20 +21,23 @@ import type { KnownVoter } from './search.ts'
  * off, too.
  */
 async function lateIn(
-  { town, work }: Visit,
+  { network, work }: Visit,
   file: PaperFile,
   record: ElectionRecord,
 ): Promise<readonly KnownVoter[]> {
   const waiting = waitingIn(file)
   const doubtful = undecidedStrikes(record) > 0 ? [...waiting, ...file.sent] : waiting
   if (doubtful.length === 0 || (record.paper ?? record.tickets) === undefined) return doubtful
-  const struck = await withNetwork(town!.options, work.person, ({ client }) =>
+  const struck = await withNetwork(network!.options, work.prompter, ({ client }) =>
     struckKeys(client, record.draft.uuid),
   )
   return doubtful.filter((voter) => !isAmong(struck, voter))
 }
 
-/** A credential and a ticket can have the same key, and then belong to two voters. */
+/**
+ * Whether a voter is struck off. A credential and a ticket can have the same key, and then belong to two
+ * voters.
+ */
 export function isAmong(
   { credentials, tickets }: StruckKeys,
   { credential, code, isTicket }: KnownVoter,
@@ -44,7 +47,7 @@ export function isAmong(
   return credentials.has(credential) || (code === undefined && tickets.has(credential))
 }
 
-/** Says what remains to be done. */
+/** Shows the voters who were not struck off in time, and the next step. */
 export async function lateHtml(
   visit: Visit,
   election: ElectionVisit,
@@ -54,43 +57,49 @@ export async function lateHtml(
   const { uuid } = election
   const t = visit.texts.paper
   const { waiting, sent, twice } = file
-  const heading = html`<h2>${t.lateTitle}</h2>${workReport(visit, linkTo('paper', { election: uuid }))}`
+  const top = stack([heading(t.lateTitle), workReport(visit, linkTo('paper', { election: uuid }))])
   const late = await lateIn(visit, file, record).catch((error: unknown) => {
     if (!(error instanceof OfficeError)) throw error
     return undefined
   })
-  if (late === undefined) return html`${heading}<p class="panel">${visit.texts.errors['no-peer']}</p>`
-  if (waiting.length + sent.length === 0) return html`${heading}<p>${t.noneTicked}</p>`
+  if (late === undefined) return stack([top, panel(visit.texts.errors['no-peer'])])
+  if (waiting.length + sent.length === 0) return stack([top, paragraph(t.noneTicked)])
   if (late.length === 0) {
     // No voter is left to look up, so the task is done.
     if (twice === undefined) await paperFileOf(election.folder).change((before) => ({ ...before, twice: [] }))
-    return html`${heading}<p>${t.allDone}</p>`
+    return stack([top, paragraph(t.allDone)])
   }
   if (twice === undefined)
-    return html`${heading}<p class="panel">${t.late({ count: late.length })}</p>
-${form('paper', html`${hidden('election', uuid)}${actions(button(t.lookTwice, 'twice'))}`)}`
-  if (twice.length === 0) return html`${heading}<p>${t.noneTwice}</p>`
+    return stack([
+      top,
+      panel(t.late({ count: late.length })),
+      electionForm('paper', uuid, actions(button(t.lookTwice, 'twice'))),
+    ])
+  if (twice.length === 0) return stack([top, paragraph(t.noneTwice)])
   const unchecked = new Set(uncheckedAmong(twice, await paperPeopleOf(election)))
-  return html`${heading}<p class="panel">${t.twice({ count: twice.length })}</p>
-<ul>${twice.map((voter) => html`<li>${nameHtml(visit.texts, voter, unchecked.has(voter))}</li>`)}</ul>
-<ol>${t.twiceSteps.map((one) => html`<li>${one}</li>`)}</ol>`
+  return stack([
+    top,
+    panel(t.twice({ count: twice.length })),
+    list(twice.map((voter) => nameHtml(visit.texts, voter, unchecked.has(voter)))),
+    list(t.twiceSteps, 'numbers'),
+  ])
 }
 
-/** Finds out who has voted twice, and keeps the answer. */
+/** Finds the voters who have voted twice, and stores them. */
 export async function lookForTwice(
   visit: Visit,
   { uuid, folder }: ElectionVisit,
   record: ElectionRecord,
 ): Promise<void> {
   const paper = paperFileOf(folder)
-  await visit.work.begin(linkTo('paper', { election: uuid }), async (person) => {
+  await visit.work.begin(linkTo('paper', { election: uuid }), async (prompter) => {
     const late = await lateIn(visit, await paper.read(), record)
     const voters = late.map(({ name, credential, isTicket }) => ({
       name,
       credential: fromHex(credential)!,
       isTicket,
     }))
-    const found = new Set(await votedTwice(uuid, voters, visit.town!.options, person))
+    const found = new Set(await votedTwice(uuid, voters, visit.network!.options, prompter))
     await paper.change((before) => ({ ...before, twice: late.filter((_, i) => found.has(voters[i]!)) }))
   })
 }

@@ -1,15 +1,20 @@
-/** Voters on paper whom several registrars must name: a file for the others, and taking over such a file. */
+/**
+ * Exports and imports files of voters on paper, for elections in which several registrars must name each of
+ * them.
+ */
+
 import { csvLine, equalBytes, fromHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, undecidedStrikes } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html, listed } from '../../office/html.ts'
 import { readHolders } from '../../office/voters/credentials-file.ts'
 import { CREDENTIAL_BYTES } from '../../office/voters/register.ts'
-import { type ElectionVisit, visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, field, fileForm, form, hidden, readyText } from '../frame/parts.ts'
+import { actions, heading, linkButton, list, paragraph, stack, withDetailBelow } from '../frame/components.ts'
+import { button, electionFileForm, electionForm, field, hidden, readyText } from '../frame/fields.ts'
 import type { NetworkCache } from '../network/network-cache.ts'
 import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
@@ -18,12 +23,10 @@ import { digestOf, type PaperFile, paperFileOf, sourcesIn, ticked } from './pape
 import type { DeskElectorate } from './people.ts'
 import type { KnownVoter } from './search.ts'
 
-/** The file for the other registrars. */
-export const paperFilePage: Page = {
+/** Saves the file for the other registrars. */
+export const paperFilePage: Page = electionPage({
   path: 'paper-file',
-  show: async (visit) => {
-    const election = await visitElection(visit, visit.query.election ?? '')
-    if (election === undefined) return unknownElection(visit)
+  show: async (_, election) => {
     const { sent } = await paperFileOf(election.folder).read()
     const lines = sent.map(({ name, about, credential, code = '' }) =>
       csvLine([name, about, credential, code]),
@@ -34,7 +37,7 @@ export const paperFilePage: Page = {
       saveAs: 'voters-on-paper.csv',
     }
   },
-}
+})
 
 /** Says which registrars must strike off the same voters, with the file and a text for them. */
 export function othersHtml(
@@ -49,24 +52,44 @@ export function othersHtml(
   const t = texts.paper
   const others = draft.registrars.filter((key) => !equalBytes(key, situation.registrar!))
   const names = formatOf(texts).names(others.map(situation.nameOf))
-  return html`<h2>${t.others}</h2><p>${t.othersStory({ count, needed: draft.registrarThreshold - 1, names })}</p>
-<p><a class="button" href="${linkTo('paper-file', { election: uuid })}">${t.saveFile}</a></p><p>${t.fileStory}</p>
-${readyText(texts, 'ask', t.askThem, t.askText({ election: name, until: formatOf(texts).time(draft.closesAt) }))}`
+  return stack([
+    heading(t.others),
+    paragraph(t.othersStory({ count, needed: draft.registrarThreshold - 1, names })),
+    paragraph(linkButton(linkTo('paper-file', { election: uuid }), t.saveFile)),
+    paragraph(t.fileStory),
+    readyText(
+      texts,
+      'ask',
+      t.askThem,
+      t.askText({ election: name, until: formatOf(texts).time(draft.closesAt) }),
+    ),
+  ])
 }
 
-/** The form that takes over a file. */
+/** Draws the form that imports another registrar's file. */
 export function takeOverHtml({ texts }: Visit, uuid: string, mistakes: Mistakes): Html {
   const t = texts.paper
-  return html`<h2>${t.takeOver}</h2>
-${fileForm(
-  'paper',
-  html`${hidden('election', uuid)}${field({ name: 'file', label: t.takeOverFile, hint: t.takeOverHint, type: 'file', more: { accept: '.csv,.xlsx' } }, mistakes)}
-${actions(button(t.takeOverButton, 'take-over', 'secondary'))}`,
-)}`
+  return stack([
+    heading(t.takeOver),
+    electionFileForm('paper', uuid, [
+      field(
+        {
+          name: 'file',
+          label: t.takeOverFile,
+          hint: t.takeOverHint,
+          type: 'file',
+          more: { accept: '.csv,.xlsx' },
+        },
+        mistakes,
+      ),
+      actions(button(t.takeOverButton, 'take-over', 'secondary')),
+    ]),
+  ])
 }
 
 /**
- * Offers to take back each file whose voters are still waiting. Its first names help the clerk to know it.
+ * Offers to remove each imported file whose voters are still waiting. Its first names help the clerk to
+ * recognise it.
  */
 export function sourcesHtml({ texts }: Visit, uuid: string, file: PaperFile): Html | undefined {
   const sources = sourcesIn(file)
@@ -76,12 +99,13 @@ export function sourcesHtml({ texts }: Visit, uuid: string, file: PaperFile): Ht
   const rows = sources.map((source) => {
     const names = file.waiting.filter((line) => line.source === source).map(({ name }) => name)
     const first = listed(names.length > NAMES_SHOWN ? [...names.slice(0, NAMES_SHOWN), '…'] : names)
-    const fields = html`${hidden('election', uuid)}${hidden('source', source)}${untick}`
-    return html`<li><strong>${sourceHtml(texts, sources, source)}</strong><br>
-${t.waiting({ count: names.length })}<br><span class="quiet">${first}</span>
-${form('paper', fields)}</li>`
+    return stack([
+      html`<strong>${sourceHtml(texts, sources, source)}</strong><br>`,
+      withDetailBelow(t.waiting({ count: names.length }), first),
+      electionForm('paper', uuid, [hidden('source', source), untick]),
+    ])
   })
-  return html`<h2>${t.takenFiles}</h2><ul class="rows">${rows}</ul>`
+  return stack([heading(t.takenFiles), list(rows, 'rows')])
 }
 
 /** Names a file by its place among `sources`, because its hash means nothing to a clerk. */
@@ -91,11 +115,11 @@ export function sourceHtml({ paper }: Texts, sources: readonly string[], source:
 }
 
 /**
- * Takes over a file of another registrar, unless a line is on no roll or contradicts `people`, this desk's
- * register. Returns the fault.
+ * Imports another registrar's file, unless a line is on no roll or contradicts this desk's register
+ * (`people`). Returns the mistakes.
  */
 export async function takeOver(
-  { texts, town }: Visit,
+  { texts, network }: Visit,
   election: ElectionVisit,
   { people, absent }: DeskElectorate,
   sent: Form,
@@ -110,7 +134,7 @@ export async function takeOver(
     people.map(({ credential, isTicket }) => [credential, isTicket ? 'ticket' : 'credential']),
   )
   for (const { credential } of voters) {
-    const kind = kinds.get(credential) ?? (await kindOf(town!, election, fromHex(credential)!))
+    const kind = kinds.get(credential) ?? (await kindOf(network!, election, fromHex(credential)!))
     if (kind === undefined) return { file: texts.errors['no-peer'] }
     if (kind === 'unknown') return { file: t.otherElection }
     kinds.set(credential, kind)
@@ -128,8 +152,8 @@ export async function takeOver(
 }
 
 /**
- * Identifies a file. All these files are saved under one name, so the content tells them apart. The text must
- * come back unchanged from a form.
+ * Identifies a file by name and hash, because all registrars save it under the same name. The result must
+ * pass unchanged through a form.
  */
 function sourceOf(name: string, lines: readonly KnownVoter[]): string {
   const plainName = name.replace(/[\s\p{C}]+/gu, ' ')
@@ -143,13 +167,13 @@ type Kind = 'ticket' | 'credential' | 'unknown'
  * answer.
  */
 async function kindOf(
-  town: Pick<NetworkCache, 'voter'>,
+  network: Pick<NetworkCache, 'voter'>,
   { uuid, situation }: ElectionVisit,
   credential: Uint8Array,
 ): Promise<Kind | undefined> {
   const held = heldExchanges(situation).filter(({ record }) => record.phase === 'tallied')
   for (const place of [...held.map(({ record }) => record.draft.uuid), uuid]) {
-    const { value } = await town.voter(place, credential)
+    const { value } = await network.voter(place, credential)
     if (value === undefined) return undefined
     if (value.isOnRoll) return place === uuid ? 'credential' : 'ticket'
   }

@@ -7,14 +7,15 @@
  * clerk. It also cannot compare a name with a code whose owner it does not know, so it takes only the kind
  * that came first.
  */
+
 import { toHex } from '../../../core/base/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { readPaperCode } from '../../office/voters/paper-codes.ts'
-import { shown } from '../elections/shown.ts'
-import { type ElectionVisit, visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, choices, field, form, hidden } from '../frame/parts.ts'
+import { actions, link, panel, paragraph } from '../frame/components.ts'
+import { button, choices, electionForm, field } from '../frame/fields.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { ownerOfCode } from './checked.ts'
 import { type PaperFile, paperFileOf, ticked } from './paper-file.ts'
@@ -22,15 +23,11 @@ import { paperPeopleOf } from './people.ts'
 import type { KnownVoter } from './search.ts'
 import { isStrikeable } from './strike.ts'
 
-export const paperCodesPage: Page = {
-  path: 'paper-codes',
-  show: shown('paper-codes', (visit, election) => screenOf(visit, election)),
-  take,
-}
+export const paperCodesPage: Page = electionPage({ path: 'paper-codes', show: screenOf, take })
 
 /** Leads to this page from that of all voters on paper. */
 export function paperCodesLink({ texts }: Visit, uuid: string): Html {
-  return html`<p><a href="${linkTo('paper-codes', { election: uuid })}">${texts.paperCodes.title}</a></p>`
+  return paragraph(link(linkTo('paper-codes', { election: uuid }), texts.paperCodes.title))
 }
 
 /**
@@ -67,24 +64,31 @@ async function screenOf(
     title: t.title,
     back: [back, visit.texts.paper.title],
     mistakes,
-    body: html`${last && html`<p class="panel" role="status">${t.taken} ${foreign(last.name)}</p>`}
-${weight && html`<p class="panel" role="status">${t.weight({ votes: weight })}</p>`}
-<p>${t.story}</p>
-<p class="panel">${t.oneDesk}</p>
-${form(
-  'paper-codes',
-  html`${hidden('election', uuid)}${choices({ name: 'only', legend: t.onlyQuestion, value: only, options }, mistakes)}
-${field({ name: 'station', label: t.station, hint: t.stationHint, value: station }, mistakes)}
-${field({ name: 'code', label: t.code, hint: t.codeHint, more: { autocomplete: 'off', spellcheck: 'false' } }, mistakes)}
-${actions(button(t.take))}`,
-)}
-<p>${t.ballotThen}</p>`,
+    body: [
+      last && panel(html`${t.taken} ${foreign(last.name)}`, { role: 'status' }),
+      weight && panel(t.weight({ votes: weight }), { role: 'status' }),
+      paragraph(t.story),
+      panel(t.oneDesk),
+      electionForm('paper-codes', uuid, [
+        choices({ name: 'only', legend: t.onlyQuestion, value: only, options }, mistakes),
+        field({ name: 'station', label: t.station, hint: t.stationHint, value: station }, mistakes),
+        field(
+          {
+            name: 'code',
+            label: t.code,
+            hint: t.codeHint,
+            more: { autocomplete: 'off', spellcheck: 'false' },
+          },
+          mistakes,
+        ),
+        actions(button(t.take)),
+      ]),
+      paragraph(t.ballotThen),
+    ],
   }
 }
 
-async function take(visit: Visit, sent: Form): Promise<Answer> {
-  const election = await visitElection(visit, sent.text('election'))
-  if (election === undefined) return unknownElection(visit)
+async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const { uuid, folder, situation } = election
   const t = visit.texts.paperCodes
   const station = sent.text('station').trim()
@@ -98,7 +102,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (read === undefined) return refuse({ code: t.noCode })
   if ('fault' in read) return refuse({ code: t.wrong })
   // Anybody can make a code for a credential that is on no roll.
-  const { value, problem } = await visit.town!.voter(uuid, read.credential)
+  const { value, problem } = await visit.network!.voter(uuid, read.credential)
   if (value === undefined || problem !== undefined) return refuse({ code: visit.texts.errors['no-peer'] })
   if (!value.isOnRoll) return refuse({ code: t.notOnRoll })
   if (value.isStruckOff) return refuse({ code: t.again })

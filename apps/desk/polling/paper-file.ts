@@ -26,8 +26,8 @@ export interface PaperFile {
   /** A list that the clerk has not accepted yet. */
   readonly offered?: { readonly file: string; readonly options: VoterOptions } | undefined
   /**
-   * After the voting: those who were not struck off in time and have also voted electronically. Undefined
-   * until somebody has looked.
+   * The voters who were not struck off in time and have also voted electronically. Undefined until the clerk
+   * has checked this after the voting.
    */
   readonly twice?: readonly KnownVoter[] | undefined
 }
@@ -73,7 +73,8 @@ export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => b
 }
 
 /**
- * Returns what the lines about one voter have in common. A code and a name do, unless the name has a ticket.
+ * Returns a function that gives all lines about one voter the same key. A code and a name with the same
+ * credential are one voter, unless the name has a ticket.
  */
 function voterKeyAmong(lines: readonly KnownVoter[]): (line: KnownVoter) => string {
   const tickets = new Set(lines.filter(({ isTicket }) => isTicket).map(({ credential }) => credential))
@@ -118,7 +119,7 @@ export function ticked(
   }
 }
 
-/** Leaves out what else the list of voters says about a person. */
+/** Keeps only the fields that `paper.json` stores of a voter. */
 function stored({ name, about, credential, code, source, isTicket }: KnownVoter): KnownVoter {
   return {
     name,

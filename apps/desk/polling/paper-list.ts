@@ -2,16 +2,27 @@
  * Ticks off a whole list of the polling station: shows first whom the desk has found among the voters, and
  * which names are not clear.
  */
+
 import { utf8 } from '../../../core/base/index.ts'
-import { foreign, type Html, html } from '../../office/html.ts'
+import { foreign, type Html, type Part } from '../../office/html.ts'
 import { labelOf } from '../../office/voters/compare.ts'
 import { type Doubt, matchPaperList } from '../../office/voters/paper-list.ts'
 import type { VoterList } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, facts, field, fileForm, form, hidden } from '../frame/parts.ts'
-import { linkTo, type Mistakes, type Screen, type Visit } from '../page.ts'
+import {
+  actions,
+  countedLines,
+  details,
+  facts,
+  panel,
+  paragraph,
+  stack,
+  withDetail,
+} from '../frame/components.ts'
+import { button, electionFileForm, electionForm, field, hidden } from '../frame/fields.ts'
+import type { Mistakes, Screen, Visit } from '../page.ts'
 import { optionsForm, optionsFrom } from '../voters/choices.ts'
 import { storeList, viewList } from '../voters/list.ts'
 import { refused } from '../voters/page.ts'
@@ -19,7 +30,7 @@ import { type PaperFile, paperFileOf, ticked, tickedIn } from './paper-file.ts'
 import type { DeskElectorate } from './people.ts'
 import type { RegisteredVoter } from './search.ts'
 
-/** What the lines of a list mean. */
+/** The lines of a list, matched with the voters. */
 interface Matches {
   /** Each voter once. */
   readonly voters: readonly RegisteredVoter[]
@@ -49,23 +60,39 @@ function doubtText({ paper: t }: Visit['texts'], { name, doubt }: Matches['uncle
   return texts[doubt]({ name })
 }
 
-/** The form that brings a list. */
+/** Draws the form that imports a list. */
 export function bringHtml({ texts }: Visit, uuid: string, mistakes: Mistakes): Html {
   const t = texts.paper
-  return html`<details${mistakes.list === undefined ? undefined : html` open`}><summary>${t.byList}</summary><p>${t.listStory}</p>
-${fileForm(
-  'paper',
-  html`${hidden('election', uuid)}
-${field({ name: 'list', label: texts.voters.file, hint: texts.voters.fileHint, type: 'file', more: { accept: '.xlsx,.ods,.csv,.tsv,.txt' } }, mistakes)}
-${field({ name: 'pasted', label: texts.voters.pasted, hint: texts.voters.pastedHint, lines: 4 }, mistakes)}
-${actions(button(texts.continue, 'bring', 'secondary'))}`,
-)}</details>`
+  return details(
+    t.byList,
+    [
+      paragraph(t.listStory),
+      electionFileForm('paper', uuid, [
+        field(
+          {
+            name: 'list',
+            label: texts.voters.file,
+            hint: texts.voters.fileHint,
+            type: 'file',
+            more: { accept: '.xlsx,.ods,.csv,.tsv,.txt' },
+          },
+          mistakes,
+        ),
+        field(
+          { name: 'pasted', label: texts.voters.pasted, hint: texts.voters.pastedHint, lines: 4 },
+          mistakes,
+        ),
+        actions(button(texts.continue, 'bring', 'secondary')),
+      ]),
+    ],
+    mistakes.list !== undefined,
+  )
 }
 
-/** Names that the preview shows of each kind. */
+/** Maximum names of each kind in the preview. */
 const NAMES_SHOWN = 12
 
-/** The page about a list that is not accepted yet. */
+/** Returns the preview of a list that the clerk has not accepted yet. */
 export async function previewScreen(
   { texts }: Visit,
   { uuid, folder }: ElectionVisit,
@@ -78,32 +105,30 @@ export async function previewScreen(
   const isTicked = tickedIn(paper)
   const { voters, unclear } = matchesOf(electorate, view.list.ok ? view.list.value : undefined)
   const added = voters.filter((voter) => !isTicked(voter))
-  const some = (all: readonly Html[]): Html =>
-    html`${all.length}${all.slice(0, NAMES_SHOWN).map((one) => html`<br>${one}`)}${all.length > NAMES_SHOWN ? html`<br>…` : undefined}`
-  const found = html`${facts([
-    [
-      t.matched,
-      some(
-        added.map(({ name, about }) => html`${foreign(name)} <span class="quiet">${foreign(about)}</span>`),
-      ),
-    ],
-    ...(added.length === voters.length ? [] : [[t.alreadyTicked, voters.length - added.length] as const]),
-    ...(unclear.length === 0
-      ? []
-      : [[t.unclear, some(unclear.map((one) => html`${doubtText(texts, one)}`))] as const]),
-  ])}
-${unclear.length === 0 ? undefined : html`<p class="panel">${t.unclearStory}</p>`}
-${form('paper', html`${hidden('election', uuid)}${hidden('seen', versionOf(offered))}${actions(button(added.length === 0 ? texts.continue : t.take({ count: added.length }), 'take'))}`)}`
+  const some = (all: readonly Part[]): Html => countedLines(all, NAMES_SHOWN)
+  const found = stack([
+    facts([
+      [t.matched, some(added.map(({ name, about }) => withDetail(foreign(name), foreign(about))))],
+      added.length < voters.length && [t.alreadyTicked, voters.length - added.length],
+      unclear.length > 0 && [t.unclear, some(unclear.map((one) => doubtText(texts, one)))],
+    ]),
+    unclear.length > 0 && panel(t.unclearStory),
+    electionForm('paper', uuid, [
+      hidden('seen', versionOf(offered)),
+      actions(button(added.length === 0 ? texts.continue : t.take({ count: added.length }), 'take')),
+    ]),
+  ])
   return {
     title: t.listTitle,
-    back: [linkTo('election', { election: uuid }), texts.draft.toTasks],
-    body: html`${view.list.ok ? found : refused({ texts } as Visit, view)}
-${optionsForm(texts, uuid, view, offered!.options, !view.list.ok, 'paper')}
-${form('paper', html`${hidden('election', uuid)}${button(texts.voters.other, 'discard', 'plain')}`)}`,
+    body: [
+      view.list.ok ? found : refused({ texts } as Visit, view),
+      optionsForm(texts, uuid, view, offered!.options, !view.list.ok, 'paper'),
+      electionForm('paper', uuid, button(texts.voters.other, 'discard', 'plain')),
+    ],
   }
 }
 
-/** Takes the forms about a list. Returns what is wrong with them. */
+/** Handles the forms about a list, and returns their mistakes. */
 export async function takeList(
   { texts }: Visit,
   { folder }: ElectionVisit,

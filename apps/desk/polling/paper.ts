@@ -2,15 +2,30 @@
  * The page for voters on paper: ticks them off by name or by list, and collects them until they are struck
  * off together (`strike.ts`).
  */
+
 import { undecidedStrikes } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
-import { type ElectionVisit, visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import { otherListHtml } from '../enrolment/agreement.ts'
 import { formatOf, leftText } from '../format.ts'
 import type { Form } from '../forms.ts'
-import { actions, attributesOf, button, facts, field, form, hidden } from '../frame/parts.ts'
-import { workingScreen } from '../frame/working.ts'
+import {
+  actions,
+  attributesOf,
+  facts,
+  heading,
+  link,
+  linkButton,
+  list,
+  panel,
+  paragraph,
+  quiet,
+  remark,
+  section,
+  stack,
+} from '../frame/components.ts'
+import { button, electionForm, field, hidden, rowButton } from '../frame/fields.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { CLOSED, isRegistrar } from '../tasks/task.ts'
 import { comparingOf } from '../voters/compare.ts'
@@ -40,32 +55,21 @@ import { rankingsHtml } from './strike.ts'
  * last voters, and for a second registrar.
  */
 const MARGIN_MINUTES = 30
-/** From when on the page shows the time that is left. */
+/** How long before the closing the page begins to count down. */
 const COUNTDOWN_MS = 48 * 3_600_000
-/** Voters that the page shows of those who were ticked last. */
+/** Maximum recently ticked voters that the page shows. */
 const LATEST = 5
 
-export const paperPage: Page = {
-  path: 'paper',
-  show: async (visit) => {
-    const uuid = visit.query.election ?? ''
-    const working = workingOf(visit, uuid)
-    if (working !== undefined) return working
-    const election = await visitElection(visit, uuid)
-    return election === undefined ? unknownElection(visit) : screenOf(visit, election)
-  },
-  take,
+/** The pages whose work strikes off or looks up voters. */
+const WORKING_PAGES = ['strike', 'paper']
+
+export const paperPage: Page = electionPage({ path: 'paper', show: screenOf, take, waitsFor: WORKING_PAGES })
+
+function isWorking({ work }: Visit, uuid: string): boolean {
+  return WORKING_PAGES.some((path) => work.at(linkTo(path, { election: uuid }))?.state === 'running')
 }
 
-/** The page while voters are being struck off or looked up. */
-function workingOf(visit: Visit, uuid: string): Screen | undefined {
-  return (
-    workingScreen(visit, linkTo('strike', { election: uuid })) ??
-    workingScreen(visit, linkTo('paper', { election: uuid }))
-  )
-}
-
-/** What a form has led to. */
+/** The answer to a form: search results, or mistakes. */
 interface Outcome {
   readonly found?: Html
   readonly mistakes?: Mistakes
@@ -76,22 +80,12 @@ async function screenOf(visit: Visit, election: ElectionVisit, outcome: Outcome 
   const { uuid, reading, situation, folder } = election
   const { mistakes = {} } = outcome
   const t = texts.paper
-  const common = {
-    title: t.title,
-    back: [linkTo('election', { election: uuid }), texts.draft.toTasks] as const,
-    mistakes,
-  }
+  const common = { title: t.title, mistakes }
   const record = reading.value?.record
-  const obstacle =
-    record === undefined
-      ? texts.errors['no-peer']
-      : record.phase === 'draft' || record.phase === 'abandoned'
-        ? texts.elections.obstacles['not-ready']
-        : isRegistrar(situation)
-          ? undefined
-          : t.notRegistrar
-  if (record === undefined || obstacle !== undefined)
-    return { ...common, body: html`<p class="panel">${obstacle}</p>` }
+  if (record === undefined) return { ...common, body: panel(texts.errors['no-peer']) }
+  if (record.phase === 'draft' || record.phase === 'abandoned')
+    return { ...common, body: panel(texts.elections.obstacles['not-ready']) }
+  if (!isRegistrar(situation)) return { ...common, body: panel(t.notRegistrar) }
   const file = await paperFileOf(folder).read()
   if (CLOSED.includes(record.phase)) return { ...common, body: await lateHtml(visit, election, record, file) }
   const electorate = await paperElectorateOf(election)
@@ -103,70 +97,92 @@ async function screenOf(visit: Visit, election: ElectionVisit, outcome: Outcome 
   const undecided = undecidedStrikes(record)
   return {
     ...common,
-    body: html`${reading.problem && html`<p class="panel">${texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })}</p>`}
-<p>${t.story}</p>${rankingsHtml(texts, record)}
-${facts([
-  [t.until, formatOf(texts).time(closesAt)],
-  ...(left < COUNTDOWN_MS
-    ? [[t.left, html`<span${attributesOf({ 'data-until': closesAt })}>${leftText(left)}</span>`] as const]
-    : []),
-])}
-<p class="quiet">${t.margin({ minutes: MARGIN_MINUTES })}</p>
-${file.sent.length < undecided ? html`<p class="panel">${t.youAreAwaited({ count: undecided })}</p>` : undefined}
-${await otherListHtml(visit, election)}
-${
-  people === undefined
-    ? await noRegisterHtml(visit, election)
-    : html`${searchHtml(visit, uuid, outcome)}${unclearHtml(visit, uuid, file)}${bringHtml(visit, uuid, mistakes)}`
-}
-${people === undefined || record.draft.registrars.length > 1 ? takeOverHtml(visit, uuid, mistakes) : undefined}
-${paperCodesLink(visit, uuid)}
-${waitingHtml(visit, uuid, file, people)}${sourcesHtml(visit, uuid, file)}
-${othersHtml(visit, election, record, file)}`,
+    body: [
+      reading.problem &&
+        panel(texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })),
+      paragraph(t.story),
+      rankingsHtml(texts, record),
+      facts([
+        [t.until, formatOf(texts).time(closesAt)],
+        left < COUNTDOWN_MS && [
+          t.left,
+          html`<span${attributesOf({ 'data-until': closesAt })}>${leftText(left)}</span>`,
+        ],
+      ]),
+      remark(t.margin({ minutes: MARGIN_MINUTES })),
+      file.sent.length < undecided && panel(t.youAreAwaited({ count: undecided })),
+      await otherListHtml(visit, election),
+      people === undefined
+        ? await noRegisterHtml(visit, election)
+        : [
+            searchHtml(visit, uuid, outcome),
+            unclearHtml(visit, uuid, file),
+            bringHtml(visit, uuid, mistakes),
+          ],
+      (people === undefined || record.draft.registrars.length > 1) && takeOverHtml(visit, uuid, mistakes),
+      paperCodesLink(visit, uuid),
+      waitingHtml(visit, uuid, file, people),
+      sourcesHtml(visit, uuid, file),
+      othersHtml(visit, election, record, file),
+    ],
   }
 }
 
 /** Says that this desk cannot check names, and leads to the comparison while a register can still be kept. */
 async function noRegisterHtml({ texts }: Visit, election: ElectionVisit): Promise<Html> {
-  const compare = html`<p><a href="${linkTo('compare', { election: election.uuid })}">${texts.compare.keep}</a></p>`
+  const compare = paragraph(link(linkTo('compare', { election: election.uuid }), texts.compare.keep))
   const canKeep = (await comparingOf(election)) === 'keep'
-  return html`<p class="panel">${texts.paper.noRegister}</p>${canKeep ? compare : undefined}`
+  return stack([panel(texts.paper.noRegister), canKeep && compare])
 }
 
 function searchHtml({ texts }: Visit, uuid: string, { found, mistakes }: Outcome): Html {
   const t = texts.paper
-  return html`<section id="tick" tabindex="-1"><h2>${t.tick}</h2>
-${form(
-  'paper#tick',
-  html`${hidden('election', uuid)}${field({ name: 'name', label: texts.voting.name, hint: texts.voting.nameHint, type: 'search', more: { autocomplete: 'off' } }, mistakes)}
-${actions(button(t.find, 'find'))}`,
-)}
-${found}</section>`
+  return section({ id: 'tick', tabindex: '-1' }, [
+    heading(t.tick),
+    electionForm('paper#tick', uuid, [
+      field(
+        {
+          name: 'name',
+          label: texts.voting.name,
+          hint: texts.voting.nameHint,
+          type: 'search',
+          more: { autocomplete: 'off' },
+        },
+        mistakes,
+      ),
+      actions(button(t.find, 'find')),
+    ]),
+    found,
+  ])
 }
 
-/** Names of lists that the clerk must look for. */
+/** Lists the unclear names from imported lists, so that the clerk can search for each. */
 function unclearHtml({ texts }: Visit, uuid: string, { unclear }: PaperFile): Html | undefined {
   if (unclear.length === 0) return undefined
   const t = texts.paper
-  return html`<h2>${t.stillUnclear}</h2><p>${t.stillUnclearStory}</p>
-<ul class="rows">${unclear.map(
-    (name) => html`<li class="batch">${foreign(name)}
-${form(
-  'paper#tick',
-  html`${hidden('election', uuid)}${hidden('name', bareName(name))}${hidden('unclear', name)}
-${namedButton(t.find, t.lookFor({ name }), 'find')} ${namedButton(t.dropShort, t.drop({ name }), 'drop')}`,
-)}</li>`,
-  )}</ul>`
+  return stack([
+    heading(t.stillUnclear),
+    paragraph(t.stillUnclearStory),
+    list(
+      unclear.map((name) =>
+        stack([
+          foreign(name),
+          electionForm('paper#tick', uuid, [
+            hidden('name', bareName(name)),
+            hidden('unclear', name),
+            rowButton(t.find, t.lookFor({ name }), 'find'),
+            rowButton(t.dropShort, t.drop({ name }), 'drop'),
+          ]),
+        ]),
+      ),
+      'batches',
+    ),
+  ])
 }
 
 /** Leaves out the number or address, so that a search shows all people of the name. */
 function bareName(label: string): string {
   return label.replace(/ \([^()]*\)$/, '')
-}
-
-/** A small button whose whole text is for people who listen to the page. */
-function namedButton(text: string, label: string, does: string): Html {
-  return html`<button type="submit"${attributesOf({ name: 'does', value: does, class: 'plain', 'aria-label': label })}>${text}</button>`
 }
 
 function waitingHtml(
@@ -181,24 +197,27 @@ function waitingHtml(
   const latest = waiting.slice(-LATEST).toReversed()
   const unchecked = uncheckedAmong(latest, people)
   const rows = latest.map((voter) => {
-    const untick = namedButton(t.untick, t.untickName({ name: voter.name }), 'untick')
-    const fields = html`${hidden('election', uuid)}${hidden('voter', tickOf(voter))}${untick}`
-    return html`<li class="batch"><span>${nameHtml(texts, voter, unchecked.includes(voter))}</span>
-${form('paper', fields)}</li>`
+    const untick = rowButton(t.untick, t.untickName({ name: voter.name }), 'untick')
+    return stack([
+      html`<span>${nameHtml(texts, voter, unchecked.includes(voter))}</span>`,
+      electionForm('paper', uuid, [hidden('voter', tickOf(voter)), untick]),
+    ])
   })
-  const onlyLatest = waiting.length > LATEST ? html`<p>${t.latest({ count: LATEST })}</p>` : undefined
-  const list = html`<p>${t.notStruck}</p>
-<p><a class="button" href="${linkTo('strike', { election: uuid })}">${t.goOn({ count: waiting.length })}</a></p>
-${onlyLatest}
-<ul class="rows">${rows}</ul>`
-  return html`<section id="waiting" tabindex="-1"><h2>${waiting.length === 0 ? t.nobodyWaiting : t.waiting({ count: waiting.length })}</h2>
-${sent.length === 0 ? undefined : html`<p>${t.struck({ count: sent.length })}</p>`}
-${waiting.length === 0 ? undefined : list}</section>`
+  const onlyLatest = waiting.length > LATEST ? paragraph(t.latest({ count: LATEST })) : undefined
+  const tickedOff = stack([
+    paragraph(t.notStruck),
+    paragraph(linkButton(linkTo('strike', { election: uuid }), t.goOn({ count: waiting.length }))),
+    onlyLatest,
+    list(rows, 'batches'),
+  ])
+  return section({ id: 'waiting', tabindex: '-1' }, [
+    heading(waiting.length === 0 ? t.nobodyWaiting : t.waiting({ count: waiting.length })),
+    sent.length > 0 && paragraph(t.struck({ count: sent.length })),
+    waiting.length > 0 && tickedOff,
+  ])
 }
 
-async function take(visit: Visit, sent: Form): Promise<Answer> {
-  const election = await visitElection(visit, sent.text('election'))
-  if (election === undefined) return unknownElection(visit)
+async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const { uuid, folder, situation } = election
   const goTo = linkTo('paper', { election: uuid })
   const record = situation.election?.record
@@ -217,7 +236,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (does === 'find' && isBarred(await paper.read())) return screenOf(visit, election, barred)
   if (does === 'find') return screenOf(visit, election, await find(visit, election, electorate, sent))
   // A tick cannot be taken back while it is being struck off.
-  if (does.startsWith('untick') && workingOf(visit, uuid) !== undefined) return { goTo }
+  if (does.startsWith('untick') && isWorking(visit, uuid)) return { goTo }
   if (does === 'untick') await paper.change((file) => unticked(file, [sent.text('voter')]))
   else if (does === 'untick-file') await paper.change((file) => withoutSource(file, sent.text('source')))
   else if (does === 'drop') await paper.change((file) => ticked(file, [], [sent.text('unclear')]))
@@ -227,7 +246,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
       isBarred(file) ? file : ticked(file, chosen, [sent.text('unclear')]),
     )
     if (isBarred(after)) return screenOf(visit, election, barred)
-    // The next voter is waiting.
+    // Focus the search field for the next voter.
     return { goTo: `${goTo}#name` }
   } else {
     const mistakes =
@@ -256,25 +275,26 @@ async function find(
   if (found.length === 0) return others === undefined ? { mistakes: { name: t.nobody } } : { found: others }
   const file = await paperFileOf(folder).read()
   const isTicked = tickedIn(file)
-  // A tick from another registrar's file goes when that file is taken back, so the clerk can add this desk's
-  // own.
+  // A tick from another registrar's file is removed with that file, so the clerk may add this desk's own
+  // tick.
   const files = sourcesIn(file)
   const sources = new Map(waitingIn(file).map((voter) => [tickOf(voter), voter.source]))
   const rows = found.slice(0, FOUND_MAX).map((voter) => {
-    if (!isTicked(voter)) return html`<li>${voterButton(voter)}</li>`
+    if (!isTicked(voter)) return voterButton(voter)
     const mark = html`<strong>${t.isTicked}</strong>`
     const source = sources.get(tickOf(voter))
-    if (source !== undefined)
-      return html`<li>${voterButton(voter)} ${mark} ${sourceHtml(texts, files, source)}</li>`
-    return html`<li>${foreign(voter.name)} <span class="quiet">${foreign(voter.about)}</span> ${mark}</li>`
+    if (source !== undefined) return html`${voterButton(voter)} ${mark} ${sourceHtml(texts, files, source)}`
+    return html`${foreign(voter.name)} ${quiet(foreign(voter.about))} ${mark}`
   })
   const count =
     found.length > FOUND_MAX
       ? texts.voting.foundMany({ count: found.length, shown: FOUND_MAX })
       : t.found({ count: found.length })
   return {
-    found: html`<p role="status">${count}</p>
-${form('paper', html`${hidden('election', uuid)}${hidden('unclear', sent.text('unclear'))}<ul class="rows">${rows}</ul>`)}
-${others}`,
+    found: stack([
+      paragraph(count, { role: 'status' }),
+      electionForm('paper', uuid, [hidden('unclear', sent.text('unclear')), list(rows, 'rows')]),
+      others,
+    ]),
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The voters as this desk knows them: the register says who has which public credential, and the list of
- * voters tells people of one name apart.
+ * Reads the voters that this desk knows. The register gives each voter's public credential, and the list of
+ * voters tells namesakes apart.
  */
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
@@ -92,8 +92,8 @@ async function peopleIn(
 }
 
 /**
- * Reads the voters who are in none of these registers. A kept register lies apart from the lists of its
- * count.
+ * Reads the voters who are in none of these registers. It also looks in the count's folder, because a kept
+ * register is stored elsewhere.
  */
 async function othersOf(
   { folder }: ElectionVisit,
@@ -105,7 +105,7 @@ async function othersOf(
   return [...(await missingBeside(paths)), ...(await enrolledBeside(paths))]
 }
 
-/** The voters of the accepted list; none if the file is gone. */
+/** Reads the voters of the accepted list; none if its file was deleted. */
 async function listOf({ folder, journal }: ElectionVisit): Promise<readonly Voter[]> {
   if (journal.voters === undefined) return []
   const { file, options } = journal.voters

@@ -1,4 +1,4 @@
-/** Finds voters by what callers, clerks and polling stations write. */
+/** Searches voters by name, number or address. */
 import { nameKey } from '../../office/voters/names.ts'
 import type { Enrolled } from '../../office/voters/paper-list.ts'
 import type { Voter } from '../../office/voters/voter-list.ts'
@@ -6,9 +6,9 @@ import type { Voter } from '../../office/voters/voter-list.ts'
 /** A voter whose public credential is known. */
 export interface KnownVoter {
   readonly name: string
-  /** What tells the voter from others of this name: number, address and the like. */
+  /** Details that tell namesakes apart, such as number and address. */
   readonly about: string
-  /** The public credential in hexadecimal. Nobody can vote with it. */
+  /** The public credential in hexadecimal. It cannot be used to vote. */
   readonly credential: string
   /**
    * The verified code with which a voter who is in no register gave up the credential. `about` is then the
@@ -27,10 +27,10 @@ export interface KnownVoter {
 /** A voter in the register of this desk. */
 export interface RegisteredVoter extends KnownVoter, Enrolled {}
 
-/** Cells that tell two people apart. */
+/** Maximum cells that are shown to tell namesakes apart. */
 const CELLS_SHOWN = 3
 
-/** Returns what tells a person from others of this name. */
+/** Returns the details that tell a voter from namesakes. */
 export function aboutOf({ id = '', email = '', others = [] }: Omit<Voter, 'weight'>): string {
   const cells = [id, ...others, email].filter((cell) => cell !== '')
   return cells.slice(0, CELLS_SHOWN).join(', ')
@@ -56,7 +56,7 @@ export function findPeople<T extends Pick<KnownVoter, 'name' | 'about'>>(
 const CODE = /^[1-9A-HJ-NP-Za-km-z]{5}[-\s][1-9A-HJ-NP-Za-km-z]{6}(?=[-\s]|$)|^[1-9A-HJ-NP-Za-km-z]{22}$/
 
 /**
- * Whether a text looks like a voting code, which nobody must type here. A name has no digits, and capital
+ * Whether a text looks like a voting code, which must never be typed here. A name has no digits, and capital
  * letters only at the beginning of its parts.
  */
 export function looksLikeCode(text: string): boolean {

@@ -1,32 +1,27 @@
 /**
- * Strikes off the collected voters: shows them once more, and wants the registrar's passphrase. An
- * interrupted run goes on where it was, because voters who are struck off already are skipped.
+ * The page that strikes off the collected voters, with the registrar's passphrase. An interrupted run can be
+ * repeated, because it skips voters who are already struck off.
  */
 
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { isNumbers } from '../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { type Html, html } from '../../office/html.ts'
+import type { Html } from '../../office/html.ts'
 import { requireAllStruck, strikePaperVoters } from '../../office/voters/strike.ts'
-import { shown } from '../elections/shown.ts'
-import { type ElectionVisit, visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, choices, form, hidden, passphraseField } from '../frame/parts.ts'
+import { actions, list, panel, paragraph, stack } from '../frame/components.ts'
+import { button, choices, electionForm, hidden, passphraseField } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
-import { isPassphrase, keyPath } from '../keys/offices.ts'
-import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
 import { digestOf, paperFileOf, struckOff, waitingIn } from './paper-file.ts'
 import { paperPeopleOf } from './people.ts'
 
-export const strikePage: Page = {
-  path: 'strike',
-  show: shown('strike', checking),
-  take,
-}
+export const strikePage: Page = electionPage({ path: 'strike', show: checking, take })
 
 async function checking(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Answer> {
   const { texts } = visit
@@ -38,21 +33,29 @@ async function checking(visit: Visit, election: ElectionVisit, mistakes: Mistake
   const back = linkTo('paper', { election: uuid })
   if (waiting.length === 0 || !isStrikeable(situation)) return { goTo: back }
   const unchecked = new Set(uncheckedAmong(waiting, await paperPeopleOf(election)))
-  const state = html`${hidden('election', uuid)}${hidden('seen', digestOf(waiting))}`
   const trust = unchecked.size === 0 ? undefined : trustHtml(texts, mistakes)
-  const fields = html`${state}${trust}${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(t.strike({ count: waiting.length })))}`
+  const fields = [
+    hidden('seen', digestOf(waiting)),
+    trust,
+    passphraseField(texts, 'registrar', mistakes),
+    actions(button(t.strike({ count: waiting.length }))),
+  ]
   return {
     title: t.strikeTitle,
     back: [back, t.title],
     mistakes,
-    body: html`${workReport(visit, linkTo('strike', { election: uuid }))}
-<p>${t.strikeStory}</p>
-<ol>${waiting.map((voter) => html`<li>${nameHtml(texts, voter, unchecked.has(voter))}</li>`)}</ol>
-${unclear.length === 0 ? undefined : html`<p class="panel">${t.unclearLeft({ count: unclear.length })}</p>`}
-${rankingsHtml(texts, situation.election!.record)}
-<p class="panel">${t.forGood}</p>
-${form('strike', fields)}`,
+    body: [
+      workReport(visit, linkTo('strike', { election: uuid })),
+      paragraph(t.strikeStory),
+      list(
+        waiting.map((voter) => nameHtml(texts, voter, unchecked.has(voter))),
+        'numbers',
+      ),
+      unclear.length > 0 && panel(t.unclearLeft({ count: unclear.length })),
+      rankingsHtml(texts, situation.election!.record),
+      panel(t.forGood),
+      electionForm('strike', uuid, fields),
+    ],
   }
 }
 
@@ -63,12 +66,12 @@ function trustHtml({ paper: t }: Texts, mistakes: Mistakes): Html {
     { value: 'no', text: t.noTrust },
   ]
   const question = choices({ name: 'trust', legend: t.trustQuestion, options }, mistakes)
-  return html`<p class="panel">${t.uncheckedStory}</p>${question}`
+  return stack([panel(t.uncheckedStory), question])
 }
 
 /** Warns that the result leaves out rankings and grades on paper; undefined if the election has none. */
 export function rankingsHtml(texts: Texts, { draft }: ElectionRecord): Html | undefined {
-  return draft.questions.some(isNumbers) ? html`<p class="panel">${texts.paper.rankings}</p>` : undefined
+  return draft.questions.some(isNumbers) ? panel(texts.paper.rankings) : undefined
 }
 
 /** Whether the clerk can still strike off voters. */
@@ -77,10 +80,8 @@ export function isStrikeable({ election, registrar }: ElectionVisit['situation']
   return registrar !== undefined && (phase === 'frozen' || phase === 'open')
 }
 
-async function take(visit: Visit, sent: Form): Promise<Answer> {
-  const { texts, folder: desk, town, work } = visit
-  const election = await visitElection(visit, sent.text('election'))
-  if (election === undefined) return unknownElection(visit)
+async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
+  const { texts, folder: desk, network, work } = visit
   const { uuid, folder, situation } = election
   const paper = paperFileOf(folder)
   const waiting = waitingIn(await paper.read())
@@ -103,7 +104,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
     return checking(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
-  const options = { ...town!.options, key: keyPath(desk, 'registrar'), timeout: FINALITY_TIMEOUT_S }
+  const options = signingOptions(visit, 'registrar')
   const voters = waiting.map(({ name, credential, code }) => ({
     name,
     credential: fromHex(credential)!,
@@ -111,15 +112,15 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   }))
   await work.begin(
     place,
-    async (person) => {
+    async (prompter) => {
       try {
-        const { struck } = await strikePaperVoters(uuid, voters, paper.path, options, person)
+        const { struck } = await strikePaperVoters(uuid, voters, paper.path, options, prompter)
         const leftOut = new Set(struck?.leftOut.map(({ credential }) => toHex(credential)))
         const done = waiting.filter(({ credential }) => !leftOut.has(credential))
         await paper.change((before) => struckOff(before, done))
         requireAllStruck(struck)
       } finally {
-        town!.forget(uuid)
+        network!.forget(uuid)
       }
     },
     passphrase,

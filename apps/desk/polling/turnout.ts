@@ -1,4 +1,4 @@
-/** How many people have voted until now, as the network certifies it. */
+/** The certified turnout so far. */
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { formatOf } from '../format.ts'

@@ -19,7 +19,7 @@ export function areTotalsDue(record: ElectionRecord, { files }: Situation): bool
   return votersOnPaper(record) > 0 || (record.paper !== undefined && hasOwnVoters)
 }
 
-/** Only if somebody voted on paper, or a registrar has stated totals. */
+/** The task exists only if a voter voted on paper, or a registrar has stated totals. */
 const totals: Rule = (situation) => {
   const { election, registrar, nameOf } = situation
   const record = election?.record
@@ -28,7 +28,7 @@ const totals: Rule = (situation) => {
   if (!CLOSED.includes(record.phase)) return blocked('totals', 'not-closed')
   const { agreed, silent, needed } = paperStanding(record)
   if (agreed !== undefined) return done('totals')
-  // If all have spoken and do not agree, all must count again.
+  // If all registrars have stated totals and disagree, all must count again.
   const isOwn =
     isRegistrar(situation) && (silent.length === 0 || silent.some((key) => equalBytes(key, registrar!)))
   if (isOwn) return todo('totals')
@@ -63,13 +63,13 @@ const putAway: Rule = (situation) => {
   if (!files.hasDraft && !isRegistrar(situation)) return undefined
   const record = election?.record
   if (record === undefined || !CLOSED.includes(record.phase)) return blocked('put-away', 'not-closed')
-  // If the trustees never open the sum, the voters' data must go all the same.
+  // If the trustees never decrypt the result, the voters' data must still be deleted.
   if (record.phase !== 'tallied' && now < record.draft.closesAt + CONTEST_MS)
     return blocked('put-away', 'no-result')
   return files.isPutAway === true ? done('put-away') : todo('put-away')
 }
 
-/** Only if there is such a list. */
+/** The task exists only while there is a list of who has voted. */
 const attendance: Rule = ({ files, now }) => {
   if (files.attendance === undefined) return undefined
   return now >= Date.parse(files.attendance) ? todo('attendance') : { id: 'attendance', state: 'awaited' }

@@ -31,7 +31,7 @@ interface SignedRoll {
   readonly signers: readonly Uint8Array[]
 }
 
-/** The rolls on the chain: the accepted one, or those that wait for signatures. */
+/** Returns the rolls on the chain: the accepted one, or those that wait for signatures. */
 export function rollsOf({ roll, rolls }: ElectionRecord): readonly SignedRoll[] {
   if (roll !== undefined)
     return [{ hash: toHex(roll.hash), publisher: roll.registrar, isComplete: true, signers: roll.signers }]
@@ -87,8 +87,7 @@ function hasOthersCodes(situation: Situation): boolean {
 }
 
 /**
- * Whether the clerk has published codes with the same key, but from another desk. Only that one has the
- * codes.
+ * Whether the clerk has published a roll from another desk with the same key. Only that desk has the codes.
  */
 function hasCodesElsewhere({ election, files, registrar }: Situation): boolean {
   const rolls = election === undefined ? [] : rollsOf(election.record)
@@ -158,7 +157,7 @@ const compare: Rule = (situation) => {
 
 const signatures: Rule = (situation) => {
   const { election, registrar, nameOf } = situation
-  // Registrars see with their own task whose signature is missing.
+  // With log-ins, a registrar's task of enrolment already shows the missing signatures.
   if (election === undefined || (logsIn(situation) && isRegistrar(situation))) return undefined
   const { record } = election
   if (record.roll !== undefined) return done('signatures')

@@ -12,8 +12,8 @@ const voting: Rule = ({ election, now }) => {
 }
 
 /**
- * Nobody has to vote on paper. But voters who are ticked off must be struck off, also those whom another
- * registrar has named.
+ * The task is optional until voters wait to be struck off, at this desk or because another registrar named
+ * them.
  */
 const paper: Rule = (situation) => {
   const { election, files } = situation

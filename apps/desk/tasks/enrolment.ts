@@ -61,14 +61,14 @@ export function livingExchanges(situation: Situation): readonly ElectionWithCere
 }
 
 /**
- * The elections whose rolls follow from the enrolment: the exchanges that are held, or the election itself.
+ * Returns the elections whose rolls follow from the enrolment: the held exchanges, or the election itself.
  */
 export function enrolledIn(situation: Situation): readonly ElectionRecord[] {
   const held = heldExchanges(situation).map(({ record }) => record)
   return held.length > 0 || situation.election === undefined ? held : [situation.election.record]
 }
 
-/** The hashes of their accepted rolls in hexadecimal, by their ids (UUID). */
+/** Returns the hashes of the accepted rolls of {@link enrolledIn} in hexadecimal, by uuid. */
 export function acceptedRolls(situation: Situation): ReadonlyMap<string, string> {
   return new Map(
     enrolledIn(situation).flatMap(({ draft, roll }) =>
@@ -77,13 +77,16 @@ export function acceptedRolls(situation: Situation): ReadonlyMap<string, string>
   )
 }
 
-/** The registrars who have signed the list that most have signed. */
+/** Returns the signers of the accepted roll, or else of the roll with the most signatures. */
 function signersOf({ roll, rolls }: ElectionRecord): readonly Uint8Array[] {
   if (roll !== undefined) return roll.signers
   return rolls.map(({ signers }) => signers).sort((a, b) => b.length - a.length)[0] ?? []
 }
 
-/** Signing is to do until this registrar has signed all of these lists; then others are awaited. */
+/**
+ * Returns the task of signing. It is to do until this registrar has signed all these rolls; then it awaits
+ * the others.
+ */
 function signing(
   id: Task['id'],
   { registrar, nameOf }: Situation,
@@ -108,7 +111,7 @@ const enrolment: Rule = (situation) => {
   const { election, files } = situation
   if (election === undefined) return blocked('enrolment', 'not-published')
   if (files.voters === undefined) return blocked('enrolment', 'no-voters')
-  // The clerks must compare their files.
+  // If registrars have signed different rolls, the clerks must compare their files.
   const isSplit = ({ roll, rolls }: ElectionRecord): boolean =>
     roll === undefined && rolls.filter(({ signers }) => signers.length > 0).length > 1
   if (enrolledIn(situation).some(isSplit)) return todo('enrolment')
@@ -118,7 +121,7 @@ const enrolment: Rule = (situation) => {
   return signing('enrolment', situation, living.length === 0 ? held : living)
 }
 
-/** The enrolment desks and the trustees do it by themselves. */
+/** The clerk only waits: the enrolment desks and the trustees carry out the exchange. */
 const exchange: Rule = (situation) => {
   if (heldExchanges(situation).length === 0) return undefined
   const living = livingExchanges(situation)
@@ -146,7 +149,7 @@ const exchanged: Rule = (situation) => {
 
 export const ENROLMENT: readonly Rule[] = [enrolment, exchange, exchanged]
 
-/** A rule of elections whose voters get voting codes. */
+/** Restricts a rule to elections whose voters get voting codes. */
 export function onlyWithCodes(rule: Rule): Rule {
   return (situation) => (logsIn(situation) ? undefined : rule(situation))
 }

@@ -1,7 +1,6 @@
 /**
- * What there is to do for an election, in the order of the way from the draft to the archive. It follows from
- * the certified record, from the files of this desk and from the offices that the clerk holds, and from
- * nothing else. So it is right after any interruption, and at every desk.
+ * The tasks of an election, from the draft to the archive. They follow only from the certified record, this
+ * desk's files and the clerk's offices. So they are right after any interruption, and at every desk.
  */
 import { AFTER } from './after.ts'
 import { BEFORE } from './before.ts'
@@ -19,9 +18,7 @@ export {
 } from './before.ts'
 export type { DeskFiles, Obstacle, Situation, Task, TaskId } from './task.ts'
 
-/**
- * Returns all tasks. The first one with the state `todo` that is not optional is what the clerk does next.
- */
+/** Returns all tasks. The clerk's next task is the first required one with the state `todo`. */
 export function tasksOf(situation: Situation): readonly Task[] {
   const parts = {
     before: [...BEFORE, ...MAIL_BEFORE],

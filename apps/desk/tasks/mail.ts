@@ -25,7 +25,7 @@ const remind: Rule = (situation) => {
   return { ...(files.mails?.isReminded === true ? done('remind') : todo('remind')), isOptional: true }
 }
 
-/** Stands in the part of the election that runs now. */
+/** Shows the task in the current part of the election: before or during the voting. */
 const unreached =
   (isDuring: boolean): Rule =>
   (situation) => {

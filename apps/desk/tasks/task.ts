@@ -1,25 +1,22 @@
-/**
- * What tasks are made of. The rules in this folder follow from the certified record, the files of the desk
- * and the offices of the clerk.
- */
+/** The types of tasks, and of the situation from which the rules in this folder derive them. */
 
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import type { Phase } from '../../../core/ledger/index.ts'
 
-/** What this desk has of an election. */
+/** A summary of this desk's files of an election. */
 export interface DeskFiles {
   /** Whether the election was drafted here. */
   readonly hasDraft: boolean
-  /** Whether something is missing or wrong in the draft. */
+  /** Whether the draft has no mistakes. */
   readonly isDraftComplete: boolean
   /** Whether several groups vote, each with a list and tasks of its own once the election is published. */
   readonly isForGroups?: boolean
   /** Whether voters log in, instead of getting voting codes from this desk. */
   readonly logsIn?: boolean
   /**
-   * The ids (UUID) of the exchanges with voters, as soon as enrolment is over and the clerk has brought what
-   * the desks have.
+   * The uuids of the exchanges with voters. Known once enrolment is over and the clerk has brought the desks'
+   * files.
    */
   readonly exchangesWithVoters?: readonly string[] | undefined
   /** Whether people have gone through the voters' page of this draft. */
@@ -30,13 +27,13 @@ export interface DeskFiles {
   readonly roll?: string | undefined
   /** Whether all letters are printed. */
   readonly isPrinted: boolean
-  /** Whether what must be kept is in the town's archive, and what must be destroyed is deleted. */
+  /** Whether the public files are archived, and the private ones deleted. */
   readonly isPutAway?: boolean
-  /** What was sent by e-mail; undefined if nothing was. */
+  /** The sent e-mails; undefined if there are none. */
   readonly mails?: MailsSent | undefined
   /**
    * The voters on paper at this desk: how many wait to be struck off, and how many this registrar has struck
-   * off. `isChecked`: whether somebody has looked who voted twice.
+   * off. `isChecked` is set once the clerk has looked for double votes.
    */
   readonly paper?: { readonly waiting: number; readonly sent: number; readonly isChecked: boolean }
   /**
@@ -49,10 +46,10 @@ export interface DeskFiles {
 export interface MailsSent {
   /** Whether a notice or the codes have gone to all voters with an address. */
   readonly isAnnounced: boolean
-  /** Whether all voters have got their codes by e-mail, so that nobody needs a letter. */
+  /** Whether all voters got their codes by e-mail, so that no letter is needed. */
   readonly hasReplacedLetters: boolean
   readonly isReminded: boolean
-  /** The number of voters whose e-mail was refused or came back, and whom nobody has reached since. */
+  /** The number of voters whose e-mail was refused or returned, and who were not reached in another way. */
   readonly unreached: number
 }
 
@@ -118,7 +115,7 @@ export interface Task {
   readonly part: 'before' | 'during' | 'after'
   readonly state: 'todo' | 'done' | 'blocked' | 'awaited'
   readonly obstacle?: Obstacle
-  /** Whether an election also works without it. */
+  /** Whether the election can go on without this task. */
   readonly isOptional?: boolean
   /**
    * The people that the election waits for, how many of them are enough, and until when. Empty if it only

@@ -1,4 +1,4 @@
-/** A draft as its voters will see it. What is still missing has a name that says so. */
+/** Converts a draft for the trial of the voters' page. Missing parts get placeholders. */
 import { methodOf, shownQuestion } from '../../../client/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
@@ -45,14 +45,14 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
   }
 }
 
-/** A question as voters will see it, with its counting method if it has one. */
+/** Returns a question as voters will see it, with its counting method if it has one. */
 export function trialQuestion(question: AnyQuestion): TrialQuestion {
   const shown = shownQuestion(question)
   const method = methodOf(shown)
   return method === undefined ? shown : { ...shown, method }
 }
 
-/** While people type, two answers may be the same for a moment. */
+/** Numbers repeated answers, because two may be the same while the clerk types. */
 function distinct(answers: readonly string[]): readonly string[] {
   return answers.map((answer, k) => (answers.indexOf(answer) < k ? `${answer} ${k + 1}` : answer))
 }

@@ -1,12 +1,9 @@
-/**
- * What the form of a draft does in the browser: the preview follows it, and shows what was saved and the
- * question that the clerk is writing.
- */
+/** Keeps the preview beside a draft's form up to date, and shows the question that the clerk is writing. */
 import type { PreviewNews } from '../../pages/index.ts'
 
 /** Connects a form with the preview on the same page, if there is one. The form has an event `saved`. */
 export function followForm(form: HTMLFormElement): void {
-  // This sentence is about the clocks that were chosen before.
+  // The sentence `clocks` names the earlier time zone, so a new choice removes it.
   document
     .getElementById('zone')
     ?.addEventListener('change', () => document.getElementById('clocks')?.remove())
@@ -27,7 +24,7 @@ export function followForm(form: HTMLFormElement): void {
   })
 }
 
-/** The question to which a field belongs, from 0, or -1 for the start. Undefined for buttons. */
+/** Returns the question of a field, counted from 0, or -1 for the start page. Undefined for buttons. */
 function placeOf(name = ''): number | undefined {
   const [, number] = /^(?:question|answer|max|blank)-(\d+)/.exec(name) ?? []
   if (number !== undefined) return Number(number) - 1

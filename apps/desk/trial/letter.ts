@@ -2,25 +2,23 @@
  * The letter of an invented voter. It is marked as a trial, and its QR code opens the voters' page of the
  * draft at this desk.
  */
+
 import { orFail } from '../../office/error.ts'
 import { readLanguage, timeWriter } from '../../office/letters/language.ts'
 import { templateIn } from '../../office/letters/letters.ts'
 import { LETTERS_END, type LetterContent, letter, lettersHead } from '../../office/letters/page.ts'
 import { readTemplate, withoutLinesOf } from '../../office/letters/template.ts'
 import { readPages } from '../../office/letters/voters-page.ts'
-import { visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage } from '../elections/election-page.ts'
 import type { Journal } from '../folder/election.ts'
 import { votersTexts } from '../languages.ts'
 import type { Page, Visit } from '../page.ts'
 import { TRIAL_CODE, trialElection } from './draft.ts'
 import { VOTERS_PAGE } from './voters-page.ts'
 
-export const trialLetterPage: Page = {
+export const trialLetterPage: Page = electionPage({
   path: 'trial-letter',
-  show: async (visit) => {
-    const election = await visitElection(visit, visit.query.election ?? '')
-    if (election === undefined) return unknownElection(visit)
+  show: async (visit, election) => {
     const { folder, journal } = election
     const draft = await folder.draft.read()
     const texts = await votersTexts(visit, journal.letters)
@@ -38,7 +36,7 @@ export const trialLetterPage: Page = {
       policy: "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'self'",
     }
   },
-}
+})
 
 async function contentOf(
   { texts, folder, address }: Visit,

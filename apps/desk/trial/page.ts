@@ -2,27 +2,26 @@
  * The trial run of a draft: people vote with the letter of an invented voter. Then the clerk says that it
  * went well, or changes the draft.
  */
+
 import { letterLink } from '../../../client/index.ts'
-import { type Html, html } from '../../office/html.ts'
+import { html } from '../../office/html.ts'
 import { accessOf } from '../draft/content.ts'
 import { mistakesOf } from '../draft/mistakes.ts'
-import { visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { actions, heading, lead, linkButton, NEW_TAB, paragraph, remark, stack } from '../frame/components.ts'
+import { button, electionForm } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { actions, button, form, hidden } from '../frame/parts.ts'
 import { votersTexts } from '../languages.ts'
 import { linkTo, type Page } from '../page.ts'
 import { TRIAL_CODE } from './draft.ts'
 import { markTried } from './record.ts'
 import { VOTERS_PAGE } from './voters-page.ts'
 
-export const trialPage: Page = {
+export const trialPage: Page = electionPage({
   path: 'trial',
-  show: async (visit) => {
+  show: async (visit, election) => {
     const { texts, now, address } = visit
     const t = texts.trial
-    const election = await visitElection(visit, visit.query.election ?? '')
-    if (election === undefined) return unknownElection(visit)
     const { uuid, folder, reading, poll } = election
     const tasks = linkTo('election', { election: uuid })
     if (reading.value !== undefined || poll !== undefined) return { goTo: tasks }
@@ -31,32 +30,36 @@ export const trialPage: Page = {
     if (Object.keys(mistakesOf(draft, now, texts)).length > 0) return { goTo: change }
     const own = await votersTexts(visit, election.journal.letters)
     const letter = linkTo('trial-letter', { election: uuid, language: own.tag })
-    const link = letterLink(`${address}${VOTERS_PAGE}`, uuid, TRIAL_CODE)
-    const opened = (address: string, text: string, kind = ''): Html =>
-      html`<a class="button${kind}" href="${address}" target="_blank" rel="noopener">${text}</a>`
+    const voting = letterLink(`${address}${VOTERS_PAGE}`, uuid, TRIAL_CODE)
     const beginning =
       accessOf(draft) === 'letters'
-        ? html`<p class="lead">${t.story}</p><p>${t.storyOfOthers}</p>
-${actions(opened(link, t.vote), opened(letter, t.print, ' secondary'))}
-${textLanguageForm(texts, own, { page: 'trial', id: 'letter', query: { election: uuid } })}
-<iframe id="letter" class="letter" title="${t.letter}" src="${letter}"></iframe>
-<p class="quiet">${t.letterStory}</p>`
-        : html`<p class="lead">${t.storyOfKeys}</p><p>${t.storyOfOthers}</p>${actions(opened(link, t.voteWithKey))}`
+        ? stack([
+            lead(t.story),
+            paragraph(t.storyOfOthers),
+            actions(
+              linkButton(voting, t.vote, 'primary', NEW_TAB),
+              linkButton(letter, t.print, 'secondary', NEW_TAB),
+            ),
+            textLanguageForm(texts, own, { page: 'trial', id: 'letter', query: { election: uuid } }),
+            html`<iframe id="letter" class="letter" title="${t.letter}" src="${letter}"></iframe>`,
+            remark(t.letterStory),
+          ])
+        : stack([
+            lead(t.storyOfKeys),
+            paragraph(t.storyOfOthers),
+            actions(linkButton(voting, t.voteWithKey, 'primary', NEW_TAB)),
+          ])
     return {
       title: t.title,
-      back: [tasks, texts.draft.toTasks],
-      body: html`${beginning}
-<h2>${t.after}</h2>
-${form(
-  'trial',
-  html`${hidden('election', uuid)}${actions(button(t.done), html`<a class="button secondary" href="${change}">${t.change}</a>`)}`,
-)}`,
+      body: [
+        beginning,
+        heading(t.after),
+        electionForm('trial', uuid, actions(button(t.done), linkButton(change, t.change, 'secondary'))),
+      ],
     }
   },
-  take: async (visit, sent) => {
-    const election = await visitElection(visit, sent.text('election'))
-    if (election === undefined) return unknownElection(visit)
+  take: async (_, election) => {
     await markTried(election.folder, await election.folder.draft.read())
     return { goTo: linkTo('election', { election: election.uuid }) }
   },
-}
+})

@@ -1,6 +1,6 @@
 /**
- * `checks.json` in the folder of an election: which questions people have tried, so that the trial is to do
- * again once they change, and who has proof-read them.
+ * Stores in `checks.json` which version of a draft was tried, and who proof-read it. If the questions change,
+ * the trial must be repeated.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -10,7 +10,7 @@ import { JsonFile, versionOf } from '../folder/json-file.ts'
 
 interface Checks {
   readonly version: 1
-  /** Names the texts with which people went through the page. */
+  /** The version of the texts that were tried. */
   readonly tried: string
   /** The name of a second person; empty if there was none. */
   readonly proofreader: string
@@ -26,7 +26,7 @@ function checksOf({ path }: ElectionFolder): JsonFile<Checks> {
   return new JsonFile(join(path, 'checks.json'), CHECKS, { version: 1 })
 }
 
-/** Dates can change without a new trial. */
+/** Returns the version of a draft's texts. Dates are left out, so they can change without a new trial. */
 function textsOf({ name, description, questions }: DraftContent): string {
   return versionOf([name, description, questions])
 }
@@ -41,7 +41,7 @@ export async function markTried(folder: ElectionFolder, draft: DraftContent): Pr
   await checksOf(folder).change((checks) => ({ ...checks, tried: textsOf(draft) }))
 }
 
-/** Returns who has proof-read the draft; empty if nobody has. */
+/** Returns the name of the draft's proof-reader; empty if there is none. */
 export async function proofreaderOf(folder: ElectionFolder): Promise<string> {
   return (await checksOf(folder).read()).proofreader
 }

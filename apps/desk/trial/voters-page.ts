@@ -2,11 +2,13 @@
  * Serves the voters' page for drafts: `vote/`, and what it loads. Only the desk's own pages can show it in a
  * frame.
  */
+
 import { pollIdIn } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html } from '../../office/html.ts'
 import type { TrialFile } from '../../pages/index.ts'
 import { ElectionFolder, electionsIn } from '../folder/election.ts'
+import { heading, linkButton, paragraph, remark, section } from '../frame/components.ts'
 import { languageOf } from '../languages.ts'
 import { linkTo, type Page, type Visit } from '../page.ts'
 import { TRIAL_CODE, trialElection } from './draft.ts'
@@ -31,7 +33,7 @@ const POLICY = [
 export const votersTrialPage: Page = {
   path: VOTERS_PAGE,
   show: async ({ texts }) => ({
-    content: documentOf(texts, html`<noscript><p>${texts.trial.needsScript}</p></noscript>`, 'voters.js'),
+    content: documentOf(texts, html`<noscript>${paragraph(texts.trial.needsScript)}</noscript>`, 'voters.js'),
     type: 'text/html; charset=utf-8',
     policy: POLICY,
   }),
@@ -43,11 +45,9 @@ export const trialResultsPage: Page = {
   show: async ({ texts, query: { election } }) => {
     const { noResults, noResultsStory } = texts.trial
     const back = linkTo('./', election === undefined ? {} : { election })
+    const content = [paragraph(noResultsStory), paragraph(linkButton(back, texts.back))]
     return {
-      content: documentOf(
-        texts,
-        html`<main><h1>${noResults}</h1><p>${noResultsStory}</p><p><a class="button" href="${back}">${texts.back}</a></p></main>`,
-      ),
+      content: documentOf(texts, html`<main><h1>${noResults}</h1>${content}</main>`),
       type: 'text/html; charset=utf-8',
       policy: POLICY,
     }
@@ -55,6 +55,7 @@ export const trialResultsPage: Page = {
 }
 
 function documentOf(texts: Texts, body: Html, script?: string): string {
+  const program = script && html`<script type="module" src="../${script}"></script>`
   return html`<!DOCTYPE html>
 <html${languageOf(texts)}>
 <head>
@@ -64,7 +65,7 @@ function documentOf(texts: Texts, body: Html, script?: string): string {
 <title>${texts.trial.mark}</title>
 <link rel="icon" href="../icon.svg">
 <link rel="stylesheet" href="../voters.css">
-${script && html`<script type="module" src="../${script}"></script>`}
+${program}
 </head>
 <body data-mark="${texts.trial.mark}">
 ${body}
@@ -73,7 +74,7 @@ ${body}
 `.text
 }
 
-/** The drafts that the page can show: one, or all of this desk. */
+/** Serves the drafts for the voters' page: one, or all of this desk. */
 export const trialDraftsPage: Page = {
   path: `${VOTERS_PAGE}drafts.json`,
   show: async (visit) => {
@@ -92,16 +93,19 @@ export const trialDraftsPage: Page = {
 
 async function readDraft({ folder, now, texts }: Visit, uuid: string): Promise<TrialFile['elections']> {
   const election = new ElectionFolder(folder, uuid)
-  // What was published is no longer tried. The folder of a group comes from a poll that was.
+  // Published drafts have no trial. The folder of a group belongs to a published poll.
   if (pollIdIn(uuid) !== undefined || !(await election.hasDraft())) return []
   if ((await election.journal.read()).isPublishing) return []
   return [trialElection(await election.draft.read(), now, texts)]
 }
 
-/** The frame beside the form of a draft. */
+/** Draws the preview beside the form of a draft. */
 export function previewFrame(texts: Texts, uuid: string): Html {
   const t = texts.trial
-  return html`<section class="preview" aria-labelledby="preview"><h2 id="preview">${t.preview}</h2>
-<p class="quiet">${t.previewStory}</p>
-<iframe title="${t.preview}" src="${VOTERS_PAGE}${linkTo('', { election: uuid })}" data-follows="draft"></iframe></section>`
+  const address = linkTo(VOTERS_PAGE, { election: uuid })
+  return section({ class: 'preview', 'aria-labelledby': 'preview' }, [
+    heading(t.preview, { id: 'preview' }),
+    remark(t.previewStory),
+    html`<iframe title="${t.preview}" src="${address}" data-follows="draft"></iframe>`,
+  ])
 }

@@ -1,16 +1,17 @@
 /** Lets the clerk choose how a list is read: sheet, columns, spelling and hidden rows. */
 
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { type Html, html } from '../../office/html.ts'
+import type { Html } from '../../office/html.ts'
 import type { VoterOptions } from '../../office/voters/voter-list.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, choices, form, hidden } from '../frame/parts.ts'
+import { actions, details, stack } from '../frame/components.ts'
+import { button, choices, electionForm, labelFor, select } from '../frame/fields.ts'
 import type { ListView } from './list.ts'
 
-/** Characters of a cell that a choice shows. */
+/** Maximum characters of a cell that a choice shows. */
 const CELL_SHOWN = 24
 
-/** The form with the choices that this list has. It is open if the desk has a question. */
+/** Draws the form with the choices that fit this list. It is open if the desk cannot decide by itself. */
 export function optionsForm(
   texts: Texts,
   uuid: string,
@@ -33,15 +34,15 @@ export function optionsForm(
   const columns = Array.from({ length: width }, (_, i) => [`${i + 1}`, `${i + 1}: ${sample(i)}`] as const)
   const parts = [
     sheets.length > 1 &&
-      select(
+      dropDown(
         'sheet',
         t.sheet,
         options.sheet,
         t.guess,
         sheets.map(({ name = '' }) => [name, name]),
       ),
-    width > 1 && select('nameColumn', t.nameColumn, options.nameColumn, t.guess, columns),
-    width > 1 && select('weightColumn', t.weightColumn, options.weightColumn, t.guess, columns),
+    width > 1 && dropDown('nameColumn', t.nameColumn, options.nameColumn, t.guess, columns),
+    width > 1 && dropDown('weightColumn', t.weightColumn, options.weightColumn, t.guess, columns),
     spellings.length > 1 &&
       choices({
         name: 'encoding',
@@ -62,30 +63,25 @@ export function optionsForm(
       }),
   ].filter((part) => part !== false)
   if (parts.length === 0) return undefined
-  const content = form(
-    page,
-    html`${hidden('election', uuid)}${parts}${actions(button(t.read, 'read', isOpen ? undefined : 'secondary'))}`,
-  )
-  return isOpen ? content : html`<details><summary>${t.isWrong}</summary>${content}</details>`
+  const content = electionForm(page, uuid, [
+    parts,
+    actions(button(t.read, 'read', isOpen ? undefined : 'secondary')),
+  ])
+  return isOpen ? content : details(t.isWrong, content)
 }
 
-function select(
+function dropDown(
   name: string,
   label: string,
   chosen: string | undefined,
   guess: string,
   options: readonly (readonly [string, string])[],
 ): Html {
-  const all = [['', guess] as const, ...options]
-  return html`<label class="field" for="${name}">${label}</label>
-<select id="${name}" name="${name}">${all.map(
-    ([value, text]) =>
-      html`<option value="${value}"${value === (chosen ?? '') ? html` selected` : undefined}>${text}</option>`,
-  )}</select>
-`
+  const all = [['', guess] as const, ...options].map(([value, text]) => ({ value, text }))
+  return stack([labelFor(name, label), select({ id: name, name, chosen: chosen ?? '', options: all })])
 }
 
-/** Reads the choices. What the clerk leaves to the desk is missing. */
+/** Reads the choices. A choice that the clerk leaves to the desk is left out. */
 export function optionsFrom(sent: Form): VoterOptions {
   const hiddenRows = sent.text('hiddenRows')
   const texts = (['sheet', 'nameColumn', 'weightColumn', 'encoding'] as const).flatMap((name) => {

@@ -3,9 +3,11 @@
  * earlier roll again, so the desk keeps every set until a roll is accepted. One set is in use, in
  * `credentials/`. The journal has the list of voters for each set.
  */
-import { rename, rm } from 'node:fs/promises'
+
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Turns, toHex } from '../../../core/base/index.ts'
+import { moveDurably } from '../../../node/file-system.ts'
 import { exists } from '../../../node/home/home.ts'
 import { readText } from '../../office/files.ts'
 import { ROLL_BYTES_MAX } from '../../office/limits.ts'
@@ -18,7 +20,7 @@ import { useAddresses } from './newer-addresses.ts'
 /** Digits of a roll's hash in the name of its directory. Paths on Windows must be short. */
 const NAME_DIGITS = 16
 
-/** A page can settle the sets while a replacement is at work. */
+/** Orders all changes, because a page can settle the sets while a roll is being replaced. */
 const turns = new Turns()
 
 /** Makes `voters` the list of this election. Codes that were made from an earlier list keep that one. */
@@ -40,7 +42,7 @@ export function keepCodes(
 ): Promise<void> {
   return turns.take(async () => {
     await noteSet(folder, hash, voters)
-    await rename(directory, directoryOf(folder, hash))
+    await moveDurably(directory, directoryOf(folder, hash))
   })
 }
 
@@ -92,7 +94,7 @@ async function switchTo(folder: ElectionFolder, hash: string): Promise<void> {
   if (voters === undefined) return
   if (await exists(directoryOf(folder, hash))) {
     await setAside(folder, listInUse ?? voters)
-    await rename(directoryOf(folder, hash), folder.credentials)
+    await moveDurably(directoryOf(folder, hash), folder.credentials)
   }
   await folder.journal.change((before) => ({ ...before, voters, offered: undefined }))
 }
@@ -101,7 +103,7 @@ async function setAside(folder: ElectionFolder, voters: StoredList): Promise<voi
   const hash = await hashInUse(folder)
   if (hash === undefined) return
   await noteSet(folder, hash, voters)
-  await rename(folder.credentials, directoryOf(folder, hash))
+  await moveDurably(folder.credentials, directoryOf(folder, hash))
 }
 
 async function hashInUse(folder: ElectionFolder): Promise<string | undefined> {
@@ -109,7 +111,7 @@ async function hashInUse(folder: ElectionFolder): Promise<string | undefined> {
   return roll && toHex((await readRoll(roll)).hash)
 }
 
-/** A set keeps the list with which it was first noted. */
+/** Notes the list of voters of a set, unless the set already has one. */
 async function noteSet({ journal }: ElectionFolder, hash: string, voters: StoredList): Promise<void> {
   await journal.change((before) => ({ ...before, codeSets: { [hash]: voters, ...before.codeSets } }))
 }

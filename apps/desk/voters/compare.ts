@@ -3,38 +3,44 @@
  * and signs.
  */
 
-import { rename, rm } from 'node:fs/promises'
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { equalBytes } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
+import { moveDurably } from '../../../node/file-system.ts'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
-import { foreign, type Html, html } from '../../office/html.ts'
+import { foreign, type Html } from '../../office/html.ts'
 import type { Prompter } from '../../office/prompter.ts'
 import { PeopleDiffer } from '../../office/voters/compare.ts'
 import { mayFixRegister } from '../../office/voters/fixed-registers.ts'
 import { readRoll } from '../../office/voters/roll.ts'
 import type { ListOptions } from '../../office/voters/roll-list.ts'
 import { checkRoll, signRollFile } from '../../office/voters/roll-signing.ts'
-import { shown } from '../elections/shown.ts'
-import { type ElectionVisit, visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, choices, facts, field, fileForm, hidden, passphraseField } from '../frame/parts.ts'
+import {
+  actions,
+  countedLines,
+  facts,
+  heading,
+  link,
+  linkButton,
+  list,
+  panel,
+  paragraph,
+} from '../frame/components.ts'
+import { button, choices, electionFileForm, field, passphraseField } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
-import { isPassphrase, keyPath } from '../keys/offices.ts'
-import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
 import { foreignRolls, hasSignedForeign, mayMakeCodes, tasksOf } from '../tasks/index.ts'
 import { noteComparedList } from './compared-list.ts'
 import { keepRegister, keptPath, keptRegister } from './kept-register.ts'
 
-export const comparePage: Page = {
-  path: 'compare',
-  show: shown('compare', screenOf),
-  take,
-}
+export const comparePage: Page = electionPage({ path: 'compare', show: screenOf, take })
 
 /** Maximum number of names that the page shows of each kind of difference. */
 const NAMES_SHOWN = 20
@@ -59,46 +65,50 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   const rolls = foreignRolls(situation)
   const [roll] = rolls
   const comparing = await comparingOf(election)
-  const common = {
-    title: t.title,
-    back: [linkTo('election', { election: uuid }), texts.draft.toTasks] as const,
-    mistakes,
-  }
+  const common = { title: t.title, mistakes }
   const place = linkTo('compare', { election: uuid })
   if (roll === undefined || comparing === undefined) {
     const isSigned = roll?.signers.some((one) => equalBytes(one, situation.registrar!)) === true
     return {
       ...common,
-      body: html`${workReport(visit, place)}<p class="panel">${isSigned ? t.done : t.notNeeded}</p>
-<p><a class="button" href="${common.back[0]}">${texts.continue}</a></p>`,
+      body: [
+        workReport(visit, place),
+        panel(isSigned ? t.done : t.notNeeded),
+        paragraph(linkButton(linkTo('election', { election: uuid }), texts.continue)),
+      ],
     }
   }
   const voters = linkTo('voters', { election: uuid })
   if (journal.voters === undefined)
     return {
       ...common,
-      body: html`<p>${t.listFirst}</p><p><a class="button" href="${voters}">${texts.elections.tasks.voters}</a></p>`,
+      body: [paragraph(t.listFirst), paragraph(linkButton(voters, texts.elections.tasks.voters))],
     }
   const publisher = rolls.map((one) => situation.nameOf(one.publisher)).join(' / ')
-  const twoLists = html`<p class="panel">${t.twoLists({ publisher })}</p>`
-  const withdraws = html`<p class="panel">${t.withdraws}</p>`
-  const ownCodes = html`<p><a href="${linkTo('codes', { election: uuid })}">${t.ownCodes}</a></p>`
+  const twoLists = panel(t.twoLists({ publisher }))
+  const withdraws = panel(t.withdraws)
+  const ownCodes = paragraph(link(linkTo('codes', { election: uuid }), t.ownCodes))
   return {
     ...common,
-    body: html`${workReport(visit, place)}${differencesHtml(visit, place)}
-<p>${comparing === 'sign' ? t.story({ publisher, count: journal.voters.voters }) : t.keepStory}</p>
-${situation.files.roll === undefined || comparing === 'keep' ? undefined : twoLists}
-${hasSignedForeign(situation) ? withdraws : undefined}
-${election.custody}
-<h2>${t.limits}</h2><p>${t.limitsStory}</p><ul>${t.limitsList.map((one) => html`<li>${one}</li>`)}</ul>
-${fileForm(
-  'compare',
-  html`${hidden('election', uuid)}${field({ name: 'roll', label: t.file, hint: t.fileHint, type: 'file' }, mistakes)}
-${field({ name: 'register', label: t.register, hint: t.registerHint, type: 'file' }, mistakes)}
-${trustHtml(visit, place)}${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(comparing === 'sign' ? t.sign : t.keep))}`,
-)}
-${mayMakeCodes(situation) ? ownCodes : undefined}`,
+    body: [
+      workReport(visit, place),
+      differencesHtml(visit, place),
+      paragraph(comparing === 'sign' ? t.story({ publisher, count: journal.voters.voters }) : t.keepStory),
+      situation.files.roll !== undefined && comparing !== 'keep' && twoLists,
+      hasSignedForeign(situation) && withdraws,
+      election.custody,
+      heading(t.limits),
+      paragraph(t.limitsStory),
+      list(t.limitsList),
+      electionFileForm('compare', uuid, [
+        field({ name: 'roll', label: t.file, hint: t.fileHint, type: 'file' }, mistakes),
+        field({ name: 'register', label: t.register, hint: t.registerHint, type: 'file' }, mistakes),
+        trustHtml(visit, place),
+        passphraseField(texts, 'registrar', mistakes),
+        actions(button(comparing === 'sign' ? t.sign : t.keep)),
+      ]),
+      mayMakeCodes(situation) && ownCodes,
+    ],
   }
 }
 
@@ -122,18 +132,13 @@ function differencesHtml({ texts, work }: Visit, place: string): Html | undefine
     [texts.compare.missing, missing],
     [texts.voters.changed, reweighted],
   ] as const
-  const some = (names: readonly string[]): Html => {
-    const first = names.slice(0, NAMES_SHOWN).map((name) => html`<br>${foreign(name)}`)
-    const more = names.length > NAMES_SHOWN ? html`<br>…` : undefined
-    return html`${names.length}${first}${more}`
-  }
-  return facts(kinds.filter(([, names]) => names.length > 0).map(([kind, names]) => [kind, some(names)]))
+  return facts(
+    kinds.map(([kind, names]) => names.length > 0 && [kind, countedLines(names.map(foreign), NAMES_SHOWN)]),
+  )
 }
 
-async function take(visit: Visit, sent: Form): Promise<Answer> {
-  const { texts, folder: desk, town, work } = visit
-  const election = await visitElection(visit, sent.text('election'))
-  if (election === undefined) return unknownElection(visit)
+async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
+  const { texts, folder: desk, network, work } = visit
   const { uuid, journal } = election
   const place = linkTo('compare', { election: uuid })
   const comparing = await comparingOf(election)
@@ -148,20 +153,14 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const unproven = sent.text('trust') === 'yes' ? 'trust' : 'refuse'
   await work.begin(
     place,
-    async (person) => {
-      const path = await compareAndKeep(visit, election, roll.bytes, register.bytes, unproven, person)
+    async (prompter) => {
+      const path = await compareAndKeep(visit, election, roll.bytes, register.bytes, unproven, prompter)
       const list = await exchangeList(election, path)
-      const options = {
-        ...town!.options,
-        ...list,
-        key: keyPath(desk, 'registrar'),
-        timeout: FINALITY_TIMEOUT_S,
-        earlyReserve: 'refuse' as const,
-      }
+      const options = { ...signingOptions(visit, 'registrar'), ...list, earlyReserve: 'refuse' as const }
       try {
-        if (comparing === 'sign') await signRollFile(uuid, path, options, person)
+        if (comparing === 'sign') await signRollFile(uuid, path, options, prompter)
       } finally {
-        town!.forget(uuid)
+        network!.forget(uuid)
       }
     },
     passphrase,
@@ -189,12 +188,12 @@ async function exchangeList(
  * Compares the files of the other registrar, and keeps them only if they agree. Returns the path of the roll.
  */
 async function compareAndKeep(
-  { town }: Visit,
+  { network }: Visit,
   { uuid, folder, journal, situation }: ElectionVisit,
   rollBytes: Uint8Array,
   registerBytes: Uint8Array,
   unproven: 'trust' | 'refuse',
-  person: Prompter,
+  prompter: Prompter,
 ): Promise<string> {
   const { file, options } = journal.voters!
   const offeredRoll = join(folder.path, 'register-offered.json')
@@ -204,8 +203,8 @@ async function compareAndKeep(
     await replaceFile(offeredRoll, rollBytes)
     await replaceFile(offeredRegister, registerBytes, 0o600)
     const list = { ...options, voters: join(folder.path, file), register: [offeredRegister], election: uuid }
-    const checking = { ...town!.options, ...list, unproven }
-    const { roll, standing, people } = await checkRoll(offeredRoll, checking, person)
+    const checking = { ...network!.options, ...list, unproven }
+    const { roll, standing, people } = await checkRoll(offeredRoll, checking, prompter)
     if (standing?.isPublished !== true)
       throw new OfficeError('roll-unknown', `this roll is not published for election ${uuid}`)
     // The register of an exchange is also noted beside the key, where the first one stays.
@@ -213,7 +212,7 @@ async function compareAndKeep(
     const replaces = unproven === 'refuse' && !standing.accepted && !isExchange
     await keepRegister(folder, roll.hash, people, replaces)
     await noteComparedList(folder, roll.hash, journal.voters!, replaces)
-    await rename(offeredRoll, path)
+    await moveDurably(offeredRoll, path)
     return path
   } catch (error) {
     // Elsewhere this code means that a file of the desk itself is damaged.

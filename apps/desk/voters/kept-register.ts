@@ -2,9 +2,11 @@
  * The register that a registrar keeps of a roll that another registrar made. It has the names of this desk's
  * own list, and its file is named after the roll. Strikes are checked against it.
  */
-import { rename, rm } from 'node:fs/promises'
+
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
+import { moveDurably } from '../../../node/file-system.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
 import { writeTable } from '../../office/spreadsheet.ts'
@@ -21,8 +23,8 @@ export function keptPath({ path }: ElectionFolder, rollHash: Uint8Array): string
 }
 
 /**
- * Keeps the register of a roll. Unless `replaces` is set, the first one stays, and a later file that changes
- * whose credential is whose is refused.
+ * Keeps the register of a roll. Unless `replaces` is set, the first one stays, and a later one that gives a
+ * voter another credential is refused.
  */
 export async function keepRegister(
   folder: ElectionFolder,
@@ -36,7 +38,7 @@ export async function keepRegister(
   await rm(draft, { force: true })
   const rows = voters.map(({ name, credential, id = '', email = '' }) => [name, credential, id, email])
   await writeTable(draft, ['name', 'credential', 'number', 'email'], rows, 0o600)
-  await rename(draft, path)
+  await moveDurably(draft, path)
 }
 
 async function requireSame(path: string, voters: readonly ComparedVoter[]): Promise<void> {
@@ -63,9 +65,9 @@ export async function keptRegister({ folder, situation }: ElectionVisit): Promis
 }
 
 /**
- * Lets a list that the clerk brings after the acceptance count in place of the compared one, if it has just
- * the people of the kept register, with their numbers and e-mail addresses. The maker of the codes may have
- * sent it as the right version.
+ * Replaces the compared list by one that the clerk brings after the roll was accepted. The new list must have
+ * exactly the people of the kept register, with their numbers and e-mail addresses. The maker of the codes
+ * may have sent it as a correction.
  */
 export async function adoptIfFitting(
   election: ElectionVisit,

@@ -20,7 +20,7 @@ import {
 } from '../../office/voters/voter-list.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 
-/** A list as it was understood, and what else it has. */
+/** A parsed list, with the other sheets and encodings that the clerk can choose. */
 export interface ListView {
   readonly list: Result<VoterList, VoterRefusal>
   /** Sheets with text; none if the file cannot be read. */
@@ -74,7 +74,7 @@ function spellingsOf(bytes: Uint8Array): ListView['spellings'] {
   return [...found].map(([text, encoding]) => ({ text, encoding }))
 }
 
-/** What a new list changes. */
+/** The differences between two lists. */
 export interface Differences {
   readonly added: readonly string[]
   readonly removed: readonly string[]

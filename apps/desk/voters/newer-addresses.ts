@@ -1,7 +1,7 @@
 /** Gives the codes of an older list of voters the addresses of a newer one. */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { placeOver } from '../../../node/file-system.ts'
+import { moveDurably } from '../../../node/file-system.ts'
 import { exists } from '../../../node/home/home.ts'
 import { readBytesAs } from '../../office/files.ts'
 import { CREDENTIALS_BYTES_MAX, VOTERS_BYTES_MAX } from '../../office/limits.ts'
@@ -32,7 +32,7 @@ export async function useAddresses(
     if (!(await exists(join(directory, from)))) return
     await rm(draft, { force: true })
     await writeMerged(join(directory, from), newer, draft)
-    await placeOver(draft, join(directory, to))
+    await moveDurably(draft, join(directory, to))
   }
   await rewrite('credentials.csv', 'credentials.csv', table)
   await rewrite('register.csv', 'register-for-mails.csv', { ...table, otherColumns: [] })

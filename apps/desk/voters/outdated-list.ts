@@ -1,26 +1,26 @@
 /** Tells a clerk that an earlier list of voters was accepted, which people that affects, and what to do. */
 
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { type Html, html } from '../../office/html.ts'
+import type { Html } from '../../office/html.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import type { Voter } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { formatOf } from '../format.ts'
-import { facts } from '../frame/parts.ts'
+import { facts, largePanel, link, paragraph } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 import { differencesOf, viewList } from './list.ts'
 
 /** Maximum number of names that are shown of each kind of difference. */
 const NAMES_SHOWN = 100
 
-/** The warning for the page of tasks; undefined if the newest list counts. */
+/** Draws the warning for the page of tasks; undefined if the newest list counts. */
 export function outdatedListHtml({ elections }: Texts, { uuid, journal }: ElectionVisit): Html | undefined {
   if (journal.newerVoters === undefined) return undefined
-  const link = html`<a href="${linkTo('voters', { election: uuid })}">${elections.outdatedLink}</a>`
-  return html`<div class="panel"><p>${elections.outdatedList}</p><p>${link}</p></div>`
+  const toVoters = link(linkTo('voters', { election: uuid }), elections.outdatedLink)
+  return largePanel([paragraph(elections.outdatedList), paragraph(toVoters)])
 }
 
-/** The differences between the accepted list and the newest one; undefined if the newest one counts. */
+/** Draws the differences between the accepted list and the newest one; undefined if the newest one counts. */
 export async function outdatedPeopleHtml(
   texts: Texts,
   { folder, journal }: ElectionVisit,
@@ -40,11 +40,12 @@ export async function outdatedPeopleHtml(
     [t.stillWithCode, some(namesOnlyIn(accepted, newest))],
     [texts.voters.changed, some(differencesOf(accepted, newest).changed)],
   ])
-  return html`<div class="panel"><p>${t.outdatedList}</p>${people}<p>${t.outdatedHelp}</p></div>`
+  return largePanel([paragraph(t.outdatedList), people, paragraph(t.outdatedHelp)])
 }
 
 /**
- * Returns each name as often as `list` has it more than `other`. Numbers are ignored, because they can move.
+ * Returns the names that `list` has more often than `other`, once for each surplus. Voters' numbers are
+ * ignored, because they can change.
  */
 function namesOnlyIn(list: readonly Voter[], other: readonly Voter[]): readonly string[] {
   const left = new Map<string, number>()

@@ -1,23 +1,35 @@
 /**
- * Brings the list of voters: shows how the desk understands the file, asks what is not clear, and takes it
- * over only when the clerk agrees.
+ * The page that imports the list of voters. It shows how the desk reads the file, asks about unclear parts,
+ * and uses the list only after the clerk agrees.
  */
 
 import { utf8 } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/any/index.ts'
 import { weightsWithoutExchange } from '../../office/exchange/weights.ts'
-import { foreign, type Html, html } from '../../office/html.ts'
+import { foreign, type Html, html, type Part } from '../../office/html.ts'
 import { optionOf } from '../../office/reading/unclear.ts'
 import { mayFixRegister } from '../../office/voters/fixed-registers.ts'
 import type { VoterList } from '../../office/voters/voter-list.ts'
 import { weightReport, weightWarning } from '../../office/voters/weight-report.ts'
-import { shown } from '../elections/shown.ts'
-import { type ElectionVisit, visitElection } from '../elections/situation.ts'
-import { unknownElection } from '../elections/tasks-page.ts'
+import { type Action, electionPage } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
 import { versionOf } from '../folder/json-file.ts'
 import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, facts, field, fileForm, form, hidden, passphraseField } from '../frame/parts.ts'
+import {
+  actions,
+  details,
+  type Fact,
+  facts,
+  largePanel,
+  lead,
+  linkButton,
+  panel,
+  paragraph,
+  stack,
+  table,
+} from '../frame/components.ts'
+import { button, electionFileForm, electionForm, field, hidden, passphraseField } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -29,17 +41,21 @@ import { differencesOf, type ListView, storeList, viewList } from './list.ts'
 import { outdatedPeopleHtml } from './outdated-list.ts'
 import { replaceRoll } from './replace.ts'
 
-export const votersPage: Page = {
+export const votersPage: Page = electionPage({
   path: 'voters',
-  show: shown('voters', screenOf),
-  take,
-}
+  show: screenOf,
+  actions: {
+    bring: unlessFixed(bring),
+    read: unlessFixed(readAgain),
+    discard: unlessFixed((_, election) => offer(election, undefined)),
+    take: unlessFixed(accept),
+  },
+})
 
 async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {
   const { texts } = visit
   const { uuid, journal, folder } = election
   const t = texts.voters
-  const back = [linkTo('election', { election: uuid }), texts.draft.toTasks] as const
   const { offered, voters } = journal
   const report = workReport(visit, linkTo('voters', { election: uuid }))
   if (offered !== undefined && !isFixed(election)) {
@@ -51,31 +67,35 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
       : refused(visit, view)
     return {
       title: t.isRight,
-      back,
       mistakes,
-      body: html`${report}${shownList}
-${optionsForm(texts, uuid, view, offered.options, !view.list.ok)}
-${form('voters', html`${hidden('election', uuid)}${button(t.other, 'discard', 'plain')}`)}`,
+      body: [
+        report,
+        shownList,
+        optionsForm(texts, uuid, view, offered.options, !view.list.ok),
+        electionForm('voters', uuid, button(t.other, 'discard', 'plain')),
+      ],
     }
   }
-  if (voters === undefined) return { title: t.title, back, mistakes, body: bringing(visit, uuid, mistakes) }
+  if (voters === undefined) return { title: t.title, mistakes, body: bringing(visit, uuid, mistakes) }
   const { list } = await viewList(folder, voters)
   // A registrar without codes can still correct its own list, to compare the register of an accepted roll.
   const record = election.reading.value?.record
   const areMade = isFixed(election) || (record?.roll !== undefined && !mayFixRegister(record))
   return {
     title: t.title,
-    back,
     mistakes,
-    body: html`${report}<p class="lead">${t.taken({ count: voters.voters })}</p>
-${list.ok ? await outdatedPeopleHtml(texts, election, list.value.voters) : undefined}
-${list.ok ? firstRows(visit, list.value) : undefined}
-${
-  areMade
-    ? html`<p class="panel">${t.isFixed}</p>`
-    : html`${actions(html`<a class="button" href="${linkTo('election', { election: uuid })}">${texts.continue}</a>`)}
-<details><summary>${t.replace}</summary>${bringing(visit, uuid, mistakes)}</details>`
-}`,
+    body: [
+      report,
+      lead(t.taken({ count: voters.voters })),
+      list.ok && (await outdatedPeopleHtml(texts, election, list.value.voters)),
+      list.ok && firstRows(visit, list.value),
+      areMade
+        ? panel(t.isFixed)
+        : [
+            actions(linkButton(linkTo('election', { election: uuid }), texts.continue)),
+            details(t.replace, bringing(visit, uuid, mistakes)),
+          ],
+    ],
   }
 }
 
@@ -86,30 +106,41 @@ function isFixed({ situation }: ElectionVisit): boolean {
 
 function bringing({ texts }: Visit, uuid: string, mistakes: Mistakes): Html {
   const t = texts.voters
-  return fileForm(
-    'voters',
-    html`<p>${t.story}</p>${hidden('election', uuid)}
-${field({ name: 'list', label: t.file, hint: t.fileHint, type: 'file', more: { accept: '.xlsx,.ods,.csv,.tsv,.txt' } }, mistakes)}
-${field({ name: 'pasted', label: t.pasted, hint: t.pastedHint, lines: 4 }, mistakes)}
-${actions(button(texts.continue, 'bring'))}`,
-  )
+  return electionFileForm('voters', uuid, [
+    paragraph(t.story),
+    field(
+      {
+        name: 'list',
+        label: t.file,
+        hint: t.fileHint,
+        type: 'file',
+        more: { accept: '.xlsx,.ods,.csv,.tsv,.txt' },
+      },
+      mistakes,
+    ),
+    field({ name: 'pasted', label: t.pasted, hint: t.pastedHint, lines: 4 }, mistakes),
+    actions(button(texts.continue, 'bring')),
+  ])
 }
 
-/** What the desk cannot decide, as a question, or what is wrong in the file. */
+/** Draws the question that the clerk must answer about the file, or the file's fault. */
 export function refused({ texts }: Visit, { list }: ListView): Html {
   if (list.ok) return html``
   const option = optionOf(list.error)
-  if (option !== undefined) return html`<p class="panel">${texts.voters.questions[option]}</p>`
+  if (option !== undefined) return panel(texts.voters.questions[option])
   const { wrong, faults } = texts.voters
-  const exact = html`<p lang="en" dir="ltr">${list.error.detail}.</p>`
+  const exact = paragraph(html`${list.error.detail}.`, { lang: 'en', dir: 'ltr' })
   const fault = 'fault' in list.error ? list.error.fault : undefined
-  if (fault === undefined) return html`<div class="panel"><p>${wrong}</p>${exact}</div>`
+  if (fault === undefined) return largePanel([paragraph(wrong), exact])
   const lines = fault.lines.join(', ')
-  return html`<div class="panel"><p>${wrong}</p><p>${faults[fault.kind]({ line: lines, lines, name: fault.name })}</p>
-<details><summary>${texts.details}</summary>${exact}</details></div>`
+  return largePanel([
+    paragraph(wrong),
+    paragraph(faults[fault.kind]({ line: lines, lines, name: fault.name })),
+    details(texts.details, exact),
+  ])
 }
 
-/** Rows and names that a page shows. */
+/** Maximum rows and names that the page shows. */
 const ROWS_SHOWN = 6
 const NAMES_SHOWN = 8
 
@@ -133,39 +164,39 @@ function understood(
   )
   const left = weightsWithoutExchange(exchanges, voters)
   const differences = earlier && differencesOf(earlier.voters, voters)
-  const some = (names: readonly string[]): Html =>
-    html`${names.length}${names.length > 0 ? ': ' : ''}${formatOf(texts).names(names.slice(0, NAMES_SHOWN))}${names.length > NAMES_SHOWN ? ', …' : ''}`
-  return html`${facts([
-    [t.count, voters.length],
-    ...(isWeighted ? [[t.votes, votes] as const] : []),
-    ...(layout.sheet.name === undefined ? [] : [[t.sheet, layout.sheet.name] as const]),
-    ...(leftOut.length === 0
-      ? []
+  const some = (names: readonly string[]): Part =>
+    names.length === 0
+      ? 0
       : [
-          [
-            t.leftOut,
-            leftOut
-              .slice(0, NAMES_SHOWN)
-              .map(({ line, text }) => html`${t.line({ number: line })} ${foreign(text)}<br>`),
-          ] as const,
-        ]),
-    ...(differences === undefined
-      ? []
-      : [
-          [t.added, some(differences.added)] as const,
-          [t.removed, some(differences.removed)] as const,
-          [t.changed, some(differences.changed)] as const,
-        ]),
-  ])}
-${firstRows(visit, list)}
-${foreignNames.length === 0 ? undefined : html`<p class="panel">${t.spelling({ names: formatOf(texts).names(foreignNames) })}</p>`}
-${warning === undefined ? undefined : html`<p class="panel" lang="en">${warning}.</p>`}
-${left.length === 0 ? undefined : html`<p class="panel">${texts.enrolment.noExchange({ votes: left.join(', ') })}</p>`}
-${form(
-  'voters',
-  html`${hidden('election', election.uuid)}${hidden('seen', versionOf(election.journal.offered))}
-${taking(visit, election, voters.length, mistakes)}`,
-)}`
+          names.length,
+          ': ',
+          formatOf(texts).names(names.slice(0, NAMES_SHOWN)),
+          names.length > NAMES_SHOWN ? ', …' : '',
+        ]
+  return stack([
+    facts([
+      [t.count, voters.length],
+      isWeighted && [t.votes, votes],
+      layout.sheet.name !== undefined && [t.sheet, layout.sheet.name],
+      leftOut.length > 0 && [
+        t.leftOut,
+        leftOut
+          .slice(0, NAMES_SHOWN)
+          .map(({ line, text }) => html`${t.line({ number: line })} ${foreign(text)}<br>`),
+      ],
+      ...(['added', 'removed', 'changed'] as const).map(
+        (kind): Fact | false => differences !== undefined && [t[kind], some(differences[kind])],
+      ),
+    ]),
+    firstRows(visit, list),
+    foreignNames.length > 0 && panel(t.spelling({ names: formatOf(texts).names(foreignNames) })),
+    warning !== undefined && panel(html`${warning}.`, { lang: 'en' }),
+    left.length > 0 && panel(texts.enrolment.noExchange({ votes: left.join(', ') })),
+    electionForm('voters', election.uuid, [
+      hidden('seen', versionOf(election.journal.offered)),
+      taking(visit, election, voters.length, mistakes),
+    ]),
+  ])
 }
 
 /** Whether a new list leads to new codes. A roll that another registrar has signed cannot be replaced. */
@@ -173,72 +204,83 @@ function replacesRoll(situation: Situation): boolean {
   return mayReplaceRoll(situation) && !isCosigned(situation)
 }
 
-/** The button that takes the list. If the list replaces a roll, it needs the registrar's key. */
+/**
+ * Draws the button that accepts the list. If the list replaces a roll, it asks for the registrar's
+ * passphrase.
+ */
 function taking({ texts }: Visit, election: ElectionVisit, count: number, mistakes: Mistakes): Html {
   if (!replacesRoll(election.situation)) return actions(button(texts.voters.take({ count }), 'take'))
-  return html`<p class="panel">${texts.codes.replaces}</p>${election.custody}
-${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(texts.codes.make({ count }), 'take'))}`
+  return stack([
+    panel(texts.codes.replaces),
+    election.custody,
+    passphraseField(texts, 'registrar', mistakes),
+    actions(button(texts.codes.make({ count }), 'take')),
+  ])
 }
 
-/** The first and the last voters, in the columns that the desk has understood. */
+/** Draws the first and the last voters, in the columns that the desk has recognised. */
 function firstRows({ texts }: Visit, { voters, isWeighted, layout }: VoterList): Html {
   const t = texts.voters
   const { id, email } = layout.columns
   const half = ROWS_SHOWN / 2
-  const shown = voters.length <= ROWS_SHOWN ? voters : [...voters.slice(0, half), ...voters.slice(-half)]
-  const heading = [
-    t.name,
-    ...(isWeighted ? [t.votes] : []),
-    ...(id === undefined ? [] : [t.id]),
-    ...(email === undefined ? [] : [t.email]),
-  ]
-  return html`<table><caption class="heard">${t.title}</caption><thead><tr>${heading.map((one) => html`<th scope="col">${one}</th>`)}</tr></thead>
-<tbody>${shown.map(
-    (
-      voter,
-      i,
-    ) => html`${i === half && shown.length < voters.length ? html`<tr><td colspan="${heading.length}">…</td></tr>` : undefined}<tr><td>${foreign(voter.name)}</td>${isWeighted ? html`<td>${voter.weight}</td>` : undefined}${id === undefined ? undefined : html`<td>${foreign(voter.id ?? '')}</td>`}${email === undefined ? undefined : html`<td>${foreign(voter.email ?? '')}</td>`}</tr>
-`,
-  )}</tbody></table>`
+  const present = (cells: readonly (Part | false)[]): readonly Part[] =>
+    cells.filter((cell) => cell !== false)
+  const cellsOf = (voter: VoterList['voters'][number]): readonly Part[] =>
+    present([
+      foreign(voter.name),
+      isWeighted && voter.weight,
+      id !== undefined && foreign(voter.id ?? ''),
+      email !== undefined && foreign(voter.email ?? ''),
+    ])
+  return table({
+    caption: t.title,
+    columns: present([
+      t.name,
+      isWeighted && t.votes,
+      id !== undefined && t.id,
+      email !== undefined && t.email,
+    ]),
+    rows:
+      voters.length <= ROWS_SHOWN
+        ? voters.map(cellsOf)
+        : [...voters.slice(0, half).map(cellsOf), 'gap', ...voters.slice(-half).map(cellsOf)],
+  })
 }
 
-async function take(visit: Visit, sent: Form): Promise<Answer> {
-  const { texts } = visit
-  const election = await visitElection(visit, sent.text('election'))
-  if (election === undefined) return unknownElection(visit)
-  const { uuid, folder, journal } = election
-  const address = linkTo('voters', { election: uuid })
-  if (isFixed(election) || visit.work.at(address)?.state === 'running') return { goTo: address }
-  const offer = (offered: typeof journal.offered): Promise<unknown> =>
-    folder.journal.change((before) => ({ ...before, offered }))
-  switch (sent.text('does')) {
-    case 'bring': {
-      const file = await sent.file('list')
-      const pasted = sent.text('pasted')
-      if (file === undefined && pasted === '')
-        return screenOf(visit, election, { list: texts.voters.nothing })
-      const name = await storeList(folder, file?.name ?? '', file?.bytes ?? utf8(pasted))
-      await offer({ file: name, options: {} })
-      break
-    }
-    case 'read':
-      if (journal.offered !== undefined) await offer({ ...journal.offered, options: optionsFrom(sent) })
-      break
-    case 'discard':
-      await offer(undefined)
-      break
-    case 'take':
-      return taken(visit, election, sent)
+/** Ignores a form if the list cannot change any more, or while a roll is being replaced. */
+function unlessFixed(action: Action): Action {
+  return async (visit, election, sent) => {
+    const isBusy = visit.work.at(linkTo('voters', { election: election.uuid }))?.state === 'running'
+    return isFixed(election) || isBusy ? undefined : action(visit, election, sent)
   }
-  return { goTo: address }
+}
+
+async function offer(
+  { folder }: ElectionVisit,
+  offered: ElectionVisit['journal']['offered'],
+): Promise<undefined> {
+  await folder.journal.change((before) => ({ ...before, offered }))
+}
+
+async function bring(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer | undefined> {
+  const file = await sent.file('list')
+  const pasted = sent.text('pasted')
+  if (file === undefined && pasted === '')
+    return screenOf(visit, election, { list: visit.texts.voters.nothing })
+  const name = await storeList(election.folder, file?.name ?? '', file?.bytes ?? utf8(pasted))
+  return offer(election, { file: name, options: {} })
+}
+
+async function readAgain(_visit: Visit, election: ElectionVisit, sent: Form): Promise<undefined> {
+  const { offered } = election.journal
+  if (offered !== undefined) await offer(election, { ...offered, options: optionsFrom(sent) })
 }
 
 /**
- * Takes over the list that the clerk has seen. If another window has changed it meanwhile, the clerk sees it
+ * Accepts the list that the clerk has seen. If another window has changed it meanwhile, the clerk sees it
  * again.
  */
-async function taken(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
+async function accept(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const { uuid, folder, journal, situation } = election
   const { offered } = journal
   const goTo = linkTo('voters', { election: uuid })
@@ -256,6 +298,6 @@ async function taken(visit: Visit, election: ElectionVisit, sent: Form): Promise
     return screenOf(visit, election, { passphrase: visit.texts.errors['passphrase-wrong'] })
   // If the replacement fails, the clerk needs the new list to compare another registrar's roll.
   await useList(folder, voters)
-  await visit.work.begin(goTo, (person) => replaceRoll(visit, election, voters, person), passphrase)
+  await visit.work.begin(goTo, (prompter) => replaceRoll(visit, election, voters, prompter), passphrase)
   return { goTo }
 }

@@ -11,8 +11,7 @@ import { signRollFile } from '../../office/voters/roll-signing.ts'
 import { despiteCopies, publishRoll } from '../../office/voters/roll-transactions.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
-import { keyPath } from '../keys/offices.ts'
-import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import { signingOptions } from '../keys/offices.ts'
 import type { Visit } from '../page.ts'
 import { keepCodes, useCodes } from './code-sets.ts'
 
@@ -21,23 +20,23 @@ export async function replaceRoll(
   visit: Visit,
   { uuid, folder }: ElectionVisit,
   voters: StoredList,
-  person: Prompter,
+  prompter: Prompter,
 ): Promise<void> {
-  const { town } = visit
-  const options = { ...town!.options, key: keyPath(visit.folder, 'registrar'), timeout: FINALITY_TIMEOUT_S }
+  const { network } = visit
+  const options = signingOptions(visit, 'registrar')
   const next = `${folder.credentials}.new-roll`
   try {
-    const roll = await readRoll(await writeCodes(visit, folder, voters, next, person))
+    const roll = await readRoll(await writeCodes(visit, folder, voters, next, prompter))
     await keepCodes(folder, next, toHex(roll.hash), voters)
-    await withOffice('registrar', options, person, (connection, registrar) =>
+    await withOffice('registrar', options, prompter, (connection, registrar) =>
       despiteCopies(connection, uuid, registrar, async () => {
-        await publishRoll(connection, uuid, roll, registrar, options.timeout, person.progress)
+        await publishRoll(connection, uuid, roll, registrar, options.timeout, prompter.progress)
         await useCodes(folder, toHex(roll.hash))
-        await signRollFile(uuid, (await folder.roll())!, options, person)
+        await signRollFile(uuid, (await folder.roll())!, options, prompter)
       }),
     )
   } finally {
-    town!.forget(uuid)
+    network!.forget(uuid)
   }
 }
 
@@ -50,7 +49,7 @@ export async function writeCodes(
   { uuid, path }: ElectionFolder,
   { file, options }: StoredList,
   directory: string,
-  person: Prompter,
+  prompter: Prompter,
 ): Promise<string> {
   const { page } = await desk.settings.read()
   for (const name of await readdir(path))
@@ -65,7 +64,7 @@ export async function writeCodes(
         listOnly: true,
         ...(page.length > 0 && { page: page.slice(0, 1) }),
       },
-      { ...person, warn: () => {} },
+      { ...prompter, warn: () => {} },
     ),
   )
   return join(directory, 'roll.json')

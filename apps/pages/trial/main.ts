@@ -4,6 +4,7 @@
  * form of a draft it is the preview, which follows what the clerk writes.
  */
 
+import { Turns } from '../../../core/base/index.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { createFrame } from '../parts/frame.ts'
 import { PageError } from '../parts/problem.ts'
@@ -84,10 +85,10 @@ async function update({ place }: PreviewNews): Promise<void> {
 if (isPreview) {
   Object.assign(visit.memory, { typed: drafts().code, isFromLink: true })
   await visit.begin(new URLSearchParams(location.search).get('election') ?? undefined)
-  let turn = Promise.resolve()
+  const updates = new Turns()
   addEventListener('message', ({ origin, data }: MessageEvent<PreviewNews>) => {
     // A desk that does not answer says so at the form.
-    if (origin === location.origin) turn = turn.then(() => update(data)).catch(() => undefined)
+    if (origin === location.origin) updates.take(() => update(data)).catch(() => undefined)
   })
   window.parent.postMessage('ready', location.origin)
 } else {

@@ -67,8 +67,8 @@ describe('an id that an election and a poll both have', () => {
     const poll = async (): Promise<object> => ({
       problem: { code: codes.shift() ?? assert.fail('asked again') },
     })
-    const town = { trust: chain, election, poll } as unknown as NetworkCache
-    for (let i = 0; i < 3; i++) assert.equal((await membersAmong(town, listed)).size, 0)
+    const cache = { trust: chain, election, poll } as unknown as NetworkCache
+    for (let i = 0; i < 3; i++) assert.equal((await membersAmong(cache, listed)).size, 0)
     assert.deepEqual(codes, [])
   })
 

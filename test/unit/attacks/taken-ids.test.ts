@@ -179,11 +179,11 @@ describe('a poll among whose ids another administrator drafts an election', () =
       return { value: { record: { draft: aDraft({ uuid }), administrator: keyOf('administrator 2') } } }
     }
     const elections = async (): Promise<object> => ({ value: listed })
-    const town = { trust: chain, election, elections } as unknown as NetworkCache
-    for (let i = 0; i < 3; i++) assert.equal((await membersAmong(town, listed)).size, 0)
+    const cache = { trust: chain, election, elections } as unknown as NetworkCache
+    for (let i = 0; i < 3; i++) assert.equal((await membersAmong(cache, listed)).size, 0)
     assert.equal(reads, 1)
     listed.push({ uuid: electorateUuid(id, 1) } as ElectionSummary)
-    await membersAmong(town, listed)
+    await membersAmong(cache, listed)
     assert.equal(reads, 3)
   })
 

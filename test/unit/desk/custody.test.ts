@@ -23,8 +23,8 @@ describe('what a registrar reads before signing', () => {
     const questions = [
       { type: 'NonHomomorphic', question: 'Who?', answers: ['A', 'B\u2069'], extra } as const,
     ]
-    const town = { offices: async () => ({}), trust: { genesis: aGenesis({}) } }
-    const visit = { texts: TEXTS, town } as unknown as Visit
+    const network = { offices: async () => ({}), trust: { genesis: aGenesis({}) } }
+    const visit = { texts: TEXTS, network } as unknown as Visit
     const { text } = await custodySection(visit, { record: { draft: aDraft({ questions }) } })
     assert.match(text, /first in this order wins: <bdi>B.<\/bdi>, <bdi>A<\/bdi>\./)
   })

@@ -1,0 +1,63 @@
+/** The type of all pages about one election. It loads the election, and adds the link back to its tasks. */
+import type { Form } from '../forms.ts'
+import { linkButton, paragraph } from '../frame/components.ts'
+import { workingScreen } from '../frame/working.ts'
+import { type Answer, linkTo, type Page, type Screen, type Visit } from '../page.ts'
+import { type ElectionVisit, visitElection } from './situation.ts'
+
+/** Handles a form. If it returns undefined, the browser loads the page again. */
+export type Action = (visit: Visit, election: ElectionVisit, sent: Form) => Promise<Answer | undefined>
+
+export interface ElectionPage {
+  readonly path: string
+  readonly show: (visit: Visit, election: ElectionVisit) => Answer | Promise<Answer>
+  /** The handlers of the page's forms (`electionForm`), by the value of the button that was pressed. */
+  readonly actions?: Readonly<Record<string, Action>>
+  /** Handles all forms for which `actions` has no entry. */
+  readonly take?: Action
+  /** The paths of the pages whose running work is shown in place of this page. Default: its own. */
+  readonly waitsFor?: readonly string[]
+  /** Whether a form reads the election from the network again, even if the cache has a fresh answer. */
+  readonly readsAnew?: boolean
+}
+
+export function electionPage(page: ElectionPage): Page {
+  const { path, actions = {}, waitsFor = [path], readsAnew = false } = page
+  const show: Page['show'] = async (visit) => {
+    const uuid = visit.query.election ?? ''
+    const working = waitsFor.map((one) => workingScreen(visit, linkTo(one, { election: uuid })))
+    return working.find(Boolean) ?? withElection(visit, uuid, (election) => page.show(visit, election))
+  }
+  const take: Page['take'] = async (visit, sent) => {
+    const uuid = sent.text('election')
+    const does = sent.text('does')
+    const action = Object.hasOwn(actions, does) ? actions[does] : page.take
+    if (readsAnew) visit.network?.forget(uuid)
+    return withElection(visit, uuid, async (election) => {
+      const answer = await action?.(visit, election, sent)
+      return answer ?? { goTo: linkTo(path, { election: uuid }) }
+    })
+  }
+  const hasForms = page.actions !== undefined || page.take !== undefined
+  return hasForms ? { path, show, take } : { path, show }
+}
+
+/** Loads an election and answers with it. A screen without a link back gets the one to the tasks. */
+async function withElection(
+  visit: Visit,
+  uuid: string,
+  answerOf: (election: ElectionVisit) => Answer | Promise<Answer>,
+): Promise<Answer> {
+  const election = await visitElection(visit, uuid)
+  if (election === undefined) return unknownElection(visit)
+  const answer = await answerOf(election)
+  if (!('body' in answer) || answer.isWaiting || answer.back !== undefined) return answer
+  return { ...answer, back: [linkTo('election', { election: uuid }), visit.texts.draft.toTasks] }
+}
+
+/** Returns the page for an address that names no election, or no file or voter of it. */
+export function unknownElection({ texts }: Visit): Screen {
+  const t = texts.elections
+  const body = [paragraph(t.unknownStory), paragraph(linkButton('elections', t.title))]
+  return { title: t.unknown, body }
+}

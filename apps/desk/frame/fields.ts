@@ -1,0 +1,192 @@
+/** The components of forms: fields, buttons and lists of mistakes. All texts are escaped. */
+
+import type { Texts } from '../../locales/compiled/desk.ts'
+import { type Html, html, type Part, typed } from '../../office/html.ts'
+import type { Mistakes } from '../page.ts'
+import {
+  type Attributes,
+  attributesOf,
+  type Content,
+  heading,
+  link,
+  list,
+  section,
+  stack,
+  withDetailBelow,
+} from './components.ts'
+
+/** Draws a form that is posted. `to` is relative to the other pages. */
+export function form(to: string, content: Content, more: Attributes = {}): Html {
+  return html`<form method="post" action="${to}" novalidate${attributesOf(more)}>
+${stack(content)}
+</form>`
+}
+
+const WITH_FILES: Attributes = { enctype: 'multipart/form-data' }
+
+export function fileForm(to: string, content: Content): Html {
+  return form(to, content, WITH_FILES)
+}
+
+/** Draws a form for an `electionPage`, with the hidden field that names the election. */
+export function electionForm(to: string, uuid: string, content: Content, more: Attributes = {}): Html {
+  return form(to, [hidden('election', uuid), content], more)
+}
+
+export function electionFileForm(to: string, uuid: string, content: Content): Html {
+  return electionForm(to, uuid, content, WITH_FILES)
+}
+
+export function hidden(name: string, value: string): Html {
+  return html`<input type="hidden" name="${name}" value="${typed(value)}">`
+}
+
+/** Draws a button that sends the form. `does` names the page's action. */
+export function button(text: Part, does?: string, kind?: 'secondary' | 'plain', more: Attributes = {}): Html {
+  const attributes = { name: does && 'does', value: does, class: kind, ...more }
+  return html`<button type="submit"${attributesOf(attributes)}>${text}</button>`
+}
+
+/** Draws a small button in a row. Screen readers announce `label`, which also names the row. */
+export function rowButton(text: string, label: string, does?: string): Html {
+  return button(text, does, 'plain', { 'aria-label': label })
+}
+
+/** A field of a form. Its name is also its id. */
+export interface Field {
+  readonly name: string
+  readonly label: string
+  readonly hint?: string
+  readonly value?: string
+  readonly type?: 'text' | 'password' | 'date' | 'time' | 'number' | 'file' | 'search'
+  /** Number of lines; more than one makes a large field. */
+  readonly lines?: number
+  /** Attributes such as `min` and `autocomplete`. */
+  readonly more?: Attributes
+}
+
+/** Draws a field below its label, its hint and its mistake. */
+export function field(
+  { name, label, hint, value, type = 'text', lines = 1, more = {} }: Field,
+  mistakes: Mistakes = {},
+): Html {
+  const isWrong = mistakes[name] !== undefined
+  const about = [hint === undefined ? '' : `${name}-hint`, isWrong ? `${name}-mistake` : ''].join(' ').trim()
+  const attributes = attributesOf({
+    id: name,
+    name,
+    'aria-describedby': about !== '' && about,
+    'aria-invalid': isWrong && 'true',
+    ...(type === 'password' && { autocomplete: 'current-password' }),
+    ...more,
+  })
+  const content = value === undefined ? undefined : html` value="${typed(value)}"`
+  const direction = attributesOf({ dir: (type === 'text' || type === 'search') && 'auto' })
+  return stack([
+    labelFor(name, label),
+    hint !== undefined && html`<span class="hint" id="${name}-hint">${hint}</span>`,
+    mistakeAt(name, mistakes),
+    lines > 1
+      ? html`<textarea${attributes} rows="${lines}" dir="auto">${typed(newLineBefore(value))}</textarea>`
+      : html`<input type="${type}"${attributes}${content}${direction}>`,
+  ])
+}
+
+export function labelFor(id: string, label: string): Html {
+  return html`<label class="field" for="${id}">${label}</label>`
+}
+
+/** Doubles a leading new line, because browsers drop the first one in a text area. */
+function newLineBefore(value = ''): string {
+  return value.startsWith('\n') ? `\n${value}` : value
+}
+
+/** Asks for the passphrase of an office's key. The hidden name lets password programs tell the keys apart. */
+export function passphraseField(texts: Texts, office: string, mistakes: Mistakes): Html {
+  return stack([
+    html`<input type="text" name="username" value="${office}" autocomplete="username" hidden>`,
+    field(
+      { name: 'passphrase', label: texts.passphrase, hint: texts.passphraseHint, type: 'password' },
+      mistakes,
+    ),
+  ])
+}
+
+/** Draws the mistake of a field, if it has one. */
+export function mistakeAt(name: string, mistakes: Mistakes): Html | undefined {
+  const mistake = mistakes[name]
+  if (mistake === undefined) return undefined
+  return html`<span class="mistake" id="${name}-mistake">${mistake}</span>`
+}
+
+/** Lists all mistakes at the top of a page. Each links to its field. */
+export function mistakeSummary(texts: Texts, mistakes: Mistakes): Html | undefined {
+  const items = Object.entries(mistakes).map(([name, text]) => (name === '' ? text : link(`#${name}`, text)))
+  if (items.length === 0) return undefined
+  return section({ class: 'mistakes', id: 'mistakes', tabindex: -1, 'aria-labelledby': 'mistakes-heading' }, [
+    heading(texts.mistakes, { id: 'mistakes-heading' }),
+    list(items),
+  ])
+}
+
+/** A group of radio buttons. */
+export interface Choices {
+  readonly name: string
+  readonly legend: string
+  readonly hint?: string
+  readonly value?: string
+  readonly options: readonly { readonly value: string; readonly text: Part; readonly hint?: Part }[]
+}
+
+export function choices({ name, legend, hint, value, options }: Choices, mistakes: Mistakes = {}): Html {
+  const rows = options.map((option) => {
+    const attributes = attributesOf({ name, value: option.value, checked: option.value === value })
+    const label = option.hint === undefined ? option.text : withDetailBelow(option.text, option.hint)
+    return html`<label class="choice"><input type="radio"${attributes}>
+<span>${label}</span></label>`
+  })
+  const content = [
+    hint !== undefined && html`<span class="hint">${hint}</span>`,
+    mistakeAt(name, mistakes),
+    rows,
+  ]
+  return html`<fieldset id="${name}"><legend class="field">${legend}</legend>
+${stack(content)}</fieldset>`
+}
+
+export function checkbox(name: string, label: string, isChecked: boolean): Html {
+  const attributes = attributesOf({ name, value: 'yes', checked: isChecked })
+  return html`<label class="choice"><input type="checkbox"${attributes}> <span>${label}</span></label>`
+}
+
+/** A drop-down list. It needs a label for its `id`. */
+export interface Select {
+  readonly id: string
+  readonly name: string
+  readonly chosen: string
+  readonly options: readonly { readonly value: string; readonly text: string; readonly lang?: string }[]
+}
+
+export function select({ id, name, chosen, options }: Select): Html {
+  const rows = options.map(({ value, text, lang }) => {
+    const attributes = attributesOf({ value, lang, selected: value === chosen })
+    return html`<option${attributes}>${text}</option>`
+  })
+  return html`<select id="${id}" name="${name}">${rows}</select>`
+}
+
+/** Draws a border around the fields of one question. */
+export function fieldGroup(legend: Html, content: Content): Html {
+  return html`<fieldset class="part"><legend>${legend}</legend>${stack(content)}</fieldset>`
+}
+
+/** Draws a text for the clerk to send. A button copies it; without scripts, the clerk selects it. */
+export function readyText(texts: Texts, id: string, label: string, text: string): Html {
+  const rows = Math.min(14, text.split('\n').length + 4)
+  const copies = attributesOf({ 'data-copies': id, 'data-copied': texts.copied })
+  return stack([
+    labelFor(id, label),
+    html`<textarea id="${id}" class="ready" rows="${rows}" readonly dir="auto">${text}</textarea>`,
+    html`<button type="button" class="secondary"${copies} hidden>${texts.copy}</button>`,
+  ])
+}

@@ -1,7 +1,7 @@
 /** The elections of the network and of this desk. */
 
 import { fromHex } from '../../../core/base/index.ts'
-import { checkedExchangesAmong } from '../../../core/election/any/index.ts'
+import { checkedExchangesAmong } from '../../../core/election/internal.ts'
 import { type ElectionSummary, pollIdIn } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { foundersOf, nameOf } from '../../office/names.ts'

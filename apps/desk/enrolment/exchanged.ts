@@ -2,7 +2,7 @@
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { exchangeIn } from '../../../core/election/any/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import { isShortExchange } from '../../office/exchange/compare.ts'
 import { writeExchangedRoll } from '../../office/exchange/roll.ts'
 import { type Html, html } from '../../office/html.ts'

@@ -4,7 +4,7 @@
  */
 
 import { utf8 } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/any/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import { weightsWithoutExchange } from '../../office/exchange/weights.ts'
 import { foreign, type Html, html, type Part } from '../../office/html.ts'
 import { optionOf } from '../../office/reading/unclear.ts'

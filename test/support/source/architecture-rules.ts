@@ -89,7 +89,6 @@ export const SECOND_DOORS: readonly string[] = [
   SITE,
   'core/base/ssz/index.ts',
   'core/crypto/ccm/index.ts',
-  'core/election/any/index.ts',
   'core/election/audit/index.ts',
   'core/election/counting/index.ts',
   'core/election/internal.ts',

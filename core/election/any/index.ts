@@ -1,2 +1,0 @@
-/** The former name of `core/election/internal.ts`. */
-export * from '../internal.ts'

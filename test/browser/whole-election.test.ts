@@ -71,7 +71,7 @@ describe('a whole election in the pages', function () {
 
         await page.goto(`${town.pages[0]}results.html#${uuid}`)
         await page.getByRole('heading', { name: 'Result', exact: true }).waitFor({ timeout: 120_000 })
-        assert.match(await page.locator('main').innerText(), /Quince\s+0\s+0%\s+Medlar\s+1\s+100%/)
+        assert.match(await page.locator('main').innerText(), /Quince\s+0\s+0\.0%\s+Medlar\s+1\s+100\.0%/)
         await page.getByRole('link', { name: 'Recount here' }).click()
         await page.getByRole('button', { name: 'Recount here' }).click()
         await page

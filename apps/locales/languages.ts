@@ -1,6 +1,6 @@
 /** The languages of psephos. To add one, add a line here and a folder of messages beside `en/`. */
 
-/** The languages by their tags (BCP 47), each with its own name for itself. */
+/** Maps each language tag (BCP 47) to the language's own name and its direction of writing. */
 export const LANGUAGES = {
   ar: { name: 'العربية', direction: 'rtl' },
   de: { name: 'Deutsch', direction: 'ltr' },
@@ -22,10 +22,7 @@ export function bestLanguage(wanted: readonly string[]): Language {
   return (found as Language | undefined) ?? 'en'
 }
 
-/**
- * Returns the locale for dates and numbers: the reader's own country for the language, if the browser names
- * one.
- */
+/** Returns the locale for dates and numbers, with the reader's region if the browser names one. */
 export function localeOf(language: Language, wanted: readonly string[] = navigator.languages): string {
   return (
     wanted.find((tag) => tag.toLowerCase().startsWith(`${language}-`)) ??

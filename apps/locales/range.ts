@@ -1,4 +1,4 @@
-/** ICU messages cannot compare two values, so the code says which kind of range they make. */
+/** ICU messages cannot compare two values, so the code tells a message which kind of range it describes. */
 
 /** The values of a message that says how many answers a voter may choose. */
 export interface RangeValues {
@@ -7,7 +7,7 @@ export interface RangeValues {
   readonly max: number
 }
 
-/** Adds the kind of the range to its bounds. */
+/** Returns the bounds together with the kind of range that they form. */
 export function rangeValues(min: number, max: number): RangeValues {
   if (min === max) return { range: 'exact', min, max }
   return { range: min === 0 ? 'upTo' : 'between', min, max }

@@ -1,20 +1,24 @@
-/** The postal address of a voter, from the columns of the list that have one. */
+/** Builds a voter's postal address from the columns of the list of voters. */
 import { headingKey } from '../reading/headings.ts'
 
 type AddressPart = 'whole' | 'extra' | 'street' | 'number' | 'postcode' | 'city' | 'region' | 'country'
 
 const WORDS: Readonly<Record<AddressPart, string>> = {
-  whole: `address postaladdress mailingaddress adresse postadresse anschrift postanschrift direccion domicilio indirizzo endereco morada adres adress osoite adresa
-    cim lakcim adrese aadress адрес адреса διεύθυνση 住所 住所1 地址 通讯地址 주소 כתובת العنوان آدرس`,
+  whole: `address postaladdress mailingaddress adresse postadresse anschrift postanschrift direccion
+    domicilio indirizzo endereco morada adres adress osoite adresa cim lakcim adrese aadress адрес
+    адреса διεύθυνση 住所 住所1 地址 通讯地址 주소 כתובת العنوان آدرس`,
   extra:
     'address2 addressline2 careof co adresszusatz zusatz complement complementdadresse 住所2 方書 建物名 建物',
-  street: `street streetaddress address1 addressline1 strasse strassehausnummer strasseundhausnummer strassenr strasseundnr rue voie calle via rua straat gade gate
-    gata katu ulica ulice utca улица вулиця οδός 街道 番地 町名 町名番地 丁目番地`,
+  street: `street streetaddress address1 addressline1 strasse strassehausnummer strasseundhausnummer
+    strassenr strasseundnr rue voie calle via rua straat gade gate gata katu ulica ulice utca улица
+    вулиця οδός 街道 番地 町名 町名番地 丁目番地`,
   number: 'housenumber houseno hausnummer hausnr numeroderue huisnummer husnummer numerocivico дом',
-  postcode: `postcode postalcode zip zipcode plz postleitzahl codepostal cp codigopostal cap codicepostale cep postnummer postnr postinumero kodpocztowy psc
-    iranyitoszam индекс почтовыйиндекс індекс ταχυδρομικόςκώδικας τκ 郵便番号 邮编 邮政编码 우편번호 מיקוד الرمزالبريدي`,
-  city: `city town place ort stadt wohnort ville commune ciudad localidad poblacion citta comune cidade localidade plaats woonplaats by stad ort kaupunki miasto
-    miejscowosc mesto obec varos telepules город місто πόλη 市 市区町村 城市 도시 עיר المدينة شهر`,
+  postcode: `postcode postalcode zip zipcode plz postleitzahl codepostal cp codigopostal cap
+    codicepostale cep postnummer postnr postinumero kodpocztowy psc iranyitoszam индекс почтовыйиндекс
+    індекс ταχυδρομικόςκώδικας τκ 郵便番号 邮编 邮政编码 우편번호 מיקוד الرمزالبريدي`,
+  city: `city town place ort stadt wohnort ville commune ciudad localidad poblacion citta comune cidade
+    localidade plaats woonplaats by stad ort kaupunki miasto miejscowosc mesto obec varos telepules
+    город місто πόλη 市 市区町村 城市 도시 עיר المدينة شهر`,
   region: '都道府県 都道府県名',
   country: 'country land pays pais paese kraj maa страна країна χώρα 国 国家 국가 מדינה البلد کشور',
 }
@@ -25,10 +29,10 @@ const PARTS: ReadonlyMap<string, AddressPart> = new Map(
   ),
 )
 
-/** The headings of the columns with an address. */
+/** Maps each part of an address to the heading of its column. */
 export type AddressColumns = ReadonlyMap<AddressPart, string>
 
-/** Finds the columns with an address; undefined if they are not enough for a letter to arrive. */
+/** Finds the address columns. Returns undefined if they are not enough to deliver a letter. */
 export function addressColumns(headings: readonly string[]): AddressColumns | undefined {
   const columns = new Map<AddressPart, string>()
   for (const heading of headings) {
@@ -38,7 +42,7 @@ export function addressColumns(headings: readonly string[]): AddressColumns | un
   return columns.has('whole') || (columns.has('street') && columns.has('city')) ? columns : undefined
 }
 
-/** Returns the lines of an address with the name of the voter, in the order that the language is used to. */
+/** Returns the voter's name and address as lines, in the usual order for the language. */
 export function addressLines(
   name: string,
   columns: AddressColumns,
@@ -63,8 +67,8 @@ export function addressLines(
 }
 
 /**
- * From the postcode to the name, which has an honorific. The parts between them keep the order of the list,
- * and have no blanks.
+ * Returns a Japanese address: the postcode first, and the name with an honorific last. The parts between them
+ * keep the order of the list, and are joined without spaces if they contain kanji.
  */
 function japaneseLines(
   name: string,

@@ -1,4 +1,4 @@
-/** The fields of a letter. Apart from `template.ts`, because the help of commands lists them. */
+/** The fields of a letter. They have their own file because the commands' help lists them. */
 
 /** The fields that a template may have in braces, and their meaning. */
 export const FIELDS = {
@@ -15,8 +15,8 @@ export const FIELDS = {
 } as const
 
 /**
- * Fields that came after templates were in use. If the list of voters has a column of this name, older
- * templates mean the column.
+ * Fields that were added after templates were in use. If the list of voters has a column of the same name,
+ * the name refers to the column, so that older templates keep their meaning.
  */
 export const LATER_FIELDS = ['page', 'contact'] as const
 

@@ -1,4 +1,4 @@
-/** What depends on the language of a letter: the direction of writing, and the format of times. */
+/** The language of a letter, with its direction of writing and its format for times. */
 import { calendarTime } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
 import { LETTER_TEXTS } from './texts.ts'
@@ -18,7 +18,7 @@ const RIGHT_TO_LEFT = new Set([
 ])
 
 export interface Language {
-  /** BCP 47. */
+  /** The language tag (BCP 47). */
   readonly tag: string
   readonly direction: 'ltr' | 'rtl'
   /** The default letter in this language, if there is one. */
@@ -45,10 +45,7 @@ export function readLanguage(tag: string): Language {
   }
 }
 
-/**
- * Returns a function that formats times for readers of the language, with
- * the day of the week and the time zone.
- */
+/** Returns a function that formats times in the language, with the weekday and the time zone. */
 export function timeWriter({ tag }: Language, timeZone?: string): (time: number) => string {
   try {
     const format = new Intl.DateTimeFormat(tag, {

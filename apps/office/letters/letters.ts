@@ -1,9 +1,9 @@
 /**
- * Prints voters' private credentials as letters. Before it writes a letter, it compares the credential with
- * the public roll, because a credential for another election could not vote.
+ * Prints voters' private credentials as letters. Each credential is first checked against the public roll,
+ * because a credential for another election could not vote.
  *
- * The file is written letter by letter, so memory does not grow with the number of voters. It is as secret as
- * the credentials.
+ * The file is written letter by letter, so memory does not grow with the number of voters. The file is as
+ * secret as the credentials.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -54,7 +54,7 @@ export interface ReadyLetters {
   readonly roll: FlatRoll
 }
 
-/** Reads what the letters for the credentials in a directory need. */
+/** Reads the credentials and the roll from a directory, and prepares the content of the letters. */
 export async function readLetters(
   directory: string,
   options: Omit<LettersOptions, 'out'>,
@@ -78,8 +78,8 @@ export async function readLetters(
 }
 
 /**
- * Writes the letters for the credentials in a directory. Returns their number, their files, and what all of
- * them say.
+ * Writes the letters for the credentials in a directory. Returns their number, their files and their shared
+ * content.
  */
 export async function writeLetters(
   directory: string,
@@ -103,11 +103,12 @@ export async function writeLetters(
 }
 
 /**
- * Which default letter: for any place to vote, for a voters' page that its QR code opens, or for an exchange.
+ * The kinds of default letter. `plain` names any place to vote, `page` has a QR code that opens the voters'
+ * page, and `exchange` has a code that the voter exchanges for a key.
  */
 export type LetterKind = 'plain' | 'page' | 'exchange'
 
-/** The default letter in this language, which a city can change. */
+/** Returns the default template of a kind. Throws if the language has none. */
 export function templateIn({ tag, text, pageText, exchangeText }: Language, kind: LetterKind): string {
   const chosen = { plain: text, page: pageText, exchange: exchangeText }[kind]
   if (chosen !== undefined) return chosen
@@ -197,7 +198,7 @@ function requireFields(
     throw usageError(`the letter has no field {contact} for --contact; ${advice}, or add --page`)
 }
 
-/** Warns if only a camera finds the voters' page. */
+/** Warns if the address of the voters' page appears only in the QR code. */
 function warnOfAddress({ pages, template }: LetterContent, prompter: Prompter): void {
   if (pages === undefined || hasField(template, 'page') || hasField(template, 'where')) return
   const { host } = new URL(pages.link)
@@ -266,8 +267,8 @@ async function readElection(path: string): Promise<
 }
 
 /**
- * Yields a file with some of the letters in pieces, from number `from` (counted from 0) to before `upTo`.
- * Fails at a credential that is not on the roll.
+ * Yields one HTML file in pieces, with the letters from index `from` up to but excluding `upTo`. Throws if a
+ * credential is not on the roll.
  */
 export function* lettersOf(
   { content, voters, roll }: ReadyLetters,

@@ -14,43 +14,43 @@ import type { Language } from './language.ts'
 import type { Block, Part } from './template.ts'
 import type { VotersPages } from './voters-page.ts'
 
-/** A heading and a paragraph in a language of their own. */
+/** A heading and a paragraph, whose language can differ from that of the letters. */
 export interface Notice {
   readonly language: Pick<Language, 'tag' | 'direction'>
   readonly heading: Html | string
   readonly text: string
 }
 
-/** What all letters have in common. */
+/** The content that all letters share. */
 export interface LetterContent {
   readonly language: Language
   readonly template: readonly Block[]
   readonly election: string
   readonly uuid: string
-  /** Formatted times. */
+  /** The opening and closing times, already formatted. */
   readonly opens: string
   readonly closes: string
   /** Empty if only {@link pages} says where to vote. */
   readonly where: string
   readonly pages?: VotersPages
   readonly contact?: string
-  /** The columns with the voters' addresses, unless the template has them itself. */
+  /** The columns with the voters' addresses. Missing if the template places these columns itself. */
   readonly address?: AddressColumns
   /**
-   * What a screen shows above the letters, for the person who prints them. Default: that the file is private,
-   * in English.
+   * The notice above the letters, shown only on screen. By default, an English warning that the file is
+   * private.
    */
   readonly notice?: Notice
-  /** Marks the file, which has one letter, as a trial. The QR code is then also a link. */
+  /** The heading that marks a one-letter file as a trial. If set, the QR code is also a link. */
   readonly trial?: string
 }
 
 /** Identifies a file of letters. It is within the first {@link LETTERS_HEAD_BYTES} of the file. */
 export const LETTERS_MARK = '<body class="letters">'
-/** More than the head and the style need, even with the longest name that an election may have. */
+/** Maximum size of the head and the style, with room for the longest name that an election may have. */
 export const LETTERS_HEAD_BYTES = 16_384
 
-/** Everything before the first letter. `part` says which of several files it is. */
+/** Returns the HTML before the first letter. `part` names the range of letters if there are several files. */
 export function lettersHead(content: LetterContent, count: number, part = ''): string {
   const { language, election, pages, trial, notice = englishNotice(election, count, part) } = content
   const head = pageHead({
@@ -59,10 +59,11 @@ export function lettersHead(content: LetterContent, count: number, part = ''): s
     title: `Letters: ${election}`,
     style: [STYLE, pages && PAGES_STYLE, trial && TRIAL_STYLE].join(''),
   })
+  const top = trial === undefined ? noticeHtml(notice) : html`<h1 class="trial">${trial}</h1>`
   return html`${head}
 ${new Html(LETTERS_MARK)}
 <main>
-${trial === undefined ? noticeHtml(notice) : html`<h1 class="trial">${trial}</h1>`}
+${top}
 `.text
 }
 
@@ -79,19 +80,16 @@ function englishNotice(election: string, count: number, part: string): Notice {
   }
 }
 
-/** One letter. */
+/** Returns the HTML of one letter. */
 export function letter(content: LetterContent, voter: PrivateCredential): string {
-  const line = (parts: readonly Part[]): Html =>
-    html`${parts.map((part) => {
-      if ('text' in part) return own(part.text)
-      return 'column' in part
-        ? foreign(voter.columns?.[part.column] ?? '')
-        : fieldHtml(part.field, content, voter)
-    })}`
+  const partHtml = (part: Part): Html => {
+    if ('text' in part) return trustedText(part.text)
+    if ('column' in part) return foreign(voter.columns?.[part.column] ?? '')
+    return fieldHtml(part.field, content, voter)
+  }
+  const line = (parts: readonly Part[]): Html => html`${parts.map(partHtml)}`
   const blocks = content.template.map(({ kind, lines }) =>
-    kind === 'heading'
-      ? html`<h2>${lines.map(line)}</h2>\n`
-      : html`<p>${lines.map((parts, i) => html`${i > 0 ? new Html('<br>') : undefined}${line(parts)}`)}</p>\n`,
+    kind === 'heading' ? html`<h2>${lines.map(line)}</h2>\n` : html`<p>${withBreaks(lines.map(line))}</p>\n`,
   )
   return html`<section>\n${addressHtml(content, voter)}${blocks}</section>\n`.text
 }
@@ -102,10 +100,14 @@ function addressHtml(
 ): Html | undefined {
   if (address === undefined) return undefined
   const lines = addressLines(name, address, columns, language.tag)
-  return html`<address>${lines.map((line, i) => html`${i > 0 ? new Html('<br>') : undefined}${foreign(line)}`)}</address>\n`
+  return html`<address>${withBreaks(lines.map((line) => foreign(line)))}</address>\n`
 }
 
-/** Everything after the last letter. */
+function withBreaks(lines: readonly Html[]): Html {
+  return new Html(lines.map(({ text }) => text).join('<br>'))
+}
+
+/** The HTML after the last letter. */
 export const LETTERS_END = '</main>\n</body>\n</html>\n'
 
 function fieldHtml(field: Field, content: LetterContent, { name, credential }: PrivateCredential): Html {
@@ -125,7 +127,7 @@ function fieldHtml(field: Field, content: LetterContent, { name, credential }: P
       return html`<code dir="ltr">${content.uuid}</code>`
     case 'opens':
     case 'closes':
-      return own(content[field])
+      return trustedText(content[field])
     case 'page':
       return pagesHtml(content)
     case 'where':
@@ -136,26 +138,28 @@ function fieldHtml(field: Field, content: LetterContent, { name, credential }: P
   }
 }
 
-/** The addresses of the voters' page, joined by the language's word for "or". */
+/** Returns the addresses of the voters' page, joined by the language's word for "or". */
 function pagesHtml({ pages, language }: LetterContent): Html {
   const list = new Intl.ListFormat(language.tag, { type: 'disjunction' })
-  return html`${list
+  const parts = list
     .formatToParts(pages?.printed ?? [])
     .map(({ type, value }) =>
-      type === 'element' ? html`<span class="page" dir="ltr">${value}</span>` : own(value),
-    )}`
+      type === 'element' ? html`<span class="page" dir="ltr">${value}</span>` : trustedText(value),
+    )
+  return html`${parts}`
 }
 
 const DIRECTION_MARK = /([\u200e\u200f])/
 
-/** Text of the city's own template. It keeps the marks of direction that writers of Arabic or Hebrew set. */
-function own(text: string): Html {
-  return html`${text.split(DIRECTION_MARK).map((part) => (DIRECTION_MARK.test(part) ? new Html(part) : part))}`
+/** Escapes trusted text, but keeps the direction marks that Arabic and Hebrew texts need. */
+function trustedText(text: string): Html {
+  const parts = text.split(DIRECTION_MARK).map((part) => (DIRECTION_MARK.test(part) ? new Html(part) : part))
+  return html`${parts}`
 }
 
 /**
- * Draws a QR code that stays readable after a fold or a stain, because a quarter of it may be lost. Each run
- * of dark modules is a rectangle.
+ * Draws a QR code that stays readable if a fold or a stain destroys a quarter of it. Each run of dark modules
+ * is one rectangle.
  */
 function qrPicture(text: string): Html {
   const rows = encodeQR(text, 'raw', { ecc: 'quartile', border: 4 })
@@ -167,13 +171,13 @@ function qrPicture(text: string): Html {
         .matchAll(/#+/g),
     ].map(({ index, 0: run }) => `M${index} ${y}h${run.length}v1h-${run.length}z`),
   )
-  return html`<svg viewBox="0 0 ${rows.length} ${rows.length}" aria-hidden="true"><path d="${runs.join('')}"/></svg>`
+  const size = rows.length
+  return html`<svg viewBox="0 0 ${size} ${size}" aria-hidden="true"><path d="${runs.join('')}"/></svg>`
 }
 
 /**
- * An address is printed from 55 to 85 mm below the top and 25 mm from the left, where the windows of DIN 680
- * and BS 4264 show it, also if the letter is written from right to left. Japanese envelopes have the window
- * near the top.
+ * Places the address 55 to 85 mm below the top and 25 mm from the left, to fit the envelope windows of DIN
+ * 680 and BS 4264, even in right-to-left letters. Japanese envelopes have the window near the top.
  */
 const STYLE = `
 @page { margin: 20mm 22mm }
@@ -191,15 +195,17 @@ address { font-style: normal; margin-bottom: 1.5em }
 code { font: 9.5pt "Liberation Mono", Consolas, monospace }
 .credential { font-size: 15pt; font-weight: bold; white-space: nowrap }
 @media print { main { max-width: none; padding: 0 } header { display: none } section { padding: 0; border: 0 }
-  address { height: 67mm; padding: 35mm 0 0 3mm; margin: 0 } address ~ p { font-size: 9.5pt; line-height: 1.35 }
+  address { height: 67mm; padding: 35mm 0 0 3mm; margin: 0 }
+  address ~ p { font-size: 9.5pt; line-height: 1.35 }
   address ~ h2:not(address + h2) { margin: 1.1em 0 .3em } address ~ p svg { width: 32mm; height: 32mm }
-  :lang(ja) address { height: 42mm; padding-top: 0 } [dir=rtl] address { width: 85mm; margin-inline-start: auto }
+  :lang(ja) address { height: 42mm; padding-top: 0 }
+  [dir=rtl] address { width: 85mm; margin-inline-start: auto }
   section + section { break-before: page } }
 `
 
 /**
- * An address that does not fit into the rest of a line begins the next one, so that a line break never seems
- * to be a part of it. A QR code that is alone in its paragraph has the next ones beside it, up to a heading.
+ * Moves a web address to the next line if it does not fit, so that no line break falls inside it. If a QR
+ * code is alone in its paragraph, the following paragraphs flow beside it, up to the next heading.
  */
 const PAGES_STYLE = `.page { display: inline-block; max-width: 100%; font-weight: bold }
 svg:only-child { float: left; margin-inline-end: 2mm }
@@ -207,7 +213,8 @@ svg:only-child { float: left; margin-inline-end: 2mm }
 h2 { clear: both }
 `
 
-/** The mark is printed, too. */
-const TRIAL_STYLE = `.trial { padding: 2mm 4mm; border: 1.5pt dashed #111; font-size: 15pt; text-align: center }
+/** The style of a trial letter. Its heading is printed, too. */
+const TRIAL_STYLE = `
+.trial { padding: 2mm 4mm; border: 1.5pt dashed #111; font-size: 15pt; text-align: center }
 a { float: inline-start }
 `

@@ -1,7 +1,7 @@
 /**
- * The template of a letter, which a city can write itself. It is plain text with fields in braces, also the
- * columns of the list of voters. A line that begins with `# ` is a heading, an empty line ends a paragraph,
- * and other line breaks stay. There is no markup, so a template cannot load or run anything.
+ * The template of a letter, which a city can write itself. It is plain text with fields or columns of the
+ * list of voters in braces. A line that begins with `# ` is a heading, an empty line ends a paragraph, and
+ * other line breaks stay. There is no markup, so a template cannot load or run anything.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { headingKey } from '../reading/headings.ts'

@@ -1,4 +1,4 @@
-/** The default letters in the languages of the voters' page, whose words they use. */
+/** The default letters. They have the same languages and use the same terms as the voters' page. */
 import { ALL_TEXTS } from '../../locales/compiled/letters.ts'
 import { FIELDS, type Field } from './fields.ts'
 
@@ -14,13 +14,13 @@ export interface LetterTexts {
   readonly exchange: string
 }
 
-/** Each field stands for itself, because a template keeps its fields until a letter is printed. */
+/** Maps each field to its own placeholder, so that templates keep their fields until a letter is printed. */
 const UNFILLED = Object.fromEntries(Object.keys(FIELDS).map((field) => [field, `{${field}}`])) as Record<
   Field,
   string
 >
 
-/** By primary language subtag (BCP 47). */
+/** The default templates by primary language subtag (BCP 47). */
 export const LETTER_TEXTS: Readonly<Record<string, LetterTexts>> = Object.fromEntries(
   Object.entries(ALL_TEXTS).map(([language, { plain, withPage, exchange }]) => [
     language,

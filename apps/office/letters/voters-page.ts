@@ -1,6 +1,6 @@
 /**
- * The addresses of the voters' page that letters and lists name (`--page`): the first one is in links and QR
- * codes, and people can type all of them.
+ * The addresses of the voters' page in letters and lists (`--page`). Links and QR codes use the first
+ * address; all addresses are printed.
  */
 import { domainToUnicode } from 'node:url'
 import { parsePageAddress } from '../../../client/index.ts'
@@ -14,7 +14,7 @@ export interface VotersPages {
   readonly printed: readonly string[]
 }
 
-/** Checks what `--page` says. An error gives the reason. */
+/** Parses the values of `--page`. Throws a usage error if one is invalid. */
 export function readPages(given: readonly string[]): VotersPages {
   const pages = given.map((text) => {
     const page = parsePageAddress(text)
@@ -32,11 +32,13 @@ export function readPages(given: readonly string[]): VotersPages {
 }
 
 /**
- * Keeps `https://`, because older browsers first try http without it. A path keeps its last `/`, because not
- * every server adds it.
+ * Returns an address as it is printed. It keeps `https://`, because older browsers otherwise try http first.
+ * A path keeps its last `/`, because not every server adds it.
  */
 function printedAddress(page: string): string {
   const { protocol, hostname, port, pathname } = new URL(page)
-  const host = `${domainToUnicode(hostname) || hostname}${port === '' ? '' : `:${port}`}`
-  return `${protocol}//${host}${pathname === '/' ? '' : decodeURI(pathname)}`
+  const name = domainToUnicode(hostname) || hostname
+  const host = port === '' ? name : `${name}:${port}`
+  const path = pathname === '/' ? '' : decodeURI(pathname)
+  return `${protocol}//${host}${path}`
 }

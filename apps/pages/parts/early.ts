@@ -1,18 +1,17 @@
 /**
- * Asks the network while the client is still on its way, which takes a telephone longer than the answer. The
- * client then gets the answers that are there, verifies them like all others, and asks everything else by
- * itself.
+ * Sends the first requests while the client's script is still loading, because on a phone the script takes
+ * longer than the answers. The client later receives these answers and verifies them like all others.
  */
 
 import type { Site } from '../../../client/site.ts'
 import { type Fetch, post, questionPath, webAddress } from '../../../network/questions.ts'
 
-/** As many as the client asks. */
+/** The number of hosts to ask. The client asks the same number. */
 const HOSTS = 2
 /** The request for the beginning of the list of elections. */
 const FIRST_ELECTIONS = new Uint8Array(8)
 
-/** A question that was asked, and what ends it. */
+/** A request that was sent early, with its answer and the controller that aborts it. */
 interface Asked {
   readonly question: Uint8Array
   readonly answer: Promise<Response>
@@ -20,8 +19,8 @@ interface Asked {
 }
 
 /**
- * Asks about an election, or without an id for the list of them. Returns the `fetch` with which the client
- * gets the answers.
+ * Requests an election, or the list of elections if no id is given. Returns a `fetch` for the client that
+ * reuses these answers.
  */
 export function askEarly(
   { network, hosts }: Site,
@@ -41,9 +40,9 @@ export function askEarly(
   }
   return async (url, request) => {
     const found = asked.get(url)
-    // Bytes as text are their numbers with commas.
+    // `String` turns bytes into comma-separated numbers, which is enough to compare them.
     if (found === undefined || String(request.body) !== String(found.question)) return send(url, request)
-    // An answer is read only once, and a later question wants a newer one.
+    // A response can be read only once, and a later request needs a fresh one.
     asked.delete(url)
     request.signal?.addEventListener('abort', () => found.asking.abort(), { once: true })
     return found.answer.catch(() => send(url, request))

@@ -1,10 +1,7 @@
-/** Makes elements of a page. Text only ever becomes text: nothing here reads HTML. */
+/** Creates the elements of a page. Strings always become text nodes and are never parsed as HTML. */
 import { translationOf } from './original.ts'
 
-/**
- * What an element can contain. Nothing stands for `undefined` and `false`, so that a part can be left out in
- * place.
- */
+/** The content of an element. `undefined` and `false` are skipped, so a child can be conditional. */
 export type Child = Node | string | undefined | false
 
 type Listeners = {
@@ -32,14 +29,14 @@ export function element<K extends keyof HTMLElementTagNameMap>(
   return made
 }
 
-/** Returns the children that are there. */
+/** Returns the children without `undefined` and `false`. */
 export function present(children: readonly Child[]): readonly (Node | string)[] {
   return children.filter((child) => child !== undefined && child !== false)
 }
 
 /**
- * A text that an administrator wrote, after its certified translation if there is one. Browsers do not
- * translate it, and it has its own direction.
+ * Shows a text that an administrator wrote, preceded by its certified translation if there is one. The text
+ * has its own direction of writing, and browsers do not translate it.
  */
 export function foreign(text: string): HTMLElement {
   const original = element('span', { dir: 'auto', translate: 'no' }, inOrder(text))
@@ -55,16 +52,13 @@ export function inOrder(text: string): string {
   return text.replace(/[\p{Bidi_Control}\u070f]/gu, '')
 }
 
-/** A button. While what it does has not ended, a second click does nothing. */
+/** Creates a button. Further clicks are ignored until `act` has finished. */
 export function button(text: string, act: () => unknown, attributes: Attributes = {}): HTMLButtonElement {
   const once = oneAtATime(act)
   return element('button', { type: 'button', onclick: once, ...attributes }, text)
 }
 
-/**
- * A form that the page handles by itself, for the button in it with the type `submit`. The Enter key works,
- * too.
- */
+/** Creates a form that calls `act` when the user presses its submit button or the Enter key. */
 export function form(act: () => unknown, ...children: readonly Child[]): HTMLFormElement {
   const once = oneAtATime(act)
   const onsubmit = (event: Event): void => {

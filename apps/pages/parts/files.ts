@@ -1,7 +1,7 @@
 /** Saves and reads files on the reader's device. Nothing leaves the device. */
 import { element } from './element.ts'
 
-/** Has the browser save a text as a file. */
+/** Makes the browser save a text as a file. */
 export function saveFile(name: string, text: string): void {
   const address = URL.createObjectURL(new Blob([text], { type: 'application/octet-stream' }))
   const link = element('a', { href: address, download: name, hidden: true })
@@ -12,7 +12,7 @@ export function saveFile(name: string, text: string): void {
   setTimeout(() => URL.revokeObjectURL(address), 60_000)
 }
 
-/** Returns a name for a file that every system accepts, from a text such as the name of an election. */
+/** Turns a text, such as an election's name, into a file name that every system accepts. */
 export function fileName(text: string, ending: string): string {
   const plain = text
     .normalize('NFC')

@@ -1,14 +1,14 @@
 /**
- * The frame of every page: the office's name, the choice of language, one screen at a time, and help in the
- * same place on each. A new screen gets a new title and the focus on its heading. A screen is drawn by a
- * function, so that a change of language draws it again and loses no choice.
+ * The frame of every page: the office's name, the choice of language, one screen at a time, and the help
+ * section. A new screen sets the title and moves the focus to its heading. Screens are functions, so that a
+ * change of language can redraw them without losing the voter's choices.
  */
 import type { Site } from '../../../client/site.ts'
 import { LANGUAGES, type Language } from '../../locales/index.ts'
 import { type Child, element, present } from './element.ts'
 import { commonTexts } from './translation.ts'
 
-/** What one screen shows. */
+/** The content of one screen. */
 export interface Screen {
   /** The title of the document, and the heading unless the body has an `h1` of its own. */
   readonly title: string
@@ -24,14 +24,11 @@ export type Draw = () => Screen
 export interface Frame {
   /** Shows a screen from its top, with the focus on its heading. */
   show(draw: Draw): void
-  /**
-   * Draws the current screen again. The focus and the position stay where they are, if the focused element
-   * has an id.
-   */
+  /** Redraws the current screen. If the focused element has an id, it keeps the focus and its position. */
   redraw(): void
   /**
-   * Tells people who listen to the page what happens, without moving the focus. Others do not see this text,
-   * so the screen must show it, too.
+   * Announces a text to screen readers without moving the focus. The text is invisible, so the screen must
+   * show it, too.
    */
   say(text: string): void
 }
@@ -101,7 +98,7 @@ export function createFrame(
   }
 }
 
-/** Puts the focus on an element, which may be a text. */
+/** Focuses an element, even one that is not a control. */
 function focusOn(target: HTMLElement | null): void {
   if (target !== null && target.tabIndex < 0) target.setAttribute('tabindex', '-1')
   target?.focus({ preventScroll: true })

@@ -1,10 +1,10 @@
-/** Loads what a page needs to ask the network: the settings of its site and the genesis file. */
+/** Loads the site's settings and the genesis file, which a page needs to query the network. */
 import type { OpenOptions } from '../../../client/pages.ts'
 import { parseSite, SITE_FILE, type Site } from '../../../client/site.ts'
 import { element } from './element.ts'
 import { PageError } from './problem.ts'
 
-/** Where a client keeps trusted heads, and ballots until they are final. Pages of one origin share it. */
+/** The name of the client's store for trusted heads and unfinished ballots. Pages of one origin share it. */
 const STORE = 'psephos'
 
 /** Reads the settings of the site. Throws if its server does not have them. */
@@ -20,7 +20,7 @@ export async function clientOptions({ network, hosts }: Site): Promise<OpenOptio
   return { genesis, network, peers: hosts.map((host) => new URL(host, document.baseURI).href), store: STORE }
 }
 
-/** Has the browser connect to the first hosts while it still loads the client, which asks two of them. */
+/** Makes the browser connect to the two hosts that the client will ask, while the client is still loading. */
 export function connectEarly({ hosts }: Site): void {
   for (const host of hosts.slice(0, 2))
     document.head.append(
@@ -29,8 +29,8 @@ export function connectEarly({ hosts }: Site): void {
 }
 
 /**
- * Returns a function that loads a part of the page once. After a failure, browsers do not load a part again,
- * so only a new page helps.
+ * Returns a function that loads a part of the page once. Browsers do not retry a failed import, so the second
+ * failure reloads the page.
  */
 export function laterPart<T>(load: () => Promise<T>): () => Promise<T> {
   let loading: Promise<T> | undefined
@@ -46,7 +46,7 @@ export function laterPart<T>(load: () => Promise<T>): () => Promise<T> {
 }
 
 /**
- * The options are those with which `page.html` begins to load the same files, so that they are not loaded
+ * Fetches a file of the site. The options must match the preload links in `page.html`, or the file is loaded
  * twice.
  */
 async function fetched(name: string): Promise<Response> {

@@ -1,24 +1,24 @@
 /**
- * Texts that administrators wrote, such as questions: in the reader's language if the election has certified
- * a translation, and always also in the original.
+ * Translations of the texts that administrators wrote, such as questions. The page shows a certified
+ * translation if there is one, and always the original.
  */
 import type { Translations } from '../../../client/index.ts'
 
 let language = ''
 let known: Translations = {}
 
-/** Says in which language the page is now. */
-export function speak(next: string): void {
+/** Sets the current language of the page. */
+export function setLanguage(next: string): void {
   language = next
 }
 
-/** Takes the certified translations of the election that the page is about. */
-export function learn(translations: Translations): void {
+/** Sets the certified translations of the current election. */
+export function setTranslations(translations: Translations): void {
   known = translations
 }
 
 /** Returns all translations of the election; none if their file is missing. */
-export function learned(): Translations {
+export function allTranslations(): Translations {
   return known
 }
 

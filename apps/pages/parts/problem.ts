@@ -1,12 +1,12 @@
 /**
- * Shows errors: what happened and what to do, in the language of the page. The exact message is for the
- * office that helps.
+ * Shows errors in the language of the page: what happened and what to do. The exact message is shown
+ * separately, for the election office.
  */
 import type { PsephosErrorCode } from '../../../client/pages.ts'
 import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
 import { element } from './element.ts'
 
-/** An error of the page itself, with the code that says what to do. */
+/** An error of the page itself. Its code selects the text that the voter reads. */
 export class PageError extends Error {
   override readonly name = 'PageError'
   readonly code: PsephosErrorCode
@@ -19,7 +19,7 @@ export class PageError extends Error {
 
 /** Returns the code of an error of `psephos/client` or of the page; undefined for other errors. */
 export function codeOf(error: unknown): PsephosErrorCode | undefined {
-  // The class of the client's errors is in a part of the page that is loaded later.
+  // `instanceof` is not possible, because the client's error class is loaded later.
   const hasCode = error instanceof Error && /^(?:Psephos|Page)Error$/.test(error.name) && 'code' in error
   return hasCode ? (error.code as PsephosErrorCode) : undefined
 }
@@ -30,7 +30,7 @@ export function errorText(error: unknown, texts: CommonTexts): string {
   return (code && texts.errors[code]) ?? texts.unknownError
 }
 
-/** A closed line with the exact message, which is in English and names servers and numbers. */
+/** Returns a collapsed section with the exact English message, which names servers and numbers. */
 export function errorDetails(error: unknown, texts: CommonTexts): HTMLElement {
   const message = error instanceof Error ? error.message : String(error)
   return element(
@@ -51,7 +51,7 @@ export interface Mistake {
   readonly field: string
 }
 
-/** The id of {@link mistakeSummary}: the focus of a screen with mistakes. */
+/** The id of {@link mistakeSummary}, which gets the focus on a screen with mistakes. */
 export const MISTAKES = 'mistakes'
 
 /** Lists the mistakes at the top of a screen. Each leads to its field. */

@@ -1,7 +1,6 @@
 /**
- * The texts of a page in the chosen language. English is part of the page; other languages are loaded when
- * somebody wants them. The choice is in the address (`?lang=de`), so that a reload keeps it, a link can make
- * it, and the device stores nothing.
+ * The texts of a page in the chosen language. English is built in; other languages are loaded on demand. The
+ * address holds the choice (`?lang=de`), so it survives a reload, works in links and needs no storage.
  */
 
 import {
@@ -10,7 +9,7 @@ import {
   loadTexts as loadCommonTexts,
 } from '../../locales/compiled/pages.ts'
 import { bestLanguage, type Language } from '../../locales/index.ts'
-import { speak } from './original.ts'
+import { setLanguage } from './original.ts'
 
 /** Loads the texts of a part in one language. */
 type Load<T> = (language: Language) => Promise<T>
@@ -20,21 +19,16 @@ export interface Translation<T> {
   language(): Language
   /** The page's own texts. */
   texts(): T
-  /**
-   * Loads the texts of another language, then changes to it. Rejects if they cannot be loaded; the language
-   * then stays.
-   */
+  /** Loads another language and switches to it. If loading fails, rejects and keeps the current language. */
   choose(language: Language): Promise<void>
-  /**
-   * Adds the texts of a part of the page that is loaded later. From now on, they change with the language.
-   */
+  /** Adds the texts of a part that is loaded later. They then follow each change of language. */
   add<U>(english: U, load: Load<U>): Promise<() => U>
 }
 
-/** Texts in the languages that were needed so far. */
+/** The texts in all languages that have been loaded so far. */
 interface Table<T> {
   load(language: Language): Promise<void>
-  /** In English as long as the language is not loaded. */
+  /** Returns the texts in a language, or in English until that language is loaded. */
   in(language: Language): T
 }
 
@@ -51,12 +45,12 @@ function tableOf<T>(english: T, load: Load<T>): Table<T> {
 /** The texts that all pages share. */
 const common = tableOf(ENGLISH, loadCommonTexts)
 
-/** Returns the texts that all pages share: in English as long as the others are not loaded. */
+/** Returns the texts that all pages share, in English until the language is loaded. */
 export function commonTexts(language: Language): CommonTexts {
   return common.in(language)
 }
 
-/** Begins with the language of the address or of the browser. `load` loads the page's own texts. */
+/** Loads the texts in the language of the address or the browser. `load` loads the page's own texts. */
 export async function openTranslation<T>(english: T, load: Load<T>): Promise<Translation<T>> {
   let language: Language = 'en'
   const own = tableOf(english, load)
@@ -64,10 +58,10 @@ export async function openTranslation<T>(english: T, load: Load<T>): Promise<Tra
   const change = async (next: Language): Promise<void> => {
     await Promise.all(tables.map((table) => table.load(next)))
     language = next
-    speak(next)
+    setLanguage(next)
   }
   const named = new URLSearchParams(location.search).get('lang')
-  // Without its texts, the page is still of use in English.
+  // If loading fails, the page still works in English.
   await change(bestLanguage([...(named === null ? [] : [named]), ...navigator.languages])).catch(
     () => undefined,
   )

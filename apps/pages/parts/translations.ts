@@ -1,15 +1,15 @@
-/** Loads the translations of an election's texts, which lie beside the pages. */
+/** Loads the translations of an election's texts, which are served beside the pages. */
 import { readDescription, readTranslations } from '../../../client/index.ts'
-import { learn } from './original.ts'
+import { setTranslations } from './original.ts'
 
-/** How many elections the page has begun to read. The file of an earlier one can arrive late. */
+/** Counts the loads, so that a late file of an earlier election is ignored. */
 let reads = 0
 
 /**
- * Learns the translations that a description certifies, and returns the description without their line.
- * Without the right file, the page shows originals.
+ * Loads the translations that a description certifies, and returns the description without the line that
+ * names their file. If the file is missing or wrong, the page shows only the originals.
  */
-export async function learnTranslations(description: string): Promise<string> {
+export async function loadTranslations(description: string): Promise<string> {
   const { text, file } = readDescription(description)
   const read = ++reads
   const found =
@@ -18,6 +18,6 @@ export async function learnTranslations(description: string): Promise<string> {
       : await fetch(`translations/${file}`)
           .then(async (response) => (response.ok ? new Uint8Array(await response.arrayBuffer()) : undefined))
           .catch(() => undefined)
-  if (read === reads) learn((found && file && readTranslations(found, file)) || {})
+  if (read === reads) setTranslations((found && file && readTranslations(found, file)) || {})
   return text
 }

@@ -102,9 +102,9 @@ export function entriesOf(listed: Listed): readonly Entry[] {
 }
 
 /**
- * Returns the poll's id for each uuid of an electorate. Electorates are numbered from 0 without a gap, and
- * have the same administrator, times and poll's name. Only the poll's own page verifies the id, which needs
- * the records.
+ * Maps each electorate's uuid to the id of its poll. Electorates are numbered from 0 without a gap, and share
+ * their administrator, times and poll name. Verifying the id needs the records, so only the poll's own page
+ * does it.
  */
 function pollsAmong({ elections, administrators }: Listed): ReadonlyMap<string, string> {
   const common = new Map<string, string>()

@@ -47,7 +47,7 @@ async function part<T>(loading: Promise<T>): Promise<T> {
 }
 
 let connecting: Promise<Network> | undefined
-/** Connects once. After a failure, the next question tries again. */
+/** Connects once. After a failure, the next call tries again. */
 function network(): Promise<Network> {
   connecting ??= Promise.all([part(import('./observing.ts')), site ?? loadSite()]).then(
     ([{ openNetwork }, settings]) => openNetwork(settings),
@@ -63,7 +63,7 @@ let leave = (): void => {}
 /** Counts the visited addresses. An answer for an address that the visitor has left is dropped. */
 let visit = 0
 
-/** Shows what the address names, and keeps it up to date until the visitor leaves. */
+/** Shows the screen for the current address, and keeps it up to date until the visitor leaves. */
 async function show(): Promise<void> {
   const own = ++visit
   leave()
@@ -84,7 +84,7 @@ async function show(): Promise<void> {
     let observed = await read()
     if (own !== visit) return
     frame.show(() => observed.draw())
-    while (observed.isGoingOn) {
+    while (observed.canChange) {
       await new Promise((resolve) => setTimeout(resolve, REFRESH_MS))
       const next = document.hidden ? observed : await read().catch(() => observed)
       if (own !== visit) return

@@ -1,4 +1,4 @@
-/** The client of the observers' pages. It asks the hosts of the site, and certifies every answer. */
+/** The client of the observers' pages. It asks the hosts of the site, and verifies every answer. */
 
 import {
   type Client,
@@ -15,7 +15,7 @@ import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { createPageTransport } from '../../../network/browser.ts'
 import { openIndexedDatabase } from '../../../storage/browser.ts'
 import { clientOptions } from '../parts/opening.ts'
-import { learnTranslations } from '../parts/translations.ts'
+import { loadTranslations } from '../parts/translations.ts'
 
 /** A client of the network, and the genesis file that it trusts. */
 export interface Network {
@@ -24,7 +24,7 @@ export interface Network {
 }
 
 /**
- * Opens the network of a site. Throws a `PsephosError` if the genesis file is not that of the site's network.
+ * Connects to the network of a site. Throws a `PsephosError` if the genesis file belongs to another network.
  */
 export async function openNetwork(site: Site): Promise<Network> {
   const { genesis: file, peers = [], store = '' } = await clientOptions(site)
@@ -46,13 +46,13 @@ export async function openNetwork(site: Site): Promise<Network> {
   const client = clientOf(reader)
   const election: Client['election'] = async (uuid) => {
     const read = await client.election(uuid)
-    if (read.ok) await learnTranslations(read.value.record.draft.description)
+    if (read.ok) await loadTranslations(read.value.record.draft.description)
     return read
   }
   const poll: Client['poll'] = async (id) => {
     const read = await client.poll(id)
     const [first] = read.ok ? read.value.electorates : []
-    if (first !== undefined) await learnTranslations(first.read.record.draft.description)
+    if (first !== undefined) await loadTranslations(first.read.record.draft.description)
     return read
   }
   return { client: { ...client, election, poll }, trust }

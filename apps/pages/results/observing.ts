@@ -15,10 +15,10 @@ export { answered, openNetwork }
 export interface Observed {
   readonly draw: Draw
   /** Whether the content can still change, so that the page must refresh it. */
-  readonly isGoingOn: boolean
+  readonly canChange: boolean
 }
 
-/** Reads an election or a poll, or without an id the list of all elections. */
+/** Reads an election or a poll, or the list of all elections if the id is empty. */
 export async function observe({ client }: Network, id: string, words: () => Words): Promise<Observed> {
   if (id === '') {
     const listed = await answered(client.elections())
@@ -26,25 +26,25 @@ export async function observe({ client }: Network, id: string, words: () => Word
       const read = await client.election(uuid)
       return read.ok ? read.value.record.draft.questions : undefined
     })
-    return { draw: () => listScreen(words(), { ...listed, exchanges }), isGoingOn: true }
+    return { draw: () => listScreen(words(), { ...listed, exchanges }), canChange: true }
   }
   const poll = isPollId(id) ? await client.poll(id) : undefined
   if (poll?.ok) {
     const genesis = await answered(client.genesis())
-    return { draw: () => pollScreen(words(), poll.value, genesis), isGoingOn: !poll.value.isComplete }
+    return { draw: () => pollScreen(words(), poll.value, genesis), canChange: !poll.value.isComplete }
   }
-  // A later election can have the poll's id. It must not stand in for a poll that cannot be read.
+  // A later election can have the poll's id. Do not show it in place of a poll that failed to load.
   if (poll !== undefined && poll.error.code !== 'unknown-election') await answered(Promise.resolve(poll))
   const [election, genesis] = await Promise.all([answered(client.election(id)), answered(client.genesis())])
   const { phase, paper } = election.record
   // Computes the result again from the trustees' decryptions, and throws if it differs.
   if (phase === 'tallied') await answered(client.result(id))
   const isOver = phase === 'abandoned' || (phase === 'tallied' && paper === undefined)
-  return { draw: () => electionScreen(words(), { read: election, genesis }), isGoingOn: !isOver }
+  return { draw: () => electionScreen(words(), { read: election, genesis }), canChange: !isOver }
 }
 
 /** Reads every act of an election. */
 export async function observeRecords({ client }: Network, id: string, words: () => Words): Promise<Observed> {
   const records = await answered(client.records(id))
-  return { draw: () => recordsScreen(words(), records), isGoingOn: false }
+  return { draw: () => recordsScreen(words(), records), canChange: false }
 }

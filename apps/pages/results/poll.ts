@@ -1,4 +1,4 @@
-/** A poll over several electorates: the sum of their results, and how each of them stands. */
+/** The page of a poll with several electorates: the sum of their results, and the state of each. */
 import { loneRegistrarLines } from '../../../client/custody/index.ts'
 import {
   type CertifiedGenesis,

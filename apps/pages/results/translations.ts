@@ -2,7 +2,7 @@
 import { readDescription } from '../../../client/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { element, inOrder } from '../parts/element.ts'
-import { learned } from '../parts/original.ts'
+import { allTranslations } from '../parts/original.ts'
 import { section, type Words } from './words.ts'
 
 /**
@@ -13,7 +13,7 @@ export function translationsSection(
   { draft, roll }: ElectionRecord,
 ): HTMLElement | undefined {
   if (readDescription(draft.description).file === undefined) return undefined
-  const languages = Object.entries(learned()).map(([language, pairs]) =>
+  const languages = Object.entries(allTranslations()).map(([language, pairs]) =>
     element('details', {}, element('summary', {}, language), pairsList(pairs)),
   )
   // The note about a missing file is for registrars who have yet to sign.

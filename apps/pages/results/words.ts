@@ -10,7 +10,7 @@ export interface Words {
   readonly language: Language
   readonly texts: Texts
   readonly format: Format
-  /** Says who can decrypt. */
+  /** The texts and formatters for saying who can decrypt. */
   readonly custody: CustodyWords
 }
 
@@ -56,7 +56,7 @@ export function table(heads: readonly string[], rows: readonly (readonly Child[]
  * id is given.
  */
 export function votingAddress(election?: string): string {
-  return `./${location.search}${election === undefined ? '' : `#${election}`}`
+  return election === undefined ? `./${location.search}` : `./${location.search}#${election}`
 }
 
 /** Draws the links at the end of each screen. `election` is the one that the screen is about. */

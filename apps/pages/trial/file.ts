@@ -1,12 +1,12 @@
-/** What the clerk's desk and the voters' page of a draft tell each other. */
+/** The data that the clerk's desk sends to the voters' page for drafts. */
 import type { QuestionMethod } from '../../../client/index.ts'
 import type { Question } from '../../../client/pages.ts'
 import type { Office } from '../../../client/site.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 
 /**
- * A question as the client shows it. The desk reads its counting method, so that the page needs no code of
- * the client.
+ * A question as the client returns it. The desk adds the counting method, so that the page needs no client
+ * code.
  */
 export type TrialQuestion = Question & { readonly method?: QuestionMethod | undefined }
 
@@ -20,14 +20,14 @@ export type TrialElection = Pick<ElectionDraft, 'uuid' | 'name' | 'description' 
 /** The file `drafts.json` beside the page. */
 export interface TrialFile {
   readonly elections: readonly TrialElection[]
-  /** The false voting code: the only one that the page accepts. */
+  /** The dummy voting code, which is the only code that the page accepts. */
   readonly code: string
   readonly office?: Office | undefined
 }
 
 /**
- * The form tells the preview that the draft was saved, or which question the clerk is writing, from 0. -1
- * stands for the start.
+ * A message from the form to the preview. `place` is the index of the question that the clerk is editing, or
+ * -1 for the start screen. A message without `place` means that the draft was saved.
  */
 export interface PreviewNews {
   readonly place?: number

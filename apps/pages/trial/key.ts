@@ -1,6 +1,6 @@
 /**
- * Trials of drafts whose voters log in. When the vote begins, these voters have a key on their device. In a
- * trial, the false voting code takes its place.
+ * Trials of drafts whose voters log in. In a real vote, these voters have a key on their device. In a trial,
+ * the dummy voting code replaces the key.
  */
 
 import type { Texts } from '../../locales/compiled/vote.ts'

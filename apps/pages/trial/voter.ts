@@ -1,6 +1,6 @@
 /**
- * Stands in for the client while people try a draft. It has the answers that the network would give, and asks
- * nobody. It encrypts nothing either, so there is no ballot that could be sent.
+ * Stands in for the client while people try a draft. It answers as the network would, but sends no requests.
+ * It encrypts nothing, so no ballot exists that could be sent.
  */
 import type { CastOptions, Election, PreparedBallot, Standing } from '../../../client/pages.ts'
 import { PageError } from '../parts/problem.ts'
@@ -8,9 +8,9 @@ import type { OwnBallots } from '../vote/receipts.ts'
 import type { VotersClient } from '../vote/visit.ts'
 import type { TrialFile, TrialQuestion } from './file.ts'
 
-/** A ballot needs some seconds. Two of these waits show people the screen that asks them to stay. */
+/** How long each of the two casting steps takes, so that people see the screen that asks them to wait. */
 const STEP_MS = 900
-/** What a certified answer says of its block. */
+/** The block height that every answer of the trial reports. */
 const HEAD = { height: 1 } as const
 /** Trackers and commitments have 43 letters and digits. */
 const TRACKER_LENGTH = 43
@@ -47,7 +47,7 @@ export function createTrialVoter(file: () => TrialFile, own: OwnBallots): Voters
   }
 }
 
-/** Letters and digits of a code, as people type it. */
+/** Returns the letters and digits of a typed code. */
 function plain(code: string): string {
   return code.replaceAll('O', 'o').replace(/[^1-9A-Za-z]/g, '')
 }
@@ -78,7 +78,7 @@ function preparedBallot(election: string): PreparedBallot {
   }
 }
 
-/** A tracker that nobody takes for a real one. */
+/** Returns a random tracker or commitment that cannot be mistaken for a real one. */
 function randomText(): string {
   const digits = [...crypto.getRandomValues(new Uint8Array(TRACKER_LENGTH))].map((byte) => byte % 10)
   return `TRIAL${digits.join('')}`.slice(0, TRACKER_LENGTH)
@@ -95,7 +95,7 @@ function parsed(receipt: string): TrialReceipt {
     const { trial, ...content } = JSON.parse(receipt) as TrialReceipt & { readonly trial?: unknown }
     if (trial === true) return content
   } catch {
-    // It is no receipt at all.
+    // Invalid JSON gets the same error below.
   }
   throw new PageError('receipt-malformed', 'this is not the receipt of a trial')
 }

@@ -1,7 +1,6 @@
 /**
- * Casts the ballot of a visit, from one press of the button to one of three ends: it has arrived, it was
- * refused, or nobody knows yet. The client keeps the signed ballot until it is final, so a further attempt
- * sends the same one.
+ * Casts the ballot of a visit. There are three outcomes: the ballot has arrived, it was refused, or its state
+ * is unknown. The client keeps the signed ballot until it is final, so a retry sends the same ballot.
  */
 import type { CastProgress, PreparedBallot, PsephosErrorCode } from '../../../client/pages.ts'
 import { codeOf } from '../parts/problem.ts'
@@ -9,16 +8,16 @@ import { NO_CHOICE, numbersOf } from './choices.ts'
 import type { Arrival, OwnBallot } from './receipts.ts'
 import { type Casting, electionOf, emptyMemory, type Memory, type Visit } from './visit.ts'
 
-/** How long the page stays silent while it waits. */
-const NEWS_EVERY_MS = 10_000
+/** How long the page waits between progress messages. */
+const PROGRESS_EVERY_MS = 10_000
 
-/** Errors after which the ballot cannot arrive any more. After all others it may. */
+/** Errors that mean that the ballot cannot arrive any more. After any other error, it still may. */
 const REFUSALS: ReadonlySet<PsephosErrorCode | undefined> = new Set([
   ...(['refused', 'not-open', 'unknown-credential', 'struck-off', 'answers-invalid'] as const),
   'earlier-not-final',
 ])
 
-/** Encrypts the choices for the check screen. They are encrypted once, until a choice changes. */
+/** Encrypts the choices for the check screen. The result is reused until a choice changes. */
 export function prepared(visit: Visit): Promise<PreparedBallot> {
   const { memory } = visit
   const { uuid, questions } = electionOf(visit)
@@ -32,7 +31,7 @@ export function prepared(visit: Visit): Promise<PreparedBallot> {
   return memory.prepared
 }
 
-/** Whose ballot is on its way. The next voter can open a link before it arrives. */
+/** The voter whose ballot is being cast. The next voter can open a link before that ballot arrives. */
 interface Caster extends Pick<OwnBallot, 'election' | 'owner'> {
   readonly memory: Memory
 }
@@ -46,8 +45,8 @@ export async function castNow(visit: Visit): Promise<void> {
   if (visit.step.name === 'casting') visit.replace({ name: 'casting' })
   else visit.go({ name: 'casting' })
   const timer = setInterval(
-    () => tell(visit, caster, navigator.onLine ? 'waiting' : 'offline'),
-    NEWS_EVERY_MS,
+    () => showProgress(visit, caster, navigator.onLine ? 'waiting' : 'offline'),
+    PROGRESS_EVERY_MS,
   )
   const onProgress = (progress: CastProgress): void => {
     if (progress.step === 'sent') {
@@ -55,10 +54,10 @@ export async function castNow(visit: Visit): Promise<void> {
       keepSent(visit, caster, progress.tracker)
     }
     const step = STEPS[progress.step]
-    if (step !== undefined) tell(visit, caster, step)
+    if (step !== undefined) showProgress(visit, caster, step)
   }
   try {
-    // Without a connection, the check screen could not prepare the ballot.
+    // The check screen may have failed to prepare the ballot while offline, so try once more.
     const ballot = await prepared(visit).catch((error: unknown) => {
       memory.prepared = undefined
       if (visit.memory !== memory) throw error
@@ -82,8 +81,8 @@ const STEPS: Readonly<Partial<Record<CastProgress['step'], CastingStep>>> = {
 
 type CastingStep = Extract<Casting, { readonly kind: 'under-way' }>['step']
 
-/** Says how far the ballot has come, on the screen and for those who listen. */
-function tell(visit: Visit, { memory }: Caster, step: CastingStep): void {
+/** Shows the progress of the ballot, and announces it to screen readers. */
+function showProgress(visit: Visit, { memory }: Caster, step: CastingStep): void {
   if (visit.memory !== memory) return
   memory.casting = { kind: 'under-way', step }
   const text = visit.texts().steps[step]

@@ -1,14 +1,13 @@
-/** What a voter has chosen for a question, and how a ballot says it. */
+/** A voter's choice for a question, and its encoding in a ballot. */
 import type { Question } from '../../../client/pages.ts'
 
 /**
- * The choice for one question: places of answers, or a blank vote. Neither means that the question is
- * skipped.
+ * The choice for one question: indexes of answers, or a blank vote. With neither, the question is skipped.
  */
 export interface Choice {
-  /** In the order of the question; in a ranking, the first choice first. */
+  /** The chosen indexes, in ascending order. In a ranking, they are in the order of preference. */
   readonly answers: readonly number[]
-  /** The grade or the points of each answer of the question; 0 for those that have none. */
+  /** The grade or the points of each answer, or 0 if it has none. */
   readonly grades?: readonly number[]
   readonly isBlank: boolean
 }
@@ -16,7 +15,7 @@ export interface Choice {
 /** A skipped question. */
 export const NO_CHOICE: Choice = { answers: [], isBlank: false }
 
-/** Why a choice is not allowed: how many answers too few or too many it has. */
+/** The reason why a choice is not allowed, with the number of chosen answers. */
 export type Excess = { readonly kind: 'too-few' | 'too-many'; readonly chosen: number }
 
 /** Whether at most one answer is allowed, so that a new choice replaces the old one. */
@@ -24,7 +23,7 @@ export function isSingle({ max }: Question): boolean {
   return max === 1
 }
 
-/** Whether the question can be left open. */
+/** Whether the question can be left unanswered. */
 export function canSkip({ min }: Question): boolean {
   return min === 0
 }
@@ -42,7 +41,7 @@ export function excessOf({ min, max }: Question, { answers, isBlank }: Choice): 
   return chosen > max ? { kind: 'too-many', chosen } : undefined
 }
 
-/** Returns a choice as a ballot has it: 0 or 1 for each answer, a blank vote first where it is allowed. */
+/** Encodes a choice for a ballot: 0 or 1 for each answer, preceded by the blank vote if one is allowed. */
 export function numbersOf({ answers, blank }: Question, choice: Choice): readonly number[] {
   const numbers = answers.map((_, place) => (choice.answers.includes(place) ? 1 : 0))
   return blank ? [choice.isBlank ? 1 : 0, ...numbers] : numbers

@@ -1,5 +1,5 @@
 /**
- * Draws who can decrypt, for voters: dangers in the open, and the rest behind a question. Loaded on demand.
+ * Shows voters who can decrypt. Dangers are always visible; the other facts are collapsed. Loaded on demand.
  */
 import { CUSTODY_TEXTS, custodyLines } from '../../../client/custody/index.ts'
 import type { Custody } from '../../../client/pages.ts'
@@ -8,7 +8,7 @@ import { custodyWords } from '../parts/custody-words.ts'
 import { type Child, element } from '../parts/element.ts'
 import type { Visit } from './visit.ts'
 
-/** Loads the texts, and returns what draws them in the current language. */
+/** Loads the texts, and returns a function that draws them in the current language. */
 export async function prepareCustody(visit: Visit, custody: Custody): Promise<() => readonly Child[]> {
   const texts = await visit.addTexts(CUSTODY_TEXTS, loadCustodyTexts)
   return () => {

@@ -1,7 +1,7 @@
 /**
- * The way through the page: which screen comes when, and the browser's history. The page adds to it the names
- * of screens, the id of the election and a hash of the voting code, never a choice or the code. A screen
- * whose choices are gone, as after a reload, is replaced by the first one that is possible.
+ * Decides which screen comes next, and keeps the browser's history. The history holds screen names, the
+ * election's id and a hash of the voting code, but never a choice or the code. If a screen's data is gone, as
+ * after a reload, an earlier screen is shown instead.
  */
 import type { Election } from '../../../client/pages.ts'
 import type { Screen } from '../parts/frame.ts'
@@ -19,41 +19,43 @@ import { receiptScreen } from './screens/receipt.ts'
 import { failureScreen, listScreen, openingScreen, startScreen } from './screens/start.ts'
 import { emptyMemory, ownBallot, type Step, type Visit, type VotersClient, type Wanted } from './visit.ts'
 
-/** What the history remembers of a screen. */
+/** An entry in the browser's history. */
 interface Entry {
   readonly step: Step
   readonly election?: string | undefined
   readonly owner?: string | undefined
 }
 
-/** What a visit needs from the page. */
-export type Surroundings = Pick<
+/** The parts of the page that a visit depends on. */
+export type Dependencies = Pick<
   Visit,
   'language' | 'texts' | 'common' | 'addTexts' | 'frame' | 'ownBallots' | 'voter' | 'enrolments'
 >
 
-/** A ballot that has reached the network is final within a few seconds. */
-const LOOKS_MAX = 5
-/** The voter waits for this, so it is shorter than casting may take. */
+/** Maximum look-ups of a sent ballot. A ballot that has reached the network is final within a few seconds. */
+const LOOKUPS_MAX = 5
+/**
+ * How long to resend a ballot after a reload. Shorter than the limit for casting, because the voter waits.
+ */
 const RESUME_MS = 20_000
 const LOOK_AGAIN_MS = 1000
 
 const START: Step = { name: 'start' }
-/** On these screens, the voter had not cast the ballot yet. */
+/** The screens on which the ballot has not arrived yet. */
 const BEFORE_CASTING: ReadonlySet<Step['name']> = new Set(['question', 'check', 'casting'])
 
 /** Creates a visit, and follows the browser's Back and Forward buttons. */
-export function createVisit(surroundings: Surroundings): Visit {
-  const { frame } = surroundings
+export function createVisit(dependencies: Dependencies): Visit {
+  const { frame } = dependencies
   const entryOf = (step: Step): Entry => ({ step, election: visit.election?.uuid, owner: visit.owner })
   const show = (wanted: Step): void => {
-    const step = possible(visit, wanted)
+    const step = possibleStep(visit, wanted)
     visit.step = step
     if (step !== wanted) history.replaceState(entryOf(step), '')
     frame.show(() => draw(visit, step))
   }
   const visit: Visit = {
-    ...surroundings,
+    ...dependencies,
     step: START,
     isBegun: false,
     elections: [],
@@ -69,14 +71,14 @@ export function createVisit(surroundings: Surroundings): Visit {
     begin: (election) => begin(visit, election),
     restore: async () => {
       const { step = START, election, owner } = (history.state ?? {}) as Partial<Entry>
-      // Only after a reload: Back must not lead to the receipt of the voter before.
+      // Restore the owner only after a reload: Back must not lead to the previous voter's receipt.
       if (!visit.isBegun) visit.owner ??= owner
       if (election === visit.election?.uuid && visit.isBegun) show(step)
       else await begin(visit, election, step)
     },
   }
   addEventListener('popstate', () => {
-    // The ballot is on its way, whatever the screen shows.
+    // Leaving the screen would not stop the ballot, so stay on it.
     if (visit.memory.casting?.kind === 'under-way') visit.go({ name: 'casting' })
     else void visit.restore()
   })
@@ -90,7 +92,7 @@ export function createVisit(surroundings: Surroundings): Visit {
   return visit
 }
 
-/** Reads an election, or the one that is open, and shows its start or the wanted step. */
+/** Loads the wanted election, or else the only open one, and shows its start or the given step. */
 async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise<void> {
   const { frame, memory } = visit
   visit.memory = { ...emptyMemory(), typed: memory.typed, isFromLink: memory.isFromLink }
@@ -129,8 +131,8 @@ async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise
 const loadKinds = laterPart(() => import('./kinds/kinds.ts'))
 
 /**
- * Reads an election, and loads what asks its questions if they are no ordinary choices. Nobody votes in an
- * exchange, so this reads the election that it is for.
+ * Reads an election, and loads the code for rankings, grades, points and lists if it has such questions. If
+ * `uuid` names an exchange, reads the election that the exchange belongs to.
  */
 export async function readElection(visit: Visit, voter: VotersClient, uuid: string): Promise<Election> {
   const named = await voter.election(uuid)
@@ -141,7 +143,7 @@ export async function readElection(visit: Visit, voter: VotersClient, uuid: stri
   return { ...election, questions: questions.map(visit.kinds.allowed) }
 }
 
-/** Reads which elections are open, or else which ones are next. Returns the id if there is only one. */
+/** Lists the open elections, or else the upcoming ones. Returns the id if there is exactly one. */
 async function onlyElection(visit: Visit, voter: VotersClient): Promise<string | undefined> {
   const listed = await voter.elections()
   const all = listed
@@ -161,8 +163,8 @@ async function onlyElection(visit: Visit, voter: VotersClient): Promise<string |
 }
 
 /**
- * If the page was closed while a ballot was on its way, sends it again if the device still keeps it, and
- * looks for some seconds whether it arrives.
+ * Resumes a ballot that was being sent when the page closed: resends it if the device still has it, or else
+ * looks for it for some seconds. Returns whether the ballot counts.
  */
 async function findSent(visit: Visit, voter: VotersClient, election: string): Promise<boolean> {
   const { ownBallots } = visit
@@ -181,7 +183,7 @@ async function findSent(visit: Visit, voter: VotersClient, election: string): Pr
     )
     return counts
   }
-  for (let looks = 0; looks < LOOKS_MAX; looks++) {
+  for (let looks = 0; looks < LOOKUPS_MAX; looks++) {
     if (looks > 0) await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS))
     const { isOnBoard, counts, time, tracker } = await voter.find({ election, tracker: own.sent })
     if (!isOnBoard) continue
@@ -196,8 +198,8 @@ function hasOwnArrived({ ownBallots, owner }: Visit, election: string): boolean 
   return owner !== undefined && ownBallots.of(election, owner)?.arrived !== undefined
 }
 
-/** Returns the step if the page still has what it needs, else the step that comes before it. */
-function possible(visit: Visit, step: Step): Step {
+/** Returns the step if the page still has the data for it, or else an earlier step. */
+function possibleStep(visit: Visit, step: Step): Step {
   const { election, memory } = visit
   if (step.name === 'receipt') return step
   if (election === undefined) return START

@@ -1,4 +1,4 @@
-/** The voters' page: starts here. It draws the first screen at once, and loads the client beside it. */
+/** The entry point of the voters' page. It draws the first screen at once, while the client loads. */
 
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { askEarly } from '../parts/early.ts'
@@ -13,8 +13,9 @@ import { openOwnBallots } from './receipts.ts'
 import type { Visit, VotersClient } from './visit.ts'
 
 /**
- * Takes the voting code of a letter's link out of the address and the tab's Back list. The election stays for
- * a reload. The browser's list of visited pages keeps the whole link, and no page can delete it there.
+ * Removes a letter's link, with its voting code, from the address and the tab's history, and returns it. The
+ * election is kept for a reload. The browser's list of visited pages still has the whole link; no page can
+ * delete it there.
  */
 function takeLink(): string {
   const { hash, pathname, search } = location
@@ -24,29 +25,29 @@ function takeLink(): string {
 
 const link = takeLink()
 /**
- * Resolves when the browser has drawn the first screen, so that starting the client does not delay it. A page
- * in the background draws nothing.
+ * Resolves when the browser has drawn the first screen, so that starting the client does not delay it. The
+ * timeout is for background tabs, which draw nothing.
  */
 const isDrawn = (): Promise<unknown> =>
   new Promise((resolve) => {
     requestAnimationFrame(() => setTimeout(resolve))
     setTimeout(resolve, 200)
   })
-/** Returns the client's part of the page. */
+/** Loads the client. */
 const loaded = laterPart(() => isDrawn().then(() => import('./network.ts')))
-/** Returns the part for elections whose voters log in. */
+/** Loads the part for enrolment. */
 const loadedEnrolment = laterPart(() => import('./enrolment/enrolment.ts'))
 /** The election that the address or the history names, as far as it can be read without the client. */
 const named = namedElection(link) ?? (history.state as { election?: string } | null)?.election
 const loadingSite = loadSite()
-/** Sends the client's questions. */
+/** The `fetch` for the client, which reuses the early answers. */
 const asking = loadingSite.then((loaded) => askEarly(loaded, named)).catch(() => undefined)
 const [site, translation] = await Promise.all([
   loadingSite.catch(() => undefined),
   openTranslation(TEXTS, loadTexts),
 ])
 const { language, texts } = translation
-// A browser takes long to write its first time, and now it only waits for the client.
+// Formatting the first time is slow, so do it now, while the page only waits for the client.
 void isDrawn().then(() => writeTime(language(), Date.now()))
 
 const open = async (): Promise<VotersClient> => {
@@ -93,8 +94,8 @@ function follow(hash: string): Promise<void> {
   return visit.begin(async () => {
     if (isFromLogIn(hash)) return (await loadedEnrolment()).takeLogIn(hash)
     const parsed = (await loaded()).parseLetterLink(hash)
-    // Without a complete code, a link still names its election.
-    // Anybody can make a link, so only what is grouped like a code gets into the field.
+    // Without a complete code, a link still names its election. Anybody can make a link, so only text that is
+    // grouped like a code gets into the field.
     const [, code = ''] = /^#[^/]*\/((?:\w{5,6}-){0,3}\w{0,6})$/.exec(hash) ?? []
     visit.memory.typed = parsed.ok ? parsed.value.code : code
     visit.memory.isFromLink = visit.memory.typed !== ''

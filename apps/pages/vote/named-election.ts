@@ -1,17 +1,17 @@
-/** The election that a letter's link names, before the client that reads whole links is there. */
+/** Reads the election's id from a letter's link before the client, which parses whole links, is loaded. */
 
 /** The form of a uuid, alone or before the voting code. */
 const NAMED = /^#([1-9A-HJ-NP-Za-km-z]{14,64})(\/|$)/
 /**
- * A voting code has 22 letters and digits, or some more or less if it was mistyped. Without its hyphens, it
- * has the form of a uuid. The uuids that psephos makes have 14, 22 or 30, and those of 22 belong to
- * exchanges, for which nobody needs a link without a code.
+ * The lengths at which a uuid could be a voting code without hyphens. A code has 22 characters, or a few more
+ * or fewer if it was mistyped. psephos makes uuids of 14, 22 or 30 characters; those of 22 belong to
+ * exchanges, whose links always include a code.
  */
 const LIKE_CODES = { from: 15, to: 29 }
 
 /**
- * Returns the uuid. Undefined if the text could be a voting code, or hold one, because the nodes are asked
- * about it.
+ * Returns the uuid in a link. Returns undefined if the text could be or contain a voting code, because the
+ * result is sent to the nodes.
  */
 export function namedElection(link: string): string | undefined {
   const [, election = '', end] = NAMED.exec(link) ?? []

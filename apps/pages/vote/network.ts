@@ -1,7 +1,4 @@
-/**
- * The part of the page that is loaded while the first screen is already there: the client, with all
- * cryptography.
- */
+/** The client with all cryptography. The page loads this part after it has drawn the first screen. */
 
 import { doubtsIn, methodOf, parseLetterLink } from '../../../client/index.ts'
 import { type LogInVoter, type OpenOptions, Voter } from '../../../client/pages.ts'
@@ -9,20 +6,17 @@ import { toHex, utf8 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { createPaperCode, paperCodeText } from '../../../core/election/index.ts'
 import { codeOf } from '../parts/problem.ts'
-import { learnTranslations } from '../parts/translations.ts'
+import { loadTranslations } from '../parts/translations.ts'
 import { plainCode } from './typing.ts'
 import type { VotersClient } from './visit.ts'
 
 export { parseLetterLink }
 
-/** The client of a page that has a network, which the page for drafts has not. */
+/** The client of the real voters' page. The page for drafts has no network and lacks these methods. */
 export type NetworkClient = VotersClient &
   LogInVoter &
   Pick<Voter, 'exchanges' | 'prepareExchange'> & {
-    /**
-     * Given out here, because a later part of the page that imported the client would split its script in
-     * two.
-     */
+    /** Passed through here, because importing it in a later part would split the client's script in two. */
     readonly doubtsIn: typeof doubtsIn
     /**
      * Makes the code with which a voter gives up the credential at a polling station, to vote on paper there.
@@ -54,7 +48,7 @@ export async function openVoter(options: OpenOptions): Promise<NetworkClient> {
       // Pages never show the texts of an exchange, and its translations must not replace those of its
       // election.
       if (election.exchangeFor !== undefined) return election
-      return { ...election, description: await learnTranslations(election.description) }
+      return { ...election, description: await loadTranslations(election.description) }
     },
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What the page stores on the device: for each election and voter the receipt of the last ballot, and the
- * tracker of a ballot that was sent and may still arrive. Never the voting code, a choice or randomness.
+ * Stores on the device, for each election and voter, the receipt of the last ballot and the tracker of a
+ * ballot that may still arrive. It never stores the voting code, a choice or randomness.
  */
 
 /** A ballot that has arrived. */
@@ -15,7 +15,7 @@ export interface Arrival {
 /** The voter's ballots in one election. */
 export interface OwnBallot {
   readonly election: string
-  /** A hash of the voting code, because voters share devices. Missing in what earlier releases stored. */
+  /** A hash of the voting code, because voters share devices. Missing in data from earlier releases. */
   readonly owner?: string | undefined
   readonly arrived?: Arrival | undefined
   /** The tracker of a ballot that was sent. It is not known yet whether it has arrived. */
@@ -26,10 +26,10 @@ export interface OwnBallot {
  * The ballots that were cast on this device. If the browser stores nothing, they last as long as the page.
  */
 export interface OwnBallots {
-  /** Returns the ballots of this owner; without one, those that were stored last. */
+  /** Returns the ballots of this owner or, if no owner is given, those that were stored last. */
   of(election: string, owner?: string): OwnBallot | undefined
   keep(ballot: OwnBallot): void
-  /** Removes the ballots of this owner; without one, those of all. */
+  /** Removes the ballots of this owner or, if no owner is given, those of all owners. */
   remove(election: string, owner?: string): void
 }
 
@@ -54,7 +54,7 @@ export function openOwnBallots(storage: () => Storage = () => localStorage): Own
       const stored: unknown = JSON.parse(storage().getItem(NAME) ?? '[]')
       if (Array.isArray(stored)) held = stored.filter(isOwnBallot)
     } catch {
-      // Damaged, or the browser allows no storage.
+      // The data is damaged, or the browser allows no storage.
     }
     return held
   }
@@ -65,7 +65,7 @@ export function openOwnBallots(storage: () => Storage = () => localStorage): Own
       else storage().setItem(NAME, JSON.stringify(next))
       isStored = true
     } catch {
-      // No space, or not allowed. The voter can still save the receipt as a file.
+      // The storage is full or not allowed. The voter can still save the receipt as a file.
       isStored = false
     }
   }

@@ -3,7 +3,7 @@
  */
 import type { Visit, VotersClient } from './visit.ts'
 
-/** Each vote takes one or two questions to the network. */
+/** Maximum number of other votes to search. Each takes one or two requests to the network. */
 const SEARCHED_MAX = 20
 
 /** Phases of votes that can have ballots. */

@@ -4,19 +4,19 @@
  */
 import type { Texts } from '../../locales/compiled/vote.ts'
 
-/** What cannot be in any voting code. `group` counts from 1, as the letter prints the code. */
-export type Slip =
+/** A typing error in a voting code. `group` is the number of the printed group, from 1. */
+export type Typo =
   | { readonly kind: 'empty' }
   | { readonly kind: 'character'; readonly character: string; readonly group: number }
   | { readonly kind: 'length'; readonly typed: number }
 
-/** Where the four groups of a code begin. */
+/** The index at which each of the four groups of a code begins. */
 const GROUP_STARTS: readonly number[] = [0, 5, 11, 16]
-/** Letters and digits of a voting code. */
+/** The number of letters and digits in a voting code. */
 export const CODE_LENGTH = 22
-/** Blanks, hyphens and whatever else a keyboard adds. */
+/** Matches spaces, hyphens and other characters that a keyboard may add. */
 const IGNORED = /[\p{Z}\p{P}\p{C}\p{S}\u30fc]/gu
-/** Without 0, I and l. Codes have no capital O either, so it is read as a small one. */
+/** Matches a character of a code. Codes have no 0, I or l; a capital O is read as a small one. */
 const POSSIBLE = /^[1-9A-HJ-Za-km-z]$/
 
 /** Returns the letters and digits of a code, however it was typed. */
@@ -25,7 +25,7 @@ export function plainCode(text: string): string {
 }
 
 /** Returns the first typing error; undefined if the text has the form of a voting code. */
-export function slipIn(text: string): Slip | undefined {
+export function typoIn(text: string): Typo | undefined {
   const typed = [...plainCode(text)]
   if (typed.length === 0) return { kind: 'empty' }
   const place = typed.findIndex((character) => !POSSIBLE.test(character))
@@ -39,8 +39,8 @@ function groupOf(place: number): number {
 }
 
 /** Says what is wrong with a typed code, and how to correct it. */
-export function slipText({ slip: texts }: Texts, slip: Slip): string {
-  if (slip.kind === 'empty') return texts.empty
-  if (slip.kind === 'character') return texts.character(slip)
-  return texts.length({ expected: CODE_LENGTH, typed: slip.typed })
+export function typoText({ slip: texts }: Texts, typo: Typo): string {
+  if (typo.kind === 'empty') return texts.empty
+  if (typo.kind === 'character') return texts.character(typo)
+  return texts.length({ expected: CODE_LENGTH, typed: typo.typed })
 }

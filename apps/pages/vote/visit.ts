@@ -1,6 +1,6 @@
 /**
- * What the page knows while it is open: the way that the voter has come, the voting code and the choices. It
- * is in memory alone, so it is gone when the page is closed.
+ * The state of a visit: the current step, the voting code and the choices. It is kept only in memory, so it
+ * is gone when the page is closed.
  */
 import type { Election, ListedElection, PreparedBallot, Voter } from '../../../client/pages.ts'
 import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
@@ -22,19 +22,18 @@ export type Step =
   | { readonly name: 'enrolment'; readonly view: View }
 
 /**
- * A text in the current language. Functions instead of texts, so that a change of language also changes what
- * is on the screen.
+ * Picks a text from the current language. It is a function, so that a change of language updates the screen.
  */
 export type Say = (texts: Texts) => string
 
-/** How the casting of a ballot stands. */
+/** The state of a ballot that is being cast. */
 export type Casting =
   | { readonly kind: 'under-way'; readonly step: keyof Texts['steps'] }
-  /** The ballot was sent, but nobody knows whether it has arrived. */
+  /** The ballot was sent, but the page does not know whether it has arrived. */
   | { readonly kind: 'unknown'; readonly error: unknown }
   | { readonly kind: 'refused'; readonly error: unknown }
 
-/** What the voter has said so far. */
+/** The voter's input so far, and the results that depend on it. */
 export interface Memory {
   /** The voting code as typed. */
   typed: string
@@ -46,12 +45,12 @@ export interface Memory {
   isInterrupted?: boolean
   /** Whether the code is on the roll, so that the questions can be answered. */
   isAdmitted: boolean
-  /** What the network knows of this code already. */
+  /** Set if this code has already voted, on paper or online. */
   standing?: 'struck-off' | 'voted' | undefined
   choices: readonly Choice[]
   /** The encrypted ballot for the choices on the check screen. */
   prepared?: Promise<PreparedBallot> | undefined
-  /** Draws who can decrypt, once the network has said it. */
+  /** Resolves to a function that shows who can decrypt. */
   custody?: Promise<() => readonly Child[]> | undefined
   casting?: Casting | undefined
   /** The tracker of this ballot, once it was sent. */
@@ -61,12 +60,12 @@ export interface Memory {
 }
 
 /**
- * The id of an election, or a function that finds it out once the client is loaded. Without one, the election
- * that is open.
+ * The id of an election, or a function that finds the id once the client is loaded. Undefined means the open
+ * election.
  */
 export type Wanted = string | undefined | (() => Promise<string | undefined>)
 
-/** What the page asks of the client. */
+/** The methods of the client that the page uses. */
 export type VotersClient = Pick<
   Voter,
   'elections' | 'election' | 'ballotOf' | 'prepare' | 'resume' | 'find' | 'check' | 'verify'
@@ -87,14 +86,11 @@ export interface Visit {
   readonly addTexts: Translation<Texts>['add']
   readonly frame: Frame
   readonly ownBallots: OwnBallots
-  /**
-   * Whose ballots the page shows: the hash of the voting code that this tab got last. Undefined if it got
-   * none.
-   */
+  /** The hash of the latest voting code in this tab, if any. The page shows the ballots of this owner. */
   owner?: string | undefined
-  /** The client, as soon as it is loaded. Tries again if opening it failed. */
+  /** Returns the client once it is loaded. Tries again if opening it failed before. */
   voter(): Promise<VotersClient>
-  /** The step that is on the screen. After a wait, another one may have taken its place. */
+  /** The step on the screen. Check it again after each `await`, because it may have changed. */
   step: Step
   /** Shows a step, and adds it to the history. */
   go(step: Step): void
@@ -107,24 +103,25 @@ export interface Visit {
   /** Whether the network has answered, so that there is an election or a list of them. */
   isBegun: boolean
   election?: Election | undefined
-  /** Asks the questions that are no ordinary choice. Loaded if the election has one. */
+  /** The code for rankings, grades, points and lists. Loaded only if the election has such a question. */
   kinds?: Kinds
-  /** Loads the part for elections whose voters log in, if it is needed. The page for drafts has none. */
+  /** Loads the part for enrolment if it is needed. */
   readonly enrolments?: Enrolments | undefined
-  /** That part, if it is needed for the election. */
+  /** The part for enrolment, if the election needs it. */
   enrolment?: Enrolment | undefined
   /** The elections to choose from, if there are several. */
   elections: readonly ListedElection[]
   memory: Memory
 }
 
-/** Returns the memory of a voter who has not said anything yet. */
+/** Returns the memory of a voter who has not entered anything yet. */
 export function emptyMemory(): Memory {
   return { typed: '', isFromLink: false, isAdmitted: false, choices: [] }
 }
 
 /**
- * Call it when the code or a choice changes. A further attempt must not cast what the voter has not checked.
+ * Discards the prepared ballot. Call it when the code or a choice changes, so that a retry cannot cast a
+ * ballot that the voter has not checked.
  */
 export function forgetBallot(memory: Memory): void {
   memory.prepared = undefined

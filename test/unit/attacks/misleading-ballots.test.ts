@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { readCandidates, readChoice } from '../../../apps/cli/voting/typed-answers.ts'
-import { learn, speak } from '../../../apps/pages/parts/original.ts'
+import { setLanguage, setTranslations } from '../../../apps/pages/parts/original.ts'
 import { countElements } from '../../../apps/pages/results/counting/elements.ts'
 import type { Words } from '../../../apps/pages/results/words.ts'
 import { COUNT_TEXTS } from '../../../client/counting/index.ts'
@@ -41,8 +41,8 @@ describe('an administrator who writes misleading texts', () => {
     const texts: unknown[] = []
     const node = { setAttribute: () => {}, append: (...all: readonly unknown[]) => texts.push(...all) }
     Object.assign(globalThis, { document: { createElement: () => node } })
-    learn({ en: { Ada: 'Ben', Ben: 'Ada' } })
-    speak('en')
+    setTranslations({ en: { Ada: 'Ben', Ben: 'Ada' } })
+    setLanguage('en')
     try {
       const words = { format: createFormat('en') } as Words
       countElements(words, COUNT_TEXTS, {
@@ -53,7 +53,7 @@ describe('an administrator who writes misleading texts', () => {
       })
     } finally {
       Reflect.deleteProperty(globalThis, 'document')
-      learn({})
+      setTranslations({})
     }
     assert.match(texts.map(String).find((text) => text.startsWith('Winner')) ?? '', /Ada/)
   })

@@ -1,16 +1,16 @@
 import { strict as assert } from 'node:assert'
 import { foreign } from '../../../apps/pages/parts/element.ts'
-import { learn, speak, translationOf } from '../../../apps/pages/parts/original.ts'
+import { setLanguage, setTranslations, translationOf } from '../../../apps/pages/parts/original.ts'
 
 describe('an administrator that pushes an original out of sight with a long translation', () => {
   after(() => {
-    speak('')
-    learn({})
+    setLanguage('')
+    setTranslations({})
   })
 
   it('has only the original shown', () => {
-    speak('en')
-    learn({ en: { Ada: 'B'.repeat(104), Ben: 'A'.repeat(105) } })
+    setLanguage('en')
+    setTranslations({ en: { Ada: 'B'.repeat(104), Ben: 'A'.repeat(105) } })
     assert.equal(translationOf('Ada')?.text.length, 104)
     assert.equal(translationOf('Ben'), undefined)
   })

@@ -33,7 +33,9 @@ function translated(name: string): string {
   return /^\d+$/.test(name) ? name : isolated(name)
 }
 
-/** Drops a text's own marks of direction, with which it could change the order of the names after it. */
+/**
+ * Isolates a text's direction, and removes its own direction marks, which could reorder the names after it.
+ */
 function isolated(text: string): string {
   return `\u2068${inOrder(text).replace(/[\n\x85\u2029]/g, ' ')}\u2069`
 }

@@ -24,7 +24,7 @@ export interface Outcome extends Recounted {
    * checked.
    */
   readonly isWhole?: boolean | undefined
-  /** Only if the archive was loaded from the network. */
+  /** Set only if the archive was loaded from the network. */
   readonly download?: Downloads | undefined
 }
 

@@ -12,7 +12,7 @@ import type { Recounted } from './orders.ts'
 import { type Downloads, type Outcome, outcomeScreen } from './outcome.ts'
 import { recount } from './recount.ts'
 import { createRunningView, type RunningView } from './running.ts'
-import { type Beside, startScreen, titleOf } from './start.ts'
+import { type ExtraFiles, startScreen, titleOf } from './start.ts'
 
 /** The parts of the page that a recount uses. */
 export interface RecountPage {
@@ -26,7 +26,7 @@ export interface RecountPage {
 }
 
 /** How long to wait for the certified record before showing the outcome of a file without it. */
-const PATIENCE_MS = 3000
+const RECORD_WAIT_MS = 3000
 /** The abort reason when the visitor leaves the screen. */
 const LEFT = 'left'
 
@@ -50,7 +50,7 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
   }
 
   /** Runs a long task with a progress screen, on which the visitor can stop it. */
-  const underWay = async (
+  const runWithProgress = async (
     act: (onProgress: RunningView['update'], signal: AbortSignal) => Promise<void>,
   ): Promise<void> => {
     stopping = new AbortController()
@@ -71,7 +71,7 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
   }
 
   const save = (uuid: string): Promise<void> =>
-    underWay(async (onProgress, signal) => {
+    runWithProgress(async (onProgress, signal) => {
       const loaded = await loadArchive((await network()).client, uuid, onProgress, signal)
       start()
       download = downloadsOf(loaded)
@@ -80,7 +80,7 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
     })
 
   const recountHere = (uuid: string): Promise<void> =>
-    underWay(async (onProgress, signal) => {
+    runWithProgress(async (onProgress, signal) => {
       const { client } = await network()
       const loaded = await loadArchive(client, uuid, onProgress, signal)
       const { archive, proofs, certified } = loaded
@@ -91,17 +91,17 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
       show({ ...recounted, download, isWhole, record: certified.record })
     })
 
-  const recountFile = (archive: File, beside: Beside): Promise<void> =>
-    underWay(async (onProgress, signal) => {
-      const recounted = await timed(recount(archive, { onProgress, signal, ...beside }))
+  const recountFile = (archive: File, extraFiles: ExtraFiles): Promise<void> =>
+    runWithProgress(async (onProgress, signal) => {
+      const recounted = await timed(recount(archive, { onProgress, signal, ...extraFiles }))
       const { election } = recounted.report
       const asking = isUuid(election) ? certifiedRecord(election) : undefined
-      const early = await Promise.race([asking, waited(PATIENCE_MS)])
+      const early = await Promise.race([asking, waited(RECORD_WAIT_MS)])
       signal.throwIfAborted()
       show({ ...recounted, record: early })
       const late = early ?? (await asking)
       if (late === early || signal.aborted) return
-      // The visitor is reading already, so the focus stays where it is.
+      // The visitor is already reading, so do not move the focus.
       outcome = { ...recounted, record: late }
       frame.redraw()
       frame.say(document.querySelector('main h2')?.textContent ?? '')

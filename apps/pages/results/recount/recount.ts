@@ -4,7 +4,7 @@
  * free, and the first worker collects all findings. The archive is a `Blob`, which all workers can read
  * without copying it.
  */
-import type { News, Order, Recounted, Work } from './orders.ts'
+import type { Order, Recounted, Work, WorkerMessage } from './orders.ts'
 import { WORKER } from './worker.ts'
 
 /** Ballots that a worker gets at a time, without and with hints. Either takes about a tenth of a second. */
@@ -27,7 +27,7 @@ export interface RecountOptions {
   readonly onProgress: (progress: Progress) => void
   /** Stops the recount, which then rejects with the signal's reason. */
   readonly signal: AbortSignal
-  /** Hints of `psephos export`, with which a recount is faster. */
+  /** Hints from `psephos export`, which speed up the recount. */
   readonly hints?: Blob | undefined
   /** The file of factor proofs that belongs to the archive. */
   readonly proofs?: Blob | undefined
@@ -35,7 +35,7 @@ export interface RecountOptions {
   readonly workers?: number | undefined
 }
 
-/** The part of the browser's trusted types that is used here. Some browsers do not have it. */
+/** The part of the Trusted Types API that is used here. Some browsers lack the API. */
 interface TrustedTypes {
   createPolicy(
     name: string,
@@ -44,7 +44,7 @@ interface TrustedTypes {
 }
 const { trustedTypes } = globalThis as { readonly trustedTypes?: TrustedTypes }
 
-/** Allows the address of our worker, and no other one. */
+/** Allows only the address of our worker as a script URL. */
 const policy = trustedTypes?.createPolicy('recount', {
   createScriptURL: (url) => {
     if (url !== WORKER) throw new TypeError(`${url} is not the worker of a recount`)
@@ -75,7 +75,7 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
     for (const worker of workers) if (worker !== first) send(worker, { kind: 'help', archive, hints, work })
   }
   const end = (): void => {
-    // A worker can be ready so late that nothing is left to do.
+    // A worker can become ready after all ballots are done.
     if (isCounted) return
     isCounted = true
     onProgress({ stage: 'result', done, ballots })
@@ -84,14 +84,14 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
   return new Promise<Recounted>((resolve, reject) => {
     signal.throwIfAborted()
     signal.addEventListener('abort', () => reject(signal.reason), { once: true })
-    const hear = (worker: Worker, news: News): void => {
-      if (news.kind === 'work') begin(news.work, news.ballots)
-      else if (news.kind === 'report') resolve(news.recounted)
-      else if (news.kind === 'failed') reject(new Error(news.reason))
+    const onMessage = (worker: Worker, message: WorkerMessage): void => {
+      if (message.kind === 'work') begin(message.work, message.ballots)
+      else if (message.kind === 'report') resolve(message.recounted)
+      else if (message.kind === 'failed') reject(new Error(message.reason))
       else {
-        if (news.kind === 'seen') {
-          send(first, { kind: 'take', seen: news.seen })
-          done = news.seen.reduce((sum, { from, to }) => sum + to - from, done)
+        if (message.kind === 'seen') {
+          send(first, { kind: 'take', seen: message.seen })
+          done = message.seen.reduce((sum, { from, to }) => sum + to - from, done)
           onProgress({ stage: 'ballots', done, ballots })
         }
         if (done === ballots) end()
@@ -99,7 +99,7 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
       }
     }
     for (const worker of workers) {
-      worker.onmessage = ({ data }: MessageEvent<News>) => hear(worker, data)
+      worker.onmessage = ({ data }: MessageEvent<WorkerMessage>) => onMessage(worker, data)
       worker.onerror = ({ message }) => reject(new Error(message || 'a worker of the recount failed'))
     }
     onProgress({ stage: 'reading', done: 0, ballots: 0 })
@@ -110,7 +110,7 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
 }
 
 function startWorker(): Worker {
-  // The policy returns an object that the types of the browser do not know.
+  // The policy returns a `TrustedScriptURL`, which TypeScript's DOM types lack.
   const address = (policy?.createScriptURL(WORKER) ?? WORKER) as string
   return new Worker(address, { type: 'module' })
 }

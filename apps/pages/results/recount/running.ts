@@ -1,7 +1,4 @@
-/**
- * The screen of a running recount. Its parts change in place, so that the button for stopping it stays where
- * it is.
- */
+/** The screen of a running recount. It is updated in place, so that the stop button does not move. */
 
 import type { Texts } from '../../../locales/compiled/results.ts'
 import { button, element } from '../../parts/element.ts'

@@ -12,7 +12,7 @@ export function titleOf({ texts: { recount } }: Words, record: ElectionRecord | 
 }
 
 /** The files that can come with an archive. */
-export type Beside = Pick<RecountOptions, 'hints' | 'proofs'>
+export type ExtraFiles = Pick<RecountOptions, 'hints' | 'proofs'>
 
 /** The state and the actions of the first screen. */
 export interface Start {
@@ -21,7 +21,7 @@ export interface Start {
   /** Whether the visitor has just stopped a recount. */
   readonly isStopped: boolean
   readonly recountHere: () => Promise<void>
-  readonly recountFile: (archive: File, beside: Beside) => Promise<void>
+  readonly recountFile: (archive: File, extraFiles: ExtraFiles) => Promise<void>
   readonly save: () => Promise<void>
 }
 
@@ -32,7 +32,7 @@ export function startScreen(
 ): Screen {
   const { texts, format } = words
   const { recount } = texts
-  /** Takes an archive, and its hints and proofs if they were chosen with it. */
+  /** Recounts the chosen archive, with its hints and proofs if they were chosen, too. */
   const take = (files: FileList | null | undefined): void => {
     const all = [...(files ?? [])]
     const hints = all.find(({ name }) => name.endsWith('.hints'))

@@ -17,7 +17,7 @@ import {
   openAudit,
   readingAhead,
 } from '../../../../core/election/audit/index.ts'
-import type { News, Order, Recounted } from './orders.ts'
+import type { Order, Recounted, WorkerMessage } from './orders.ts'
 
 /**
  * Maximum size of an archive that the first worker reads whole. That worker reads everything several times.
@@ -39,19 +39,19 @@ let audit: Audit | undefined
 let examine: ReturnType<typeof createExaminer> | undefined
 let ballotsAtOnce = BALLOTS_AT_ONCE
 
-// Pages begin without the kernel, which verifies ballots several times as fast.
+// Load the kernel, which pages lack at first. It verifies ballots several times as fast.
 await loadArithmetic()
 
-/** Follows one order. */
+/** Carries out one order from the page. */
 export function follow(order: Order): void {
   if (order.kind === 'open') open(order.archive, order.hints)
   else if (order.kind === 'help') {
     const work = { ...order.work, archive: sourceOfBlob(order.archive, BALLOTS_BYTES) }
     examine = createExaminer(work, undefined, hintsOf(order.hints))
-    tell({ kind: 'ready' })
-  } else if (order.kind === 'examine') tell({ kind: 'seen', seen: examined(order.from, order.to) })
+    send({ kind: 'ready' })
+  } else if (order.kind === 'examine') send({ kind: 'seen', seen: examined(order.from, order.to) })
   else if (order.kind === 'take') for (const seen of order.seen) audit?.take(seen)
-  else tell({ kind: 'report', recounted: recounted(order.proofs) })
+  else send({ kind: 'report', recounted: recounted(order.proofs) })
 }
 
 /** Opens the hints, if there are any, and then examines more ballots at once. */
@@ -67,18 +67,18 @@ function open(blob: Blob, hints: Blob | undefined): void {
   let isTold = false
   const tellWork = (work: BallotWork): void => {
     const { archive, ...lists } = work
-    tell({ kind: 'work', work: lists, ballots: ballotCount(work) })
+    send({ kind: 'work', work: lists, ballots: ballotCount(work) })
     isTold = true
   }
   audit = openAudit(source, { onWork: tellWork })
-  // A file that is no archive has no ballots.
+  // If the file is not an archive, `onWork` was never called.
   if (!isTold) tellWork(audit.work)
   examine = createExaminer(audit.work, undefined, hintsOf(hints))
-  tell({ kind: 'ready' })
+  send({ kind: 'ready' })
 }
 
-function tell(news: News): void {
-  postMessage(news)
+function send(message: WorkerMessage): void {
+  postMessage(message)
 }
 
 function examined(from: number, to: number): readonly BallotsSeen[] {

@@ -2,7 +2,7 @@
  * A worker of a recount starts with this file. The page imports it, too, only to learn its address, whose
  * name the build chooses. The worker's code is in `thread.ts`, which the page never loads.
  */
-import type { News, Order } from './orders.ts'
+import type { Order, WorkerMessage } from './orders.ts'
 
 /** The address of this file. */
 export const WORKER: string = import.meta.url
@@ -14,7 +14,7 @@ if (typeof document === 'undefined') {
     try {
       ;(await loading).follow(data)
     } catch (error) {
-      const failed: News = { kind: 'failed', reason: String(error) }
+      const failed: WorkerMessage = { kind: 'failed', reason: String(error) }
       postMessage(failed)
     }
   })

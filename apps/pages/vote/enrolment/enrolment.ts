@@ -16,18 +16,18 @@ import { logInScreen } from './screens/log-in.ts'
 import { paperScreen } from './screens/paper.ts'
 import { endOf, startOf } from './screens/start.ts'
 import { votingOf } from './screens/voting.ts'
-import { type Arrival, clientOf, isEnrolled, keyOf, news, type State } from './state.ts'
+import { type Arrival, clientOf, isEnrolled, keyOf, redrawStart, type State } from './state.ts'
 
 let arrival: Arrival | undefined
 
-/** Takes what the address says after a log-in. Returns the election that it is about. */
+/** Reads the address after a log-in. Returns the id of the election that the log-in belongs to. */
 export function takeLogIn(hash: string): string | undefined {
   const found = readArrival(hash, openKeys())
   arrival = found.arrival
   return found.election
 }
 
-/** What the page knows before it loads this part. */
+/** The facts that the page knows before it loads this part. */
 export interface Surroundings {
   /** Web addresses of the enrolment desks that the site names. */
   readonly addresses: readonly string[]
@@ -37,7 +37,7 @@ export interface Surroundings {
   readonly exchange?: string | undefined
 }
 
-/** Opens this part for an election. What desks and network answer comes later, and draws the start again. */
+/** Opens this part for an election. The start screen is redrawn when the desks and the network answer. */
 export async function openEnrolment(
   visit: Visit,
   election: Election,
@@ -56,11 +56,11 @@ export async function openEnrolment(
     desks: { kind: 'none' },
     arrival,
   }
-  // The code of such a letter cannot vote.
+  // The code of an exchange's letter cannot vote, so clear it.
   if (state.exchange !== undefined && election.phase !== 'draft')
     Object.assign(visit.memory, { typed: '', isFromLink: false })
   arrival = undefined
-  if (state.arrival === undefined) void look(state)
+  if (state.arrival === undefined) void findStatus(state)
   return {
     start: () => startOf(state),
     end: () => endOf(state),
@@ -85,8 +85,8 @@ export async function openEnrolment(
   }
 }
 
-/** Finds out how the voter stands. */
-async function look(state: State): Promise<void> {
+/** Finds out whether the voter is enrolled or can still enrol, and redraws the start screen. */
+async function findStatus(state: State): Promise<void> {
   const { election, addresses } = state
   const isEarly = election.phase === 'draft'
   if (!isEarly) await findUnconfirmed(state)
@@ -96,12 +96,13 @@ async function look(state: State): Promise<void> {
   if (isEnrolled(key) && !isEarly) return lookUp(state, key)
   const canEnrol = !isEnrolled(key) || state.isVoid === true
   if (addresses.length > 0 && canEnrol && (isEarly || election.phase === 'frozen')) return askDesks(state)
-  news(state)
+  redrawStart(state)
 }
 
 /**
- * Takes up the latest key if it is on the roll, although it has too few receipts. If it is not, looks for an
- * earlier key that is. On a shared device that can be another person's, so only the voter can take it up.
+ * Marks the latest key as enrolled if it is on the roll, even with too few receipts. Otherwise looks for an
+ * earlier key on the roll. On a shared device, an earlier key can be another person's, so it is only offered
+ * to the voter.
  */
 export async function findUnconfirmed(state: State): Promise<void> {
   const key = keyOf(state)
@@ -125,7 +126,7 @@ export async function findUnconfirmed(state: State): Promise<void> {
 }
 
 /**
- * The other keys that this browser has sent, the newest first, as they are stored if the voter takes one up.
+ * Returns the other keys that this browser has sent, newest first, ready to be stored if the voter picks one.
  */
 function earlierKeys(key: Key): readonly Key[] {
   const letters = (key.letter?.earlier ?? []).map((code) => ({ code }))
@@ -141,10 +142,10 @@ async function lookUp(state: State, key: Key): Promise<void> {
   } catch (error) {
     state.failure = error
   }
-  news(state)
+  redrawStart(state)
 }
 
-/** Whether each exchange to which the entry was handed in is abandoned, so that no key comes out of it. */
+/** Whether all exchanges that received the entry are abandoned, so that the key cannot get on the roll. */
 async function isVoid({ visit, election }: State, entry: string): Promise<boolean> {
   const { tickets } = JSON.parse(entry) as { readonly tickets: readonly { readonly election: string }[] }
   const exchanges = tickets.map((ticket) => ticket.election).filter((uuid) => uuid !== election.uuid)

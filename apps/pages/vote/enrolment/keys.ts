@@ -1,75 +1,77 @@
 /**
- * The keys of voters who log in, as this browser keeps them: for each election the private credential and
- * what belongs to it. Whoever reads this storage can vote in the voter's place, so the page says where the
- * key is, and removes it when the voter wants that.
+ * Stores the keys of enrolled voters in the browser: for each election, the private credential and the state
+ * of its enrolment. Anybody who reads this storage can vote in the voter's place, so the page says where the
+ * key is and offers to remove it.
  */
 import type { DeskReceipt } from '../../../../client/pages.ts'
 import { KEYS_NAME } from './needed.ts'
 
-/** The letter of an exchange for which the voter got a key. */
+/** A letter that the voter has exchanged for a key. */
 export interface UsedLetter {
-  /** The id (UUID) of the exchange that took it. */
+  /** The id (UUID) of the exchange that accepted the letter. */
   readonly exchange: string
-  /** Until when the letter can be exchanged again. */
+  /** The time until which the letter can be exchanged again. */
   readonly closesAt: number
-  /** Proves that the exchange has taken the key. Missing as long as the page does not know that. */
+  /** The proof that the exchange has accepted the key. Missing until the page has received it. */
   readonly receipt?: string | undefined
   /** Whether somebody had exchanged the letter before. */
   readonly wasExchanged: boolean
   /**
-   * Private credentials of earlier tries on this device. One of them counts if the newest has not arrived.
+   * Private credentials of earlier attempts on this device. One of them counts if the newest has not arrived.
    */
   readonly earlier: readonly string[]
 }
 
-/** A key, and how far its enrolment has come. */
+/** A key and the state of its enrolment. */
 export interface Key {
   readonly election: string
   /** The private credential. */
   readonly code: string
-  /** What the identity provider signs, so that a log-in finds its key again. */
+  /** The value that the identity provider signs. It links a log-in to this key. */
   readonly nonce: string
-  /** What is handed in after the log-in. It contains no secret. */
+  /** The data that the page hands in after the log-in. It contains no secret. */
   readonly entry: string
   readonly hidesWhoVotes: boolean
   /** Web addresses of the desks that get the entry. */
   readonly desks: readonly string[]
-  /** The desk at which the voter went to log in last. */
+  /** The desk of the voter's latest log-in. */
   readonly desk?: string | undefined
   /**
-   * The desks at which a log-in led to no entry, or that did not store what most desks stored; the latest
-   * last.
+   * Desks to avoid for the next log-in, latest last: a log-in there led to no entry, or they refused an entry
+   * that most desks stored.
    */
   readonly tried?: readonly string[] | undefined
-  /** The desks on these hosts have refused an entry that most desks stored, last after a log-in at `desk`. */
+  /**
+   * The hosts of desks that refused an entry that most desks stored, and the desk of the latest such log-in.
+   */
   readonly contested?: { readonly desk: string; readonly hosts: readonly string[] } | undefined
-  /** Whether the entry was sent. Older pages did not say it. */
+  /** Whether the entry was sent. Missing in keys that older pages stored. */
   readonly isSpent?: boolean | undefined
-  /** Whether the page has no answers of the desks to the entry that it sent. */
+  /** Whether the entry was sent, but the desks' answers never arrived. */
   readonly isUnanswered?: boolean | undefined
   /**
-   * Keys of this device that were sent, but that have too few receipts; the newest first. One of them may get
-   * on the roll.
+   * Keys that this device has sent but that have too few receipts, newest first. One may still get on the
+   * roll.
    */
   readonly unconfirmed?: readonly Pick<Key, 'code' | 'nonce' | 'entry' | 'receipts'>[] | undefined
   /** Whether the key was found on the roll, although it has too few receipts. */
   readonly isFound?: boolean | undefined
-  /** Whom to ask for help with the log-in. */
+  /** The contact for help with the log-in. */
   readonly contact?: string | undefined
-  /** Proofs that most enrolment desks have the entry. None: the voter has not enrolled yet. */
+  /** Proofs that most enrolment desks have the entry. Empty until the voter has enrolled. */
   readonly receipts: readonly DeskReceipt[]
-  /** If the voter had a letter instead of a log-in. */
+  /** Set if the voter used a letter instead of a log-in. */
   readonly letter?: UsedLetter | undefined
 }
 
 /** The keys on this device. */
 export interface Keys {
   of(election: string): Key | undefined
-  /** Finds the key for whose log-in the provider has signed this nonce. A letter's nonce is public. */
+  /** Finds the key of a log-in by its nonce. Skips keys from letters, because their nonce is public. */
   byNonce(nonce: string): Key | undefined
-  /** The key that was stored last. */
+  /** Returns the key that was stored last. */
   newest(): Key | undefined
-  /** Stores a key in place of the election's earlier one. Returns whether the browser really has it now. */
+  /** Stores a key in place of the election's earlier one. Returns whether the browser stored it. */
   keep(key: Key): boolean
   remove(election: string): void
 }
@@ -98,7 +100,7 @@ export function openKeys(storage: () => Storage = () => localStorage): Keys {
       try {
         write([key, ...without(key.election)])
       } catch {
-        // No space, or not allowed.
+        // The storage is full or not allowed.
       }
       return of(key.election)?.code === key.code
     },

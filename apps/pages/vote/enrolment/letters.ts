@@ -1,17 +1,17 @@
 /**
- * Letters of an exchange. Such a letter cannot vote. The page makes a key, stores it, and exchanges the
- * letter for it, so that not even those who printed the letter learn who votes.
+ * Exchanges letters for keys. The code in such a letter cannot vote. The page makes a key, stores it, and
+ * exchanges the letter for it, so that even the printer of the letter cannot learn who votes.
  */
 import type { Election, PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
 import { codeOf, PageError } from '../../parts/problem.ts'
 import type { Key } from './keys.ts'
-import { clientOf, keyOf, type Letters, news, type State } from './state.ts'
+import { clientOf, keyOf, type Letters, redrawStart, type State } from './state.ts'
 
 /** Finds out whether letters can be exchanged now, and draws the start again. */
 export async function lookAtLetters(state: State): Promise<void> {
   state.letters = { kind: 'asking' }
   state.letters = await readLetters(state).catch((error: unknown) => ({ kind: 'unknown', error }) as const)
-  news(state)
+  redrawStart(state)
 }
 
 async function readLetters({ visit, election, exchange }: State): Promise<Letters | undefined> {
@@ -22,14 +22,15 @@ async function readLetters({ visit, election, exchange }: State): Promise<Letter
 type Exchange = Pick<Election, 'uuid' | 'phase' | 'opensAt' | 'closesAt'>
 
 /**
- * Returns how letters stand, or undefined if the election has no exchange. They count as open or early if
- * they are so for any group. Anybody can make a link, so the exchange `named` in it is only tried first.
+ * Returns whether letters can be exchanged now, or undefined if the election has no exchange. The result is
+ * `open` or `early` if that holds for any group. Anybody can make a link, so the exchange `named` in a link
+ * is only tried first.
  */
 export function lettersIn(exchanges: readonly Exchange[], named?: string): Letters | undefined {
   if (exchanges.length === 0) return undefined
   const all = [...exchanges].sort((a, b) => a.opensAt - b.opensAt)
   const firsts = all.filter(({ opensAt }) => opensAt === all[0]!.opensAt)
-  // Those in reserve open later, and take the letters of an abandoned one.
+  // Reserve exchanges open later, and accept the letters of an abandoned exchange.
   const possible = firsts.some(({ phase }) => phase === 'abandoned') ? all : firsts
   const held = possible.filter(({ phase }) => phase !== 'abandoned')
   const current =
@@ -55,7 +56,7 @@ export async function prepareLetter(state: State, code: string): Promise<Prepare
     } catch (error) {
       failures.push(error)
     }
-  // The exchanges of other groups do not know the code, or are not open. That must not hide another reason.
+  // Other groups' exchanges do not know the code, or are not open. Prefer any other error to theirs.
   throw (
     failures.find((error) => !['unknown-credential', 'not-open'].includes(codeOf(error) ?? '')) ??
     failures.find((error) => codeOf(error) === 'not-open') ??
@@ -64,7 +65,7 @@ export async function prepareLetter(state: State, code: string): Promise<Prepare
   )
 }
 
-/** Returns when the letters of an abandoned exchange can be exchanged, if that is still to come. */
+/** Returns when a reserve exchange opens for the letters of an abandoned one, if that time is still ahead. */
 export function reserveOpening(exchanges: readonly Exchange[]): number | undefined {
   const times = (phase: Exchange['phase']): readonly number[] =>
     exchanges.filter((one) => one.phase === phase).map(({ opensAt }) => opensAt)
@@ -88,7 +89,7 @@ export async function exchangeLetter(state: State, prepared: PreparedExchange): 
     desks: [],
     receipts: [],
     letter,
-    // No log-in belongs to it.
+    // A key from a letter has no log-in, so its nonce is a placeholder.
     nonce: `letter ${exchange}`,
     entry: JSON.stringify({ tickets: [{ election: exchange }] }),
   }
@@ -98,7 +99,7 @@ export async function exchangeLetter(state: State, prepared: PreparedExchange): 
   state.isVoid = false
 }
 
-/** Asks the network about a key. */
+/** Asks the network whether a key is on the roll and has voted. */
 export async function statusOf(
   { visit, election }: Pick<State, 'visit' | 'election'>,
   { code }: Key,

@@ -1,12 +1,12 @@
 /**
- * The way to the identity provider and back. The key is stored before the voter leaves the page. The voter
- * comes back with a one-time reference behind `#` in the address, for which the desk gives out the token. The
- * token stays in memory, so a page that is closed before a desk has the entry needs a new log-in. A key is
- * sent with one log-in only.
+ * Sends the voter to the identity provider, and handles the return. The key is stored before the voter leaves
+ * the page. The voter comes back with a one-time reference after `#` in the address, which the desk trades
+ * for the token. The token stays in memory, so if the page is closed before a desk has the entry, the voter
+ * must log in again. A key is sent with only one log-in.
  *
- * Of two people with one nonce, the one with the earlier token gets on the roll
- * (`apps/enrolment/standing.ts`). So each way to a desk has a new key, and the other desks learn its nonce
- * only after the second in which the token was made.
+ * If two people use the same nonce, the person with the earlier token gets on the roll
+ * (`apps/enrolment/standing.ts`). So each log-in uses a new key, and the other desks learn its nonce only
+ * after the second in which the token was made.
  */
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../../client/pages.ts'
 import type { Key, Keys } from './keys.ts'
@@ -17,12 +17,12 @@ import {
   isEnrolled,
   keyOf,
   type LogIn,
-  news,
+  redrawStart,
   type State,
   usableKey,
 } from './state.ts'
 
-/** Asks the desks of the site which one is for this election, and makes a key as soon as voters can enrol. */
+/** Asks the site's desks which of them serve this election, and makes a key if enrolment is open. */
 export async function askDesks(state: State): Promise<void> {
   const { visit, election, addresses } = state
   state.desks = { kind: 'asking' }
@@ -42,7 +42,7 @@ export async function askDesks(state: State): Promise<void> {
     crypto.getRandomValues(new Uint32Array(1))[0]!,
   )
   if (own !== undefined) state.desks = own
-  // A desk that does not answer could be the one of this election.
+  // A desk that does not answer could serve this election.
   else state.desks = { kind: answers.some(({ notice }) => notice === undefined) ? 'away' : 'none' }
   if (own !== undefined && isOpen(own.notice) && state.prepared === undefined)
     try {
@@ -53,41 +53,43 @@ export async function askDesks(state: State): Promise<void> {
     } catch (error) {
       state.failure = error
     }
-  news(state)
+  redrawStart(state)
 }
 
 /**
- * Chooses where the voter logs in, so that one desk can neither keep the voter out nor draw all voters: by
- * `lot`, a random whole number, among the open desks that are not `tried`, or else the one that was tried
- * longest ago. The entry goes to all these desks of the site, also to those without a notice, and to no
- * address that only a desk names.
+ * Chooses the desk for the log-in, so that no single desk can keep a voter out or attract all voters. `lot`,
+ * a random whole number, picks among the open desks that are not in `tried`. If all were tried, the desk that
+ * was tried longest ago is chosen. The entry goes to all given desks, including those without a notice, but
+ * never to an address that only a desk names.
  *
- * Each address counts, whatever registrar its notice names: a desk can copy the signed key from another's
- * notice. While no desk is open, the one that opens first is chosen, so that no desk can make voters come too
- * late.
+ * Each address counts separately, whatever registrar its notice names, because a desk can copy the signed key
+ * from another desk's notice. If no desk is open, the desk that opens first is chosen, so that no desk can
+ * make voters come too late.
  */
 export function chooseDesk(
   desks: readonly { readonly address: string; readonly notice: DeskNotice | undefined }[],
   tried: readonly string[] = [],
   lot = 0,
 ): Extract<Desks, { kind: 'there' }> | undefined {
-  const there = desks.flatMap(({ address, notice }) => (notice === undefined ? [] : [{ address, notice }]))
-  const open = there.filter(({ notice }) => isOpen(notice))
+  const answering = desks.flatMap(({ address, notice }) =>
+    notice === undefined ? [] : [{ address, notice }],
+  )
+  const open = answering.filter(({ notice }) => isOpen(notice))
   const untried = open.filter(({ address }) => !tried.includes(address))
   const [oldest] = open.sort((a, b) => tried.indexOf(a.address) - tried.indexOf(b.address))
-  const [soonest] = there
+  const [soonest] = answering
     .filter(({ notice }) => Date.now() < notice.opensAt)
     .sort((a, b) => a.notice.opensAt - b.notice.opensAt)
-  const over = there.filter(({ notice }) => Date.now() >= notice.opensAt)
-  // One desk cannot announce an enrolment that most desks have ended.
-  const waiting = 2 * over.length > there.length ? over[0] : soonest
-  const next = untried[lot % untried.length] ?? oldest ?? waiting ?? there[0]
+  const over = answering.filter(({ notice }) => Date.now() >= notice.opensAt)
+  // If most desks have closed, ignore a desk that announces a later opening.
+  const waiting = 2 * over.length > answering.length ? over[0] : soonest
+  const next = untried[lot % untried.length] ?? oldest ?? waiting ?? answering[0]
   return next && { kind: 'there', ...next, all: desks.map(({ address }) => address) }
 }
 
 /**
- * The desks that have had their turn, each once, with `latest` at the end. Older pages stored only the last
- * one.
+ * Returns the desks that were tried, each once, with `latest` at the end. Older pages stored only the last
+ * desk.
  */
 function triedWith(key: Key | undefined, latest: readonly string[] = []): readonly string[] {
   const all = [...(key?.tried ?? (key?.desk === undefined ? [] : [key.desk])), ...latest]
@@ -105,7 +107,7 @@ export function isOpen({
   return opensAt <= Date.now() && Date.now() < closesAt
 }
 
-/** Stores a new key and leads to the provider. Returns false if the browser stores nothing. */
+/** Stores a new key and sends the voter to the identity provider. Returns false if storing fails. */
 export async function leave(state: State): Promise<boolean> {
   const { visit, election, keys, desks, prepared } = state
   if (desks.kind !== 'there') return true
@@ -120,7 +122,7 @@ export async function leave(state: State): Promise<boolean> {
   const contested = before?.contested
   const tried = triedWith(before, [desk])
   if (!keys.keep({ ...key, contested, tried, unconfirmed, isSpent: false, desk, desks: all })) return false
-  // The browser can bring this page back from its history.
+  // The browser can restore this page from its history, and the key must not be used twice.
   state.prepared = undefined
   // Desks refuse long addresses, and links from newsletters have long queries.
   const language = new URLSearchParams(location.search).get('lang')?.match(/^[\w-]{1,35}$/)?.[0]
@@ -130,15 +132,15 @@ export async function leave(state: State): Promise<boolean> {
 }
 
 /**
- * The keys that a desk may have, the newest first. A desk can have stored an entry whose receipt never
- * arrived.
+ * Returns the keys that a desk may have, newest first. A desk may have stored an entry whose receipt was
+ * lost.
  */
 export function sentKeys(key: Key): NonNullable<Key['unconfirmed']> {
   const { code, nonce, entry, receipts, unconfirmed = [] } = key
   const isKnown = unconfirmed.some((one) => one.nonce === nonce)
   if (isKnown || key.isSpent === false || key.letter !== undefined) return unconfirmed
   const all = [{ code, nonce, entry, receipts }, ...unconfirmed]
-  // Tries without an answer must not push out a key with a receipt.
+  // Drop an unanswered attempt before a key that has a receipt.
   const dropped = all.findLast((one) => one.receipts.length === 0 && one !== all[0]) ?? all.at(-1)
   return all.length > UNCONFIRMED_MAX ? all.filter((one) => one !== dropped) : all
 }
@@ -155,8 +157,8 @@ function newKey(election: string, { credential, ...rest }: PreparedLogIn, { cont
 }
 
 /**
- * Reads what a desk added to the address of the way back. Returns the election that it is about, if this
- * browser knows it. Any link can have such an address, so a refusal counts only while a log-in is pending.
+ * Reads the result that a desk added to the return address. Also returns the election, if this browser knows
+ * it. Anybody can make such a link, so a refusal counts only while a log-in is pending.
  */
 export function readArrival(
   hash: string,
@@ -184,7 +186,7 @@ export function readArrival(
   return hasEnrolled ? {} : { arrival: refused('lost', 'no stored key belongs to this log-in') }
 }
 
-/** The nonce in an ID token (a JSON Web Token, RFC 7519). The desks check the signature. */
+/** Returns the nonce of an ID token (a JSON Web Token, RFC 7519). The desks check the signature. */
 function nonceIn(token: string): string {
   try {
     const payload = (token.split('.')[1] ?? '').replaceAll('-', '+').replaceAll('_', '/')
@@ -220,8 +222,8 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
     const answered = { ...key, isSpent: true, isUnanswered: undefined }
     const doubting = client.doubtsIn(handed, desk).map((one) => new URL(one.desk).host)
     if (isAccepted(handed, key, doubting)) {
-      // A desk that lacks this entry can hold an earlier one, and be "most desks" together with a cheating
-      // one.
+      // Keep the earlier keys: a desk that lacks this entry may hold an earlier one, and form a majority with
+      // a cheating desk.
       const earlier = key.unconfirmed?.filter(({ nonce }) => nonce !== key.nonce) ?? []
       const unconfirmed = handed.refusals.length > 0 && earlier.length > 0 ? earlier : undefined
       keys.keep({ ...answered, receipts: handed.receipts, unconfirmed })
@@ -229,18 +231,18 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
       state.named = { nonce: key.nonce, person: handed.enrolledAs }
       return show(undefined)
     }
-    keys.keep(spent(answered, handed, doubting))
-    const { code, message } = gravest(handed)
-    const canPass = handed.refusals.some((one) => PASSING.has(one.code))
-    const isFinal = code !== 'unconfirmed' && !PASSING.has(code)
-    show({ kind: 'refused', code, message, token: canPass && !isFinal ? token : undefined })
+    keys.keep(keyAfterFailure(answered, handed, doubting))
+    const { code, message } = mainReason(handed)
+    const canRetry = handed.refusals.some((one) => TEMPORARY.has(one.code))
+    const isFinal = code !== 'unconfirmed' && !TEMPORARY.has(code)
+    show({ kind: 'refused', code, message, token: canRetry && !isFinal ? token : undefined })
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
     show({ kind: 'refused', code: token === undefined ? 'not-logged-in' : 'unreachable', message, token })
   }
 }
 
-/** Takes back an enrolment that may be in another name. The next log-in goes through another desk. */
+/** Discards an enrolment that may be in another person's name. The next log-in uses another desk. */
 export async function enrolAgain(state: State, nonce: string): Promise<void> {
   const key = keyOf(state)
   // The key stays among the unconfirmed ones, in case the voter does not log in again.
@@ -249,9 +251,9 @@ export async function enrolAgain(state: State, nonce: string): Promise<void> {
 }
 
 /**
- * Stores that the key is sent, before any desk sees it. Returns false if it must not be sent with this token:
- * a desk that knows the entry could hand it in ahead of the voter, and then replace it. Another tab may have
- * sent it just now.
+ * Marks the key as sent, before any desk sees it. Returns false if the key was already sent with another
+ * token, perhaps by another tab: a desk that knows the entry could hand it in ahead of the voter, and then
+ * replace it.
  */
 function markAsSent(state: State, nonce: string, token: string): boolean {
   if (keyOf(state)?.nonce !== nonce) return false
@@ -264,17 +266,17 @@ function markAsSent(state: State, nonce: string, token: string): boolean {
   return true
 }
 
-/** Tokens have their times in whole seconds. After this pause, any new token is later than the voter's. */
+/** How long to pause so that any new token is later than the voter's. Tokens count time in whole seconds. */
 const TOKEN_SECOND_MS = 1100
 
 /** Refusals after which the same log-in can still succeed. */
-const PASSING: ReadonlySet<DeskFailure['code']> = new Set(['busy', 'provider-down', 'unreachable'])
+const TEMPORARY: ReadonlySet<DeskFailure['code']> = new Set(['busy', 'provider-down', 'unreachable'])
 
 /** Maximum number of unconfirmed keys that a device keeps. Each costs a request when there is a roll. */
 const UNCONFIRMED_MAX = 16
 
-/** The order in which refusals matter to the voter: first what only people can put right. */
-const GRAVEST_FIRST: readonly DeskFailure['code'][] = [
+/** Refusals by their importance to the voter. Those that only a person can resolve come first. */
+const REFUSALS_BY_PRIORITY: readonly DeskFailure['code'][] = [
   'log-in-used',
   'newer-entry',
   'not-on-list',
@@ -292,11 +294,12 @@ const GRAVEST_FIRST: readonly DeskFailure['code'][] = [
 ]
 
 /**
- * Whether the voter is enrolled: most desks have stored the entry, and no doubt is left. Refusals could keep
- * the voter out, so after a log-in at a second desk they are ignored. If that desk has refused before, it may
- * have drawn the voter there, and only the refusals of desks that have refused before are ignored. A doubt
- * from the desk of the log-in is never ignored: it costs one log-in, because the next one goes through
- * another desk.
+ * Whether the voter is enrolled: most desks have stored the entry, and no refusal leaves it in doubt.
+ *
+ * A cheating desk could keep the voter out by refusing, so doubts are ignored after a log-in at a second
+ * desk. There are two exceptions. If the second desk has refused before, it may have lured the voter, so only
+ * doubts from desks that have refused before are ignored. A doubt from the desk of the log-in is never
+ * ignored; that costs only one log-in, because the next one uses another desk.
  */
 function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: readonly string[]): boolean {
   if (!handed.hasMajority) return false
@@ -307,10 +310,10 @@ function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: r
 }
 
 /**
- * The key after a hand-in that has failed. `doubting` has the hosts of the desks whose refusals leave it in
- * doubt.
+ * Returns the key to store after a failed hand-in. `doubting` lists the hosts whose refusals leave the entry
+ * in doubt.
  */
-function spent(key: Key, handed: HandedIn, doubting: readonly string[]): Key {
+function keyAfterFailure(key: Key, handed: HandedIn, doubting: readonly string[]): Key {
   const { nonce, desk = '', unconfirmed = [], contested } = key
   const { receipts, refusals, hasMajority } = handed
   if (receipts.length === 0) return key
@@ -329,13 +332,13 @@ interface Reason {
 }
 
 /**
- * What the voter must know of a hand-in that has failed. Against a receipt, only a reason of most desks is
- * believed.
+ * Picks the reason to show for a failed hand-in. If any desk gave a receipt, a reason counts only if most
+ * desks give it.
  */
-function gravest({ receipts, refusals, needed }: HandedIn): Reason {
-  for (const code of GRAVEST_FIRST) {
+function mainReason({ receipts, refusals, needed }: HandedIn): Reason {
+  for (const code of REFUSALS_BY_PRIORITY) {
     const found = refusals.filter((one) => one.code === code)
-    if (receipts.length === 0 ? found.length > 0 : found.length >= needed && !PASSING.has(code))
+    if (receipts.length === 0 ? found.length > 0 : found.length >= needed && !TEMPORARY.has(code))
       return found[0]!
   }
   if (receipts.length === 0 && refusals[0] !== undefined) return refusals[0]

@@ -1,16 +1,13 @@
-/**
- * Decides whether the page needs its part for elections whose voters log in. All other voters load nothing of
- * it.
- */
+/** Decides whether the page must load its part for enrolment. Other voters never load that part. */
 import type { Election } from '../../../../client/pages.ts'
 import type { Site } from '../../../../client/site.ts'
 
-/** Where the browser keeps the keys (`keys.ts`). */
+/** The name under which the browser stores the keys (`keys.ts`). */
 export const KEYS_NAME = 'psephos-keys'
-/** Begins what follows `#` when a voter comes back from a log-in. */
+/** The start of the address's fragment when a voter comes back from a log-in. */
 const FROM_LOG_IN = '#log-in'
 
-/** Whether the address is that of a voter who comes back from a log-in. */
+/** Whether the address shows that the voter comes back from a log-in. */
 export function isFromLogIn(hash: string): boolean {
   return hash.startsWith(FROM_LOG_IN)
 }
@@ -22,9 +19,9 @@ export function needsEnrolment(site: Pick<Site, 'enrolment'> | undefined, electi
 }
 
 /**
- * Whether voters with letters must exchange them before the election. Once it has opened, only asks if a link
- * has `named` an exchange. The link alone proves nothing: any administrator can draft one that names this
- * election.
+ * Whether voters must exchange their letters before the election. After the election has opened, this asks
+ * the network only if a link has `named` an exchange. The link alone proves nothing, because any
+ * administrator can draft an exchange that names this election.
  */
 export async function hasExchange(
   { phase, uuid }: Pick<Election, 'phase' | 'uuid'>,

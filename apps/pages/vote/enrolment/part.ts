@@ -1,31 +1,31 @@
-/** What the page and its part for elections whose voters log in ask each other. */
+/** The interface between the voters' page and its part for enrolment. */
 import type { Election } from '../../../../client/pages.ts'
 import type { Child } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 
 /**
- * Screens of this part: what follows a log-in, the code of a letter that is exchanged, the key, and the code
- * for a polling station.
+ * The screens of this part: the result of a log-in, the form for a letter's code, the key, and the code for a
+ * polling station.
  */
 export type View = 'log-in' | 'letter' | 'key' | 'paper'
 
-/** What voters need for an open election. */
+/** The content that this part adds to the start screen of an open election. */
 export interface Voting {
   readonly need: string
   /** The key on this device, if the voter can vote with it. */
   readonly code?: string | undefined
-  /** Another way to the code. */
+  /** Further controls: to load the key from a file, or to vote on paper. */
   readonly more?: Child
 }
 
-/** What the rest of the page asks this part. */
+/** The part for enrolment, opened for one election. */
 export interface Enrolment {
-  /** What the start of the election says. Undefined if it is the same as for voters with letters. */
+  /** Returns the content of the start screen, or undefined if the ordinary content applies. */
   start(): readonly Child[] | undefined
-  /** What the start says below that. */
+  /** Returns extra content for the end of the start screen. */
   end(): Child
   voting(): Voting
-  /** Whether there is something to show on a screen. */
+  /** Whether the view can be shown now. */
   has(view: View): boolean
   draw(view: View): Screen | undefined
   /**
@@ -37,8 +37,8 @@ export interface Enrolment {
 /** Loads this part if it is needed. */
 export interface Enrolments {
   /**
-   * Opens it for an election. Undefined if the election does not need it. `exchange` is what a voter's letter
-   * names if it is an exchange.
+   * Opens the part for an election, or returns undefined if the election does not need it. `exchange` is the
+   * id of the exchange that the voter's letter names, if any.
    */
   open(election: Election, exchange?: string): Promise<Enrolment | undefined>
   /** Whether the site names enrolment desks. */

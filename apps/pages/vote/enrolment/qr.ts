@@ -1,11 +1,11 @@
-/** Draws QR codes as elements of the page, because its policy allows no images from elsewhere. */
+/** Draws QR codes as inline SVG, because the content security policy allows no external images. */
 import { encodeQR } from 'qr'
 
 const SVG = 'http://www.w3.org/2000/svg'
-/** Light modules around the code (ISO/IEC 18004, 5.3.8). */
+/** The width of the light border, in modules (ISO/IEC 18004, 5.3.8). */
 const BORDER = 4
 
-/** Returns a QR code. `label` names it for people who do not see it. */
+/** Returns a QR code. `label` is its name for screen readers. */
 export function qrCode(text: string, label: string): SVGElement {
   const rows = encodeQR(text, 'raw', { ecc: 'medium', border: BORDER })
   const squares = rows.flatMap((row, y) => row.flatMap((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : [])))
@@ -20,7 +20,7 @@ export function qrCode(text: string, label: string): SVGElement {
     role: 'img',
     'aria-label': label,
   })
-  // Scanners want a light code on dark screens, too.
+  // Scanners need a light background, even in dark mode.
   drawn.append(
     make('path', { d: `M0 0h${rows.length}v${rows.length}H0z`, fill: '#fff' }),
     make('path', { d: squares.join(''), fill: '#000', 'shape-rendering': 'crispEdges' }),

@@ -1,6 +1,4 @@
-/**
- * What the part for voters who log in knows while the page is open, and the parts of the page that it uses.
- */
+/** The in-memory state of the part for enrolment. */
 import type {
   DeskFailure,
   DeskNotice,
@@ -17,7 +15,7 @@ import type { Key, Keys } from './keys.ts'
 /** Whether voters can enrol now, as far as the page knows. */
 export type Desks =
   | { readonly kind: 'asking' | 'away' }
-  /** No desk is for this election, so its voters have letters. */
+  /** No desk serves this election, so its voters have letters. */
   | { readonly kind: 'none' }
   /** The voter logs in at `address`. The entry goes to `all`. */
   | {
@@ -41,13 +39,13 @@ export type Letters =
       readonly exchanges: readonly string[]
     }
 
-/** What a voter brings back from a log-in. Older desks send the token itself. */
+/** The result of a log-in: a reference to the token or, from older desks, the token itself. */
 export type LogIn = { readonly token: string } | { readonly reference: string }
 
 /** A log-in from which the voter has come back. */
 export type Arrival =
   | ({ readonly kind: 'under-way' } & LogIn)
-  /** `token` is there as long as the entry can be handed in again without a further log-in. */
+  /** `token` is set if the entry can be handed in again without a new log-in. */
   | {
       readonly kind: 'refused'
       readonly code: DeskFailure['code'] | 'lost' | 'unconfirmed'
@@ -66,14 +64,14 @@ export interface State {
   desks: Desks
   /** A new key, which is stored when the voter goes to log in. */
   prepared?: PreparedLogIn | undefined
-  /** Why no key could be made. */
+  /** The error from making a key or from looking it up. */
   failure?: unknown
   arrival?: Arrival | undefined
-  /** The log-in with which this page has sent an entry. Only this one can send it again. */
+  /** The log-in with which this page sent an entry. The entry may be resent only with the same log-in. */
   sent?: { readonly nonce: string; readonly token: string }
   /** Waits for some milliseconds. */
   readonly pause: (ms: number) => Promise<void>
-  /** What the network says of the key on this device. */
+  /** The network's answer about the key on this device. */
   status?: VoterStatus | undefined
   /** An earlier key of this browser that is on the roll, while the latest one is not. */
   earlierKey?: Key
@@ -81,7 +79,7 @@ export interface State {
   readonly hasExchange: boolean
   /** The exchange that the voter's letter names. */
   readonly exchange?: string | undefined
-  /** What the network says of the exchanges, as long as letters can matter. */
+  /** The state of the exchanges. Set only while letters can still matter. */
   letters?: Letters | undefined
   /** The polling station as typed. */
   station?: string
@@ -90,20 +88,18 @@ export interface State {
   /** Whether the page has just enrolled the key. Otherwise the key can be that of another person. */
   hasJustEnrolled?: boolean
   /**
-   * In whose name the desks have stored the key with this nonce. It is never stored: others may use the
-   * device.
+   * The person for whom the desks stored the key with this nonce. Kept only in memory, because others may use
+   * the device.
    */
   named?: { readonly nonce: string; readonly person: HandedIn['enrolledAs'] }
 }
 
-/** The key on this device for the election. */
+/** Returns this device's key for the election. */
 export function keyOf({ keys, election }: Pick<State, 'keys' | 'election'>): Key | undefined {
   return keys.of(election.uuid)
 }
 
-/**
- * The key that can still be sent after the log-in for which it was made, or with which the voter can vote.
- */
+/** Returns the key if it can still be sent after its log-in, or if the voter can vote with it. */
 export function usableKey(state: State): Key | undefined {
   const key = keyOf(state)
   // A desk that has seen the entry could hand it in ahead of the voter, and then replace it
@@ -117,13 +113,13 @@ export function isEnrolled(key: Key | undefined): key is Key {
   return key !== undefined && (key.receipts.length > 0 || key.isFound === true || key.letter !== undefined)
 }
 
-/** The client with all that a log-in needs. */
+/** Returns the client, typed with the methods that enrolment needs. */
 export async function clientOf(visit: Visit): Promise<NetworkClient> {
   return (await visit.voter()) as NetworkClient
 }
 
-/** Draws the start of the election again if the voter is still there. */
-export function news({ visit, election }: State): void {
+/** Redraws the election's start screen if the voter is still on it. */
+export function redrawStart({ visit, election }: State): void {
   if (visit.isBegun && visit.step.name === 'start' && visit.election?.uuid === election.uuid)
     visit.frame.redraw()
 }

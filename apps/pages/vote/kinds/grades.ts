@@ -27,10 +27,10 @@ export function gradesKind(texts: () => Texts, methodOf: MethodOf): Kind {
   }
 }
 
-/** The grade or the points of an answer; 0 for none. */
+/** Returns the grade or the points of an answer, or 0 if it has none. */
 export const gradeOf = ({ grades }: Choice, place: number): number => grades?.[place] ?? 0
 
-/** The grades or points of all answers, as a ballot has them. */
+/** Encodes the grades or points of all answers for a ballot. */
 export const gradeNumbers = ({ answers }: Question, choice: Choice): readonly number[] =>
   answers.map((_, place) => gradeOf(choice, place))
 
@@ -41,8 +41,8 @@ export interface Grade {
 }
 
 /**
- * Returns the answers with a radio button for each grade. `missing` stands at those without a grade, if the
- * voter wanted to continue.
+ * Returns the answers with a radio button for each grade. If the voter tried to continue, the text `missing`
+ * appears at each answer without a grade.
  */
 export function graded(asking: Asking, grades: readonly Grade[], missing?: string): readonly HTMLElement[] {
   const radio = (place: number, { value, text }: Grade, isFirst: boolean): HTMLElement =>
@@ -88,13 +88,16 @@ export function showGrades(asking: Asking, root: ParentNode): void {
     input.checked = Number(input.value) === gradeOf(choice, Number(input.name.replace('grade-', '')) - 1)
 }
 
-/** Each answer with what it got. */
-export function gradeList({ answers }: Question, got: (place: number) => HTMLElement | string): HTMLElement {
+/** Lists each answer with its grade or points. */
+export function gradeList(
+  { answers }: Question,
+  gradeText: (place: number) => HTMLElement | string,
+): HTMLElement {
   return element(
     'ul',
     {},
     ...answers.map((answer, place) =>
-      element('li', {}, foreign(answer), ': ', element('strong', {}, got(place))),
+      element('li', {}, foreign(answer), ': ', element('strong', {}, gradeText(place))),
     ),
   )
 }

@@ -1,6 +1,6 @@
 /**
- * What the screens need to know of a question that is no ordinary choice. `kinds.ts` has all kinds; the page
- * loads it only for an election with such a question.
+ * The interface between the screens and the special kinds of question. `kinds.ts` implements all kinds; the
+ * page loads it only if an election needs it.
  */
 import type { QuestionMethod } from '../../../../client/index.ts'
 import type { Question } from '../../../../client/pages.ts'
@@ -9,44 +9,44 @@ import type { Choice } from '../choices.ts'
 
 /** One kind of question. The first control of each question has the id `answer-1`. */
 export interface Kind {
-  /** What the voter has to do. */
+  /** Returns the instructions for the voter. */
   hint(question: Question): string
-  /** The answers, before the blank vote. Without it, there is a box to tick for each. */
+  /** Draws the answers, which come before the blank vote. By default, each answer has a checkbox. */
   controls?(asking: Asking): readonly Child[]
-  /** What stands below all answers. */
+  /** Draws the content below the answers. */
   below?(asking: Asking): readonly Child[]
-  /** Makes what {@link controls} and {@link below} have drawn show the current choice. */
+  /** Updates the elements from {@link controls} and {@link below} to show the current choice. */
   show?(asking: Asking, root: ParentNode): void
   /**
-   * What is wrong with a choice that has too few answers, and the id of the control that corrects it. Without
-   * it, no answer is chosen.
+   * Returns the message for a choice with too few answers, and the id of the control that corrects it. By
+   * default, the message is that of an ordinary question.
    */
   mistake?(question: Question, choice: Choice): { readonly text: string; readonly field: string }
-  /** The choice in words, for the check screen. Without it, the chosen answers. */
+  /** Describes the choice for the check screen. By default, the chosen answers are listed. */
   words?(question: Question, choice: Choice): Child
-  /** The choice as a ballot has it: a number for each answer. */
+  /** Encodes the choice for a ballot: one number for each answer. */
   numbers(question: Question, choice: Choice): readonly number[]
 }
 
 /** A question on the screen. */
 export interface Asking {
   readonly question: Question
-  /** Whether the voter wanted to continue with a choice that is not allowed. */
+  /** Whether the voter tried to continue with a choice that is not allowed. */
   readonly isRefused: boolean
   choice(): Choice
-  /** Keeps a choice, shows it, and tells people who listen to the page what has changed. */
-  choose(choice: Choice, news: string): void
+  /** Stores and shows a choice, and reads `announcement` to screen readers. */
+  choose(choice: Choice, announcement: string): void
 }
 
 /** Returns the counting method of a question; undefined if it is not known. */
 export type MethodOf = (question: Question) => QuestionMethod | undefined
 
-/** All kinds. */
+/** The special kinds of question. */
 export interface Kinds {
   /** Returns a question with the number of answers and the blank vote that its kind allows. */
   allowed(question: Question): Question
-  /** How secret the choices are, if some answers are published without names. */
+  /** Returns a note on secrecy if some answers will be published without names. */
   secrecy(questions: readonly Question[]): string | undefined
-  /** Undefined for an ordinary choice. */
+  /** Returns the kind of a question, or undefined for an ordinary choice. */
   of(question: Question): Kind | undefined
 }

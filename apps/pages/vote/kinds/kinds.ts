@@ -1,10 +1,9 @@
 /**
- * The questions that are no ordinary choice: rankings, grades, points and lists. The page loads this part
- * only for an election that has one.
+ * The special kinds of question: rankings, grades, points and lists. The page loads this part only if an
+ * election has one.
  */
 import type { Question } from '../../../../client/pages.ts'
-// The page's first script shares a file with the client. The build would split it if this part used only some
-// of it.
+// Without this import, the build would split the file that the page's first script shares with the client.
 import '../../parts/problem.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-kinds.ts'
 import type { Translation } from '../../parts/translation.ts'
@@ -40,7 +39,7 @@ export async function openKinds(addTexts: Translation<unknown>['add'], methodOf:
       const name = nameOf(question)
       if (name === undefined) return question
       const max = question.answers.length
-      // A list and a candidate; a grade for every answer; else one answer at least.
+      // Lists need a list and a candidate, grades need every answer, and the other kinds need one answer.
       const min = name === 'lists' ? 2 : name === 'grades' ? max : 1
       return {
         ...question,

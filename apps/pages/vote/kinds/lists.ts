@@ -1,11 +1,11 @@
-/** Lists: the voter chooses one, then at least one of its candidates, who appear below it. */
+/** Lists: the voter chooses a list, then at least one of its candidates, who appear below it. */
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { button, element, foreign } from '../../parts/element.ts'
 import type { Asking, Kind } from './kind.ts'
-import { idOf, staying } from './place.ts'
+import { idOf, keepInPlace } from './place.ts'
 
-/** The places of a list and of its candidates among the answers. */
+/** The indexes of a list and of its candidates among the answers. */
 interface List {
   readonly place: number
   readonly candidates: readonly number[]
@@ -47,7 +47,7 @@ function listsOf({ lists = [] }: Question): readonly List[] {
   })
 }
 
-/** A list, and the candidates, who are hidden until it is chosen. */
+/** Draws a list and its candidates, who are hidden until the list is chosen. */
 function rowsOf(asking: Asking, list: List, texts: Texts): readonly HTMLElement[] {
   const { question, choice, choose } = asking
   const { place, candidates } = list
@@ -63,9 +63,9 @@ function rowsOf(asking: Asking, list: List, texts: Texts): readonly HTMLElement[
   }
   const dropped = element('p', { class: 'hint', hidden: true }, texts.otherList)
   const radio = inputOf(place, 'radio', () =>
-    staying(radio, () => {
+    keepInPlace(radio, () => {
       const hadCandidates = choice().answers.length > 1
-      // There is nothing to choose among one candidate.
+      // A list's only candidate is chosen automatically.
       choose(
         { answers: [place, ...(candidates.length === 1 ? candidates : [])], isBlank: false },
         hadCandidates ? texts.otherList : '',

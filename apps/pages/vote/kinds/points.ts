@@ -1,4 +1,4 @@
-/** Points for each answer; with at most one point, boxes to tick (approval). */
+/** Points for each answer. If the maximum is one point (approval), the answers have checkboxes. */
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { element, foreign } from '../../parts/element.ts'
@@ -6,7 +6,7 @@ import { giveGrade, graded, gradeList, gradeNumbers, gradeOf, showGrades } from 
 import type { Asking, Kind, MethodOf } from './kind.ts'
 import { idOf } from './place.ts'
 
-/** With more points than this, a list to choose from takes the place of radio buttons. */
+/** Maximum points that are shown as radio buttons. Above this, a drop-down list is used. */
 const RADIOS_MAX = 10
 
 /** Asks for points. */

@@ -7,9 +7,9 @@ import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { button, element, foreign } from '../../parts/element.ts'
 import type { Asking, Kind } from './kind.ts'
-import { idOf, spoken, staying } from './place.ts'
+import { idOf, keepInPlace, spoken } from './place.ts'
 
-/** While a number is dragged along the edge of the window, the page scrolls by one row in this time. */
+/** How long to wait between scroll steps while a number is dragged at the edge of the window. */
 const SCROLL_MS = 150
 
 /** Asks for rankings. */
@@ -41,12 +41,12 @@ export function rankingKind(texts: () => Texts): Kind {
   }
 }
 
-/** An answer with its number, if it has one. */
+/** Draws an answer with a checkbox and a place for its rank. */
 function row(asking: Asking, answer: string, place: number, texts: Texts): HTMLElement {
   const choose = (): void => {
     const others = asking.choice().answers.filter((one) => one !== place)
     const answers = input.checked ? [...others, place] : others
-    asking.choose({ answers, isBlank: false }, news(asking.question, answers, place, texts))
+    asking.choose({ answers, isBlank: false }, announcement(asking.question, answers, place, texts))
   }
   const input = element('input', {
     id: idOf(place),
@@ -65,15 +65,16 @@ function row(asking: Asking, answer: string, place: number, texts: Texts): HTMLE
   )
 }
 
-/** Says where an answer is now. */
-function news({ answers }: Question, order: readonly number[], place: number, texts: Texts): string {
+/** Returns the announcement of an answer's new rank. */
+function announcement({ answers }: Question, order: readonly number[], place: number, texts: Texts): string {
   const rank = order.indexOf(place) + 1
-  return `${spoken(answers[place]!)}: ${rank === 0 ? texts.takenOut : texts.ranked({ place: rank, all: order.length })}`
+  const position = rank === 0 ? texts.takenOut : texts.ranked({ place: rank, all: order.length })
+  return `${spoken(answers[place]!)}: ${position}`
 }
 
 /**
- * Writes the numbers. Rows of the order that are there already stay, because one may have the focus or be
- * under the finger.
+ * Updates the ranks and the ordered list. Existing rows are kept, because one may have the focus or be
+ * dragged.
  */
 function show(asking: Asking, root: ParentNode, texts: Texts): void {
   const { answers: order } = asking.choice()
@@ -83,9 +84,9 @@ function show(asking: Asking, root: ParentNode, texts: Texts): void {
   const list = root.querySelector<HTMLElement>('#order ol')!
   list.parentElement!.hidden = order.length === 0
   for (const item of itemsOf(list)) if (!order.includes(placeOf(item))) item.remove()
-  const there = itemsOf(list).map(placeOf)
+  const existing = itemsOf(list).map(placeOf)
   list.append(
-    ...order.filter((place) => !there.includes(place)).map((place) => orderItem(asking, place, texts)),
+    ...order.filter((place) => !existing.includes(place)).map((place) => orderItem(asking, place, texts)),
   )
   for (const [i, item] of itemsOf(list).entries()) {
     item.querySelector('.rank')!.textContent = String(i + 1)
@@ -99,14 +100,14 @@ function show(asking: Asking, root: ParentNode, texts: Texts): void {
 const itemsOf = (list: Element): readonly HTMLElement[] => [...list.querySelectorAll('li')]
 const placeOf = (item: HTMLElement): number => Number(item.dataset.answer)
 
-/** A row of the order: a number to drag, the answer, and two buttons. */
+/** Draws a row of the ordered list: a number to drag, the answer, and two buttons. */
 function orderItem(asking: Asking, place: number, texts: Texts): HTMLElement {
   const answer = asking.question.answers[place]!
-  const arrow = (sign: string, name: string, steps: -1 | 1): HTMLElement =>
+  const arrow = (sign: string, direction: 'up' | 'down', steps: -1 | 1): HTMLElement =>
     button(sign, () => move(asking, item, steps, texts), {
-      id: `${steps < 0 ? 'up' : 'down'}-${place + 1}`,
+      id: `${direction}-${place + 1}`,
       class: 'secondary arrow',
-      'aria-label': `${name}: ${spoken(answer)}`,
+      'aria-label': `${texts[direction]}: ${spoken(answer)}`,
     })
   const item = element(
     'li',
@@ -114,21 +115,21 @@ function orderItem(asking: Asking, place: number, texts: Texts): HTMLElement {
     element('span', { class: 'rank', onpointerdown: (event) => drag(asking, item, event, texts) }),
     ' ',
     foreign(answer),
-    element('span', {}, arrow('↑', texts.up, -1), ' ', arrow('↓', texts.down, 1)),
+    element('span', {}, arrow('↑', 'up', -1), ' ', arrow('↓', 'down', 1)),
   )
   return item
 }
 
 /**
- * Moves an answer past its neighbour. The neighbour is what moves in the document, so that the answer keeps
- * the focus and the pointer.
+ * Swaps an answer with its neighbour. Only the neighbour moves in the document, so that the answer keeps the
+ * focus and the pointer.
  */
 function move(asking: Asking, item: HTMLElement, steps: -1 | 1, texts: Texts): void {
   const pass = (): void => {
     if (steps < 0) item.after(...present(item.previousElementSibling))
     else item.before(...present(item.nextElementSibling))
   }
-  staying(item, pass)
+  keepInPlace(item, pass)
   keepOrder(asking, item, texts)
 }
 
@@ -136,7 +137,7 @@ const present = (element: Element | null): readonly Element[] => (element === nu
 
 function keepOrder(asking: Asking, item: HTMLElement, texts: Texts): void {
   const answers = itemsOf(item.parentElement!).map(placeOf)
-  asking.choose({ answers, isBlank: false }, news(asking.question, answers, placeOf(item), texts))
+  asking.choose({ answers, isBlank: false }, announcement(asking.question, answers, placeOf(item), texts))
 }
 
 /** Lets an answer follow the pointer until it is released. */

@@ -1,11 +1,11 @@
-/** The ballot is on its way, and two of the three ends. The third one, "You have voted", is in `done.ts`. */
+/** The screens for a ballot that is being sent, was refused or is in doubt. `done.ts` shows success. */
 import { button, type Child, element } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorDetails, errorText } from '../../parts/problem.ts'
 import { castNow } from '../casting.ts'
 import type { Visit } from '../visit.ts'
 
-/** Shows how the casting stands. */
+/** Shows the progress of the casting, or why it failed. */
 export function castingScreen(visit: Visit): Screen {
   const texts = visit.texts()
   const { casting } = visit.memory
@@ -39,7 +39,7 @@ export function castingScreen(visit: Visit): Screen {
   return { title: texts.refused, body: [element('p', { class: 'lead' }, why), ...actions, details] }
 }
 
-/** After a reload, while the page looks for a ballot that was on its way. */
+/** Returns the screen that is shown after a reload, while the page looks for a sent ballot. */
 export function lookingScreen({ texts }: Visit): Screen {
   const { looking, checking } = texts()
   return { title: looking, body: [element('p', { class: 'waiting lead' }, checking)] }

@@ -1,7 +1,4 @@
-/**
- * The last screen before the ballot is cast: all choices, one button, and a test of the device for those who
- * want it.
- */
+/** The last screen before the ballot is cast: all choices, one button, and an optional test of the device. */
 import type { Question } from '../../../../client/pages.ts'
 import { button, type Child, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
@@ -14,7 +11,7 @@ import { custodyPlace } from './custody.ts'
 import { endsSoon } from './ending.ts'
 
 /**
- * Shows the choices. The ballot is encrypted now, because a device must commit itself before it learns
+ * Shows the choices. The ballot is encrypted now, because a device must commit to a ballot before it learns
  * whether it is tested.
  */
 export function checkScreen(visit: Visit): Screen {
@@ -42,7 +39,7 @@ export function checkScreen(visit: Visit): Screen {
   }
 }
 
-/** All questions and what the voter chose, in words. */
+/** Lists all questions with the voter's choices. */
 function choicesOf(visit: Visit, change: (place: number) => Child = () => undefined): HTMLElement {
   const { choices } = visit.memory
   const row = (question: Question, place: number): HTMLElement =>
@@ -71,7 +68,7 @@ function changeButton(visit: Visit, place: number): HTMLElement {
   return element('dd', {}, button(visit.texts().changeChoice, change, attributes))
 }
 
-/** One closed line. The number is computed before the voter can decide to test. */
+/** Returns the collapsed test of the device. The commitment is shown before the voter can start the test. */
 function deviceTest(visit: Visit): HTMLElement {
   const texts = visit.texts()
   const commitment = element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, texts.testPreparing)

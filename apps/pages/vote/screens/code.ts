@@ -1,18 +1,17 @@
-/** The voting code from the letter, and what the network already knows of it. */
+/** The screens that ask for the voting code, and that say if the code has already voted. */
 import { type Attributes, button, type Child, element, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
-import { slipIn, slipText } from '../typing.ts'
+import { typoIn, typoText } from '../typing.ts'
 import { electionOf, emptyMemory, forgetBallot, type Visit } from '../visit.ts'
 import { askCustody } from './custody.ts'
 
-/** The id of the field. */
 const FIELD = 'code'
 
-/** The form of a code within a text. */
+/** Matches the pattern of a code inside a hint. */
 const CODE_FORM = /(X{5}-X{6}-X{5}-X{6})/
 
-/** Keeps the form of a code in one piece, and from left to right. */
+/** Returns a hint in which the pattern of a code never wraps and reads from left to right. */
 function hintOf(text: string): readonly Child[] {
   return text
     .split(CODE_FORM)
@@ -20,8 +19,8 @@ function hintOf(text: string): readonly Child[] {
 }
 
 /**
- * The field for a voting code, after its label: no capital letter, no spelling and no correction by the
- * telephone.
+ * Returns the label, hint and field for a voting code. The field turns off automatic capitals, spell checking
+ * and autocorrection.
  */
 export function codeField(
   visit: Visit,
@@ -47,7 +46,7 @@ export function codeField(
       memory.typed = field.value
       memory.isFromLink = false
       memory.isAdmitted = false
-      // The look-up of the code before, if there is one, no longer counts.
+      // A running look-up of the previous code no longer applies.
       document.getElementById('progress')?.setAttribute('hidden', '')
       forgetBallot(memory)
     },
@@ -61,12 +60,12 @@ export function codeField(
   ]
 }
 
-/** The label of the field. */
+/** Returns the label of the field for the voting code. */
 export function codeLabel({ texts }: Visit, attributes: Attributes = {}): HTMLElement {
   return element('label', { for: FIELD, ...attributes }, texts().code)
 }
 
-/** Asks for the voting code, and has the network look it up before the first question. */
+/** Asks for the voting code, and looks it up before the first question. */
 export function codeScreen(visit: Visit, mistake?: () => string): Screen {
   const { texts, common, memory } = visit
   const { code, codeHint, codeFromLink, checkingCode, next, back, mistakes } = texts()
@@ -96,17 +95,14 @@ export function codeScreen(visit: Visit, mistake?: () => string): Screen {
       }
 }
 
-/**
- * Has the network look up a voting code, and leads to the first question. Otherwise the screen for the code
- * says what is wrong.
- */
+/** Looks up a voting code and goes to the first question. If the code is refused, shows the reason. */
 export async function admit(visit: Visit, typed: string): Promise<void> {
-  // The choices and the ballot belong to the code that they were made with.
+  // A different code must not inherit the choices and the ballot.
   if (typed !== visit.memory.typed) visit.memory = { ...emptyMemory(), typed }
   const { memory, texts, common, frame } = visit
   const refuse = (mistake: () => string): void => frame.show(() => codeScreen(visit, mistake))
-  const slip = slipIn(typed)
-  if (slip !== undefined) return refuse(() => slipText(texts(), slip))
+  const typo = typoIn(typed)
+  if (typo !== undefined) return refuse(() => typoText(texts(), typo))
   document.getElementById('progress')?.removeAttribute('hidden')
   frame.say(texts().checkingCode)
   const { step } = visit
@@ -131,7 +127,7 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
   }
 }
 
-/** The network already has a vote for this code: on paper, or a ballot. */
+/** Says that this code has already voted, on paper or online. */
 export function standingScreen(visit: Visit): Screen {
   const { texts, memory } = visit
   const paragraph = (text: string): HTMLElement => element('p', {}, text)

@@ -1,11 +1,11 @@
 /**
- * Tells the voter who can decrypt. The page asks while the voter answers, so that the first screen does not
- * wait.
+ * Tells the voter who can decrypt. The page fetches this while the voter answers, so that the first screen
+ * does not wait for it.
  */
 import { type Child, element } from '../../parts/element.ts'
 import { electionOf, type Visit } from '../visit.ts'
 
-/** Asks the network, unless it was asked before. */
+/** Asks the network who can decrypt, unless it was asked before. */
 export function askCustody(visit: Visit): void {
   const { memory } = visit
   memory.custody ??= custodyDrawer(visit)
@@ -22,7 +22,7 @@ async function custodyDrawer(visit: Visit): Promise<() => readonly Child[]> {
   return prepareCustody(visit, custody)
 }
 
-/** Returns a place for a screen, which fills in as soon as the answer is there. */
+/** Returns an element that is filled as soon as the network has answered. */
 export function custodyPlace(visit: Visit): HTMLElement {
   const place = element('div', { id: 'custody' })
   askCustody(visit)

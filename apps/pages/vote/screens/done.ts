@@ -1,6 +1,7 @@
 /**
- * The receipt. It comes back after a reload, because people use it as proof. It is the only green screen, but
- * only if the ballot counts now: a later ballot or a vote on paper may have taken its place.
+ * The screen with the receipt. It is shown again after a reload, because people use it as proof. No other
+ * screen is green, and this one only while the ballot counts: a later ballot or a vote on paper may have
+ * replaced it.
  */
 import { button, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
@@ -11,13 +12,13 @@ import type { Arrival } from '../receipts.ts'
 import { electionOf, type Step, type Visit } from '../visit.ts'
 import { type Verdict, verdictOf } from './receipt.ts'
 
-/** What the network says of the ballot. Neither field is set until it has answered. */
+/** The network's answer about the ballot. Neither field is set until the answer arrives. */
 interface Finding {
   readonly verdict?: Verdict
   readonly error?: unknown
 }
 
-/** A finding lasts while the voter stays on the screen. Each return to it is a new step. */
+/** Caches the answer while the voter stays on the screen. Each return to the screen is a new step. */
 const findings = new WeakMap<Step, Finding>()
 
 /** Says whether the ballot counts, and offers the receipt. */
@@ -105,7 +106,7 @@ async function ask(visit: Visit, { receipt, tracker }: Arrival): Promise<Finding
   }
 }
 
-/** Where the voter can check the ballot later. */
+/** Returns the address at which the voter can check the ballot later. */
 function pageAddress(): string {
   return location.origin + location.pathname
 }
@@ -116,7 +117,7 @@ function remove(visit: Visit): void {
   visit.frame.say(visit.texts().removed)
 }
 
-/** Names and values. */
+/** Draws a list of names and values. */
 function facts(rows: readonly (readonly [name: string, value: string | HTMLElement])[]): HTMLElement {
   return element(
     'dl',

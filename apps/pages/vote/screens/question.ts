@@ -1,6 +1,6 @@
 /**
- * One question: radio buttons where one answer is allowed, else boxes to tick. `kinds/` has the answers of
- * questions that are no ordinary choice.
+ * The screen for one question: radio buttons if one answer is allowed, or else checkboxes. `kinds/` draws the
+ * answers of rankings, grades, points and lists.
  */
 
 import type { Question } from '../../../../client/pages.ts'
@@ -19,13 +19,13 @@ type QuestionStep = Extract<Step, { readonly name: 'question' }>
 const BLANK = -1
 const idOf = (place: number): string => (place === BLANK ? 'answer-blank' : `answer-${place + 1}`)
 
-/** What the voter has to correct, and the id of the control for it. */
+/** The message for a mistake, and the id of the control that corrects it. */
 interface Mistake {
   readonly say: Say
   readonly field: string
 }
 
-/** Asks a question. A mistake is named only when the voter wants to continue. */
+/** Asks a question. A mistake is shown only after the voter has tried to continue. */
 export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mistake): Screen {
   const texts = visit.texts()
   const { questions } = electionOf(visit)
@@ -84,16 +84,16 @@ function row(visit: Visit, step: QuestionStep, place: number, text: HTMLElement)
   return element('label', { class: 'choice' }, input, text)
 }
 
-/** What `kinds/` needs of this question. */
+/** Returns the question in the form that `kinds/` uses. */
 function askingOf(visit: Visit, step: QuestionStep, isRefused = false): Asking {
   return {
     question: electionOf(visit).questions[step.place]!,
     isRefused,
     choice: () => choiceFor(visit, step),
-    choose: (choice, news) => {
+    choose: (choice, announcement) => {
       const wasBlank = choiceFor(visit, step).isBlank
       keep(visit, step, choice)
-      visit.frame.say(wasBlank ? visit.texts().blankTakenBack : news)
+      visit.frame.say(wasBlank ? visit.texts().blankTakenBack : announcement)
     },
   }
 }
@@ -102,7 +102,7 @@ function choiceFor({ memory }: Visit, { place }: QuestionStep): Choice {
   return memory.choices[place] ?? NO_CHOICE
 }
 
-/** Takes a choice into the memory, shows it, and tells those who listen what else has changed. */
+/** Stores and shows a choice, and announces its side effects to screen readers. */
 function choose(visit: Visit, step: QuestionStep, place: number, isChosen: boolean): void {
   const question = electionOf(visit).questions[step.place]!
   const before = choiceFor(visit, step)
@@ -128,7 +128,7 @@ function keep(visit: Visit, step: QuestionStep, choice: Choice): void {
   memory.choices = electionOf(visit).questions.map((_, place) =>
     place === step.place ? choice : (memory.choices[place] ?? NO_CHOICE),
   )
-  // It was encrypted for other choices.
+  // The prepared ballot was encrypted for the earlier choices.
   forgetBallot(memory)
   show(visit, step, document)
 }
@@ -155,7 +155,7 @@ function countText(visit: Visit, { max }: Question, { answers }: Choice): string
 
 function takeBack(visit: Visit, step: QuestionStep): void {
   keep(visit, step, NO_CHOICE)
-  // The button is gone now.
+  // The button is hidden now, so move the focus.
   document.getElementById(idOf(0))?.focus()
   visit.frame.say(visit.texts().cleared)
 }

@@ -1,13 +1,13 @@
 /**
- * Whether a ballot has arrived and counts: by its receipt or tracking number, or by the voting code. Each
- * answer says what to do.
+ * The screens that check whether a ballot has arrived and counts, by its receipt, its tracking number or the
+ * voting code. Each answer says what to do next.
  */
 import type { Standing } from '../../../../client/pages.ts'
 import { button, type Child, element, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
 import { searchVotes } from '../search.ts'
-import { slipIn, slipText } from '../typing.ts'
+import { typoIn, typoText } from '../typing.ts'
 import type { Say, Visit } from '../visit.ts'
 import { codeField, codeLabel } from './code.ts'
 
@@ -90,7 +90,7 @@ async function checkReceipt(visit: Visit, text: string): Promise<void> {
   if (text.trim() === '') return refuse((texts) => texts.giveReceipt)
   const { step } = visit
   try {
-    // Copied from paper, a number may have blanks.
+    // A number that was copied from paper may contain spaces.
     const tracker = text.replace(/\s/g, '')
     const standing = /^[A-Za-z0-9+/]{43}=?$/.test(tracker)
       ? await searchVotes(visit, async (voter, election) => {
@@ -106,8 +106,8 @@ async function checkReceipt(visit: Visit, text: string): Promise<void> {
 
 async function checkCode(visit: Visit, credential: string): Promise<void> {
   const refuse = (say: Say): void => visit.frame.show(() => receiptScreen(visit, { field: 'code', say }))
-  const slip = slipIn(credential)
-  if (slip !== undefined) return refuse((texts) => slipText(texts, slip))
+  const typo = typoIn(credential)
+  if (typo !== undefined) return refuse((texts) => typoText(texts, typo))
   const { step } = visit
   try {
     const found = await searchVotes(visit, async (voter, election) => {
@@ -124,7 +124,7 @@ async function checkCode(visit: Visit, credential: string): Promise<void> {
   }
 }
 
-/** What became of a ballot, by the name of its text. */
+/** The state of a ballot. Each value is also the key of its text. */
 export type Verdict = 'counts' | 'replaced' | 'struckOffBallot' | 'missing'
 
 /** Returns what the certified state says of a ballot. */

@@ -9,11 +9,11 @@ import { plainCode } from '../typing.ts'
 import { electionOf, emptyMemory, ownBallot, type Visit } from '../visit.ts'
 import { admit } from './code.ts'
 
-/** The address of the observers' page, about one election if its id is given. */
+/** Returns the address of the observers' page, for one election if its id is given. */
 const resultsOf = (uuid?: string): string =>
-  `results.html${location.search}${uuid === undefined ? '' : `#${uuid}`}`
+  uuid === undefined ? `results.html${location.search}` : `results.html${location.search}#${uuid}`
 
-/** While the client is loaded and asks the network. It already says what the voter needs. */
+/** Returns the screen that is shown while the client loads. It already says what the voter needs. */
 export function openingScreen({ texts }: Visit): Screen {
   const { title, needLetter, opening } = texts()
   return {
@@ -22,7 +22,7 @@ export function openingScreen({ texts }: Visit): Screen {
   }
 }
 
-/** Something failed before the voter could begin. */
+/** Shows an error that occurred before the voter could begin. */
 export function failureScreen({ texts, common, begin }: Visit, error: unknown, again: () => unknown): Screen {
   return {
     title: texts().failed,
@@ -39,7 +39,7 @@ export function failureScreen({ texts, common, begin }: Visit, error: unknown, a
   }
 }
 
-/** Several votes are open, or none. */
+/** Lets the voter choose among several votes, or says that there is none. */
 export function listScreen(visit: Visit): Screen {
   const { elections, texts } = visit
   const open = (uuid: string): Promise<void> => {
@@ -54,14 +54,17 @@ export function listScreen(visit: Visit): Screen {
       button(name, () => open(uuid), { class: 'plain', dir: 'auto', translate: 'no' }),
     )
   return elections.length === 0
-    ? { title: texts().noVote, body: [element('p', { class: 'lead' }, texts().noVoteHelp), otherWays(visit)] }
+    ? {
+        title: texts().noVote,
+        body: [element('p', { class: 'lead' }, texts().noVoteHelp), otherLinks(visit)],
+      }
     : {
         title: texts().chooseVote,
-        body: [element('ul', { class: 'rows' }, ...elections.map(row)), otherWays(visit)],
+        body: [element('ul', { class: 'rows' }, ...elections.map(row)), otherLinks(visit)],
       }
 }
 
-/** The start of one vote, whatever its phase is. */
+/** Shows the start of one vote, in any phase. */
 export function startScreen(visit: Visit): Screen {
   const election = electionOf(visit)
   const { name, description } = election
@@ -69,7 +72,7 @@ export function startScreen(visit: Visit): Screen {
   const heading = element('h1', {}, foreign(name))
   const { enrolment } = visit
   const state = (hasOtherLink(visit) ? undefined : enrolment?.start()) ?? stateOf(visit, election)
-  return { title: name, body: [heading, about, ...state, enrolment?.end(), otherWays(visit)] }
+  return { title: name, body: [heading, about, ...state, enrolment?.end(), otherLinks(visit)] }
 }
 
 function stateOf(visit: Visit, election: Election): readonly Child[] {
@@ -118,7 +121,7 @@ function openState(visit: Visit, until: string): readonly Child[] {
     code,
     more,
   } = (hasOtherLink(visit) ? undefined : visit.enrolment?.voting()) ?? {}
-  // Only a link says who is looking at this screen: the voter before may have handed the device on.
+  // Only a link identifies the current voter; the previous voter may have passed the device on.
   const own = visit.memory.isFromLink ? ownBallot(visit) : undefined
   const hasVoted = own?.arrived !== undefined
   const begin = (): unknown => (code === undefined ? visit.go({ name: 'code' }) : admit(visit, code))
@@ -164,7 +167,10 @@ function hasOtherLink({ election, enrolment, memory }: Visit): boolean {
   return key !== undefined && plainCode(key) !== plainCode(memory.typed)
 }
 
-/** Anybody can make a link, so it must not hide the key. */
+/**
+ * Offers the key on this device instead of the link's code. Anybody can make a link, so it must not hide the
+ * key.
+ */
 function keyInstead(visit: Visit): HTMLElement {
   const { otherLink, useKey } = visit.texts()
   const forgetLink = (): Promise<void> => {
@@ -175,7 +181,7 @@ function keyInstead(visit: Visit): HTMLElement {
   return panel(element('p', {}, otherLink), element('p', {}, button(useKey, forgetLink, { id: 'own-key' })))
 }
 
-/** What became of the ballots that this voter cast on this device. */
+/** Shows the state of the ballots that this voter cast on this device. */
 function ownPanels({ texts }: Visit, { sent, arrived }: OwnBallot): readonly Child[] {
   const { notArrived, notArrivedHelp, votedHere } = texts()
   return [
@@ -184,7 +190,7 @@ function ownPanels({ texts }: Visit, { sent, arrived }: OwnBallot): readonly Chi
   ]
 }
 
-/** What became of ballots on this device if the page cannot tell whether they are this voter's. */
+/** Shows the state of ballots on this device that may belong to another voter. */
 function unclaimedPanels(visit: Visit): readonly Child[] {
   const { notArrivedHere, somebodyVoted, thatWasMe } = visit.texts()
   const { uuid } = electionOf(visit)
@@ -201,7 +207,7 @@ function unclaimedPanels(visit: Visit): readonly Child[] {
   ]
 }
 
-function otherWays(visit: Visit): HTMLElement {
+function otherLinks(visit: Visit): HTMLElement {
   const { texts } = visit
   return element(
     'ul',

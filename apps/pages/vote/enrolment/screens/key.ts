@@ -11,12 +11,12 @@ import { qrCode } from '../qr.ts'
 import type { State } from '../state.ts'
 import { remains } from './remains.ts'
 
-/** The address that opens this page with the key, as the QR code of a letter does. */
+/** Returns the address that opens this page with the key, as the QR code of a letter does. */
 function linkOf({ election, code }: Key): string {
   return `${location.origin}${location.pathname}#${election}/${code}`
 }
 
-/** Offers the key. Only right after the enrolment does it say that the voter has enrolled. */
+/** Shows the key. The screen says that the voter has enrolled only right after the enrolment. */
 export function keyScreen(state: State, key: Key): Screen {
   const { visit, election } = state
   const texts = state.texts()
@@ -66,7 +66,7 @@ export function keyScreen(state: State, key: Key): Screen {
         { class: 'unprinted' },
         element('summary', {}, texts.shared),
         paragraph(texts.removeHelp),
-        element('p', {}, removal(state)),
+        element('p', {}, removeButton(state)),
       ),
       remains(state, { hides: key.hidesWhoVotes, logIn: key.letter === undefined }),
       element(
@@ -99,7 +99,7 @@ function enrolledAs(state: State, { nonce }: Key): Child {
   return element('div', { class: 'unprinted' }, ...lines, element('p', {}, again))
 }
 
-/** What a voter must know who has exchanged a letter for the key. */
+/** Returns the notes for a voter who has exchanged a letter for the key. */
 export function usedLetter({ visit, texts }: State, { letter }: Key): readonly Child[] {
   if (letter === undefined) return []
   const { closesAt, wasExchanged, earlier } = letter
@@ -110,7 +110,7 @@ export function usedLetter({ visit, texts }: State, { letter }: Key): readonly C
   ]
 }
 
-/** What only the paper shows. */
+/** Returns the section that appears only in print. */
 function printed({ visit, election, texts }: State, key: Key, link: string): HTMLElement {
   const { paperHelp, address } = texts()
   return element(
@@ -129,8 +129,8 @@ function code(key: Key): HTMLElement {
   return element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, key.code)
 }
 
-/** The button that removes the key. */
-export function removal({ visit, election, keys, texts }: State): HTMLElement {
+/** Returns the button that removes the key. */
+export function removeButton({ visit, election, keys, texts }: State): HTMLElement {
   const remove = async (): Promise<void> => {
     keys.remove(election.uuid)
     await visit.begin(election.uuid)

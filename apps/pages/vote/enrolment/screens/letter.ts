@@ -1,21 +1,21 @@
-/** Exchanging a letter for a key: until when, the code of the letter, and how far the exchange is. */
+/** The screens for exchanging a letter for a key: the deadline, the letter's code, and the progress. */
 import { button, type Child, element, form } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { codeOf, errorDetails, errorText, MISTAKES, mistakeSummary } from '../../../parts/problem.ts'
 import { writeTime } from '../../../parts/times.ts'
 import { codeField, codeLabel } from '../../screens/code.ts'
 import { custodyPlace } from '../../screens/custody.ts'
-import { slipIn, slipText } from '../../typing.ts'
+import { typoIn, typoText } from '../../typing.ts'
 import { emptyMemory } from '../../visit.ts'
 import { exchangeLetter, lookAtLetters, prepareLetter, reserveOpening } from '../letters.ts'
-import { clientOf, news, type State } from '../state.ts'
+import { clientOf, redrawStart, type State } from '../state.ts'
 
 const FIELD = 'code'
 
 const lead = (text: string): HTMLElement => element('p', { class: 'lead' }, text)
 const paragraph = (text: string): HTMLElement => element('p', {}, text)
 
-/** What the start says to voters with letters. */
+/** Returns the content of the start screen for voters with letters. */
 export function lettersOf(state: State): readonly Child[] {
   const { visit, letters } = state
   const texts = state.texts()
@@ -92,8 +92,8 @@ async function exchange(state: State): Promise<void> {
   const { visit } = state
   const { frame, memory, step } = visit
   const refuse = (mistake: () => string): void => frame.show(() => letterScreen(state, mistake))
-  const slip = slipIn(memory.typed)
-  if (slip !== undefined) return refuse(() => slipText(visit.texts(), slip))
+  const typo = typoIn(memory.typed)
+  if (typo !== undefined) return refuse(() => typoText(visit.texts(), typo))
   frame.show(() => underWay(state))
   try {
     const prepared = await prepareLetter(state, memory.typed)
@@ -104,7 +104,7 @@ async function exchange(state: State): Promise<void> {
         visit.memory = emptyMemory()
         state.hasJustEnrolled = true
         if (visit.step === step) visit.replace({ name: 'enrolment', view: 'key' })
-        else news(state)
+        else redrawStart(state)
       } catch (error) {
         if (visit.step === step) frame.show(() => failed(state, error, finish))
       }
@@ -117,8 +117,9 @@ async function exchange(state: State): Promise<void> {
 }
 
 /**
- * Says why a code was not taken. It may be a stranger's, from a link, and an exchange that is not open may
- * have no roll to look it up. So a later date holds only for a code that is the one in the voter's letter.
+ * Explains why a code was refused. The code may be a stranger's, from a link, and an exchange that is not
+ * open may have no roll to check it against. So the text promises a later date only if the code matches the
+ * voter's letter.
  */
 export async function mistakeOf({ visit, election }: State, error: unknown): Promise<() => string> {
   if (codeOf(error) === 'unknown-credential') return () => visit.texts().notOnRoll
@@ -139,7 +140,7 @@ function underWay({ texts }: State): Screen {
   }
 }
 
-/** Nobody knows whether the exchange has the key. */
+/** Returns the screen for an attempt that failed. The exchange may still have received the key. */
 function failed({ visit, texts }: State, error: unknown, again: () => Promise<void>): Screen {
   return {
     title: texts().notExchanged,

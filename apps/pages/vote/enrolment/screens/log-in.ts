@@ -1,11 +1,11 @@
-/** What follows a log-in until the voter has enrolled: the entry on its way, or why there is none. */
+/** The screens after a log-in: the entry is being sent, or it was refused. */
 import { button, element, foreign } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { errorDetails } from '../../../parts/problem.ts'
 import { handIn } from '../log-in.ts'
 import { type Arrival, keyOf, type State } from '../state.ts'
 
-/** Shows how the entry stands. */
+/** Shows that the entry is being sent, or why it was refused. */
 export function logInScreen(state: State, arrival: Arrival): Screen {
   const { visit } = state
   const texts = state.texts()
@@ -17,7 +17,7 @@ export function logInScreen(state: State, arrival: Arrival): Screen {
   const { code, message, token } = arrival
   // A desk can send any code, such as that of a later release, or `constructor`.
   const isKnown = Object.hasOwn(texts.refusals, code)
-  // It comes from the address, so it must not carry a stranger's sentence or telephone number.
+  // The code comes from the address, so make sure that it cannot carry a stranger's text or telephone number.
   const name = /^[a-z-]{1,24}$/.test(code) ? code : 'unknown'
   const contact = keyOf(state)?.contact
   return {

@@ -1,4 +1,4 @@
-/** Voting on paper with a telephone: a code with which the voter gives up the key at a polling station. */
+/** The screens for voting on paper. The phone shows a code that gives up the key at a polling station. */
 import { button, element, form } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { errorText, MISTAKES, mistakeSummary } from '../../../parts/problem.ts'
@@ -8,7 +8,7 @@ import { clientOf, type State } from '../state.ts'
 
 const FIELD = 'station'
 
-/** Leads to the code. */
+/** Returns the button that opens the screen for voting on paper. */
 export function paperInstead({ visit, texts }: State): HTMLElement {
   const go = (): void => visit.go({ name: 'enrolment', view: 'paper' })
   return element('p', {}, button(texts().paper, go, { class: 'plain' }))

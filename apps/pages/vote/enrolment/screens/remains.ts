@@ -1,12 +1,10 @@
-/**
- * Says what others can still find out, whatever the exchange and the page hide. docs/threat-model.md has the
- * whole list.
- */
+/** Lists what others can still find out about a voter. docs/threat-model.md has the whole list. */
 import { element } from '../../../parts/element.ts'
 import type { State } from '../state.ts'
 
 /**
- * Lists it. With `hides`, registrars do not know whose key it is. Without `logIn`, the voter had a letter.
+ * Returns the collapsed list. `hides` means that registrars do not know whose key it is. `logIn` is false if
+ * the voter used a letter.
  */
 export function remains(
   { texts }: Pick<State, 'texts'>,

@@ -12,7 +12,7 @@ import { emptyMemory } from '../../visit.ts'
 import type { Key } from '../keys.ts'
 import { askDesks, isOpen, leave } from '../log-in.ts'
 import { type Desks, isEnrolled, keyOf, type State, usableKey } from '../state.ts'
-import { removal, usedLetter } from './key.ts'
+import { removeButton, usedLetter } from './key.ts'
 import { lettersOf } from './letter.ts'
 import { paperInstead } from './paper.ts'
 import { remains } from './remains.ts'
@@ -23,7 +23,7 @@ const paragraph = (text: string): HTMLElement => element('p', {}, text)
 const actions = (...buttons: readonly Child[]): HTMLElement =>
   element('div', { class: 'actions' }, ...buttons)
 
-/** What the start of the election says. Undefined if it is the same as for voters with letters. */
+/** Returns the content of the start screen, or undefined if the ordinary content applies. */
 export function startOf(state: State): readonly Child[] | undefined {
   const { election, status, exchange, desks } = state
   const key = keyOf(state)
@@ -40,7 +40,7 @@ export function startOf(state: State): readonly Child[] | undefined {
       if (state.letters === undefined || (exchange === undefined && desks.kind !== 'none'))
         return enrolling(state)
       // Anybody can make the link of a letter, so it must not hide the log-in.
-      return [...lettersOf(state), ...(mayLogIn(state) ? (ofDesks(state) ?? []) : [])]
+      return [...lettersOf(state), ...(mayLogIn(state) ? (deskContent(state) ?? []) : [])]
     case 'frozen':
       return isEnrolled(key) ? onRoll(state, key) : withoutKey(state)
     case 'open':
@@ -60,7 +60,7 @@ function mayLogIn({ desks, prepared, failure }: State): boolean {
   return prepared !== undefined || (failure !== undefined && codeOf(failure) !== 'not-enrolling')
 }
 
-/** The page cannot know whose earlier key it is, so it asks. */
+/** Offers an earlier key. The voter must decide, because the page cannot know whose key it is. */
 function earlierOffer({ visit, election, keys, texts }: State, earlier: Key): readonly Child[] {
   const { earlierKey, earlierKeyHelp, useEarlierKey } = texts()
   const use = async (): Promise<void> => {
@@ -73,18 +73,19 @@ function earlierOffer({ visit, election, keys, texts }: State, earlier: Key): re
   ]
 }
 
-/** What the start says below everything else: a key that is of no more use can be removed. */
+/** Offers to remove the key once the vote is over. */
 export function endOf(state: State): Child {
   const isOver = !['draft', 'frozen', 'open'].includes(state.election.phase)
   if (!isOver || keyOf(state) === undefined) return undefined
-  return element('div', { class: 'panel' }, paragraph(state.texts().useless), removal(state))
+  return element('div', { class: 'panel' }, paragraph(state.texts().useless), removeButton(state))
 }
 
 const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<State['status']>): boolean =>
   isOnRoll && !isStruckOff
 
 /**
- * A key that cannot vote must not hide the way for a letter: one desk's receipt can be all that is behind it.
+ * Returns the button for typing a code. A key that cannot vote may rest on a single desk's receipt, so it
+ * must not block a voter who has a letter.
  */
 function otherCode({ visit }: State): HTMLElement {
   const begin = (): void => {
@@ -95,14 +96,16 @@ function otherCode({ visit }: State): HTMLElement {
   return actions(button(visit.texts().otherCode, begin, { id: 'other-code', class: 'secondary' }))
 }
 
-/** The way for letters depends on the network alone, so it follows whatever the desks say or fail to say. */
+/**
+ * Shows the ways to enrol. Letters depend only on the network, so they are offered whatever the desks say.
+ */
 function enrolling(state: State): readonly Child[] | undefined {
-  const said = ofDesks(state)
+  const said = deskContent(state)
   if (said === undefined) return state.letters && lettersOf(state)
   return [...said, letterInstead(state, () => lettersOf(state))]
 }
 
-function ofDesks(state: State): readonly Child[] | undefined {
+function deskContent(state: State): readonly Child[] | undefined {
   const { desks, visit } = state
   const texts = state.texts()
   const common = visit.texts()
@@ -130,7 +133,7 @@ function ofDesks(state: State): readonly Child[] | undefined {
   }
 }
 
-/** The way to the identity provider. */
+/** Returns the explanation and the button for logging in. */
 function logIn(
   state: State,
   { notice }: Extract<Desks, { readonly kind: 'there' }>,
@@ -171,13 +174,13 @@ function logIn(
   ]
 }
 
-/** For the few voters with letters among those who log in. */
+/** Returns a collapsed section for the few voters who have a letter instead of a log-in. */
 function letterInstead({ letters, texts }: State, content: () => readonly Child[]): Child {
   if (letters === undefined || !['early', 'open', 'unknown'].includes(letters.kind)) return undefined
   return element('details', {}, element('summary', {}, texts().haveLetter), ...content())
 }
 
-/** For voters without a key on this device after enrolment has ended. */
+/** Returns the help for voters who have no key on this device after enrolment has ended. */
 function over(state: State): readonly Child[] {
   const { overHelp, overLost } = state.texts()
   return [paragraph(overHelp), paragraph(overLost)]
@@ -196,7 +199,7 @@ function withoutKey(state: State): readonly Child[] | undefined {
 }
 
 /**
- * A person has enrolled on this device, and there is no roll yet. The page does not know who reads it now.
+ * Says that a person has enrolled on this device, before there is a roll. The reader may be another person.
  */
 function enrolled(state: State, key: Key): readonly Child[] {
   const { visit, election, isVoid, exchange } = state
@@ -211,9 +214,9 @@ function enrolled(state: State, key: Key): readonly Child[] {
   if (letter !== undefined && letter.receipt === undefined)
     return [panel(texts.notExchanged, texts.exchangeAgain), ...lettersOf(state)]
   // A device keeps one key for an election, so the key of a letter would overwrite this one.
-  const makeRoom = (): readonly Child[] => [
+  const removeKeyOffer = (): readonly Child[] => [
     element('p', {}, element('strong', {}, texts.onlyCopy)),
-    element('p', {}, removal(state)),
+    element('p', {}, removeButton(state)),
   ]
   return [
     lead(texts.somebodyEnrolled),
@@ -228,9 +231,9 @@ function enrolled(state: State, key: Key): readonly Child[] {
       { open: exchange !== undefined && visit.memory.isFromLink },
       element('summary', {}, texts.notYou),
       paragraph(texts.notYouHelp),
-      ...makeRoom(),
+      ...removeKeyOffer(),
     ),
-    letter === undefined && letterInstead(state, makeRoom),
+    letter === undefined && letterInstead(state, removeKeyOffer),
   ]
 }
 
@@ -242,7 +245,7 @@ function showKey(state: State): HTMLElement {
   return actions(button(state.texts().showKey, show, { class: 'secondary' }))
 }
 
-/** There is a roll. Is the voter on it? */
+/** Says whether the key is on the roll, and what to do if it is not. */
 function onRoll(state: State, key: Key): readonly Child[] {
   const { visit, election, status, failure } = state
   const texts = state.texts()

@@ -1,6 +1,6 @@
 /**
- * What voters need for an open election: the key on this device, or the code from the file or paper on which
- * they kept it.
+ * The start of an open election for enrolled voters. They use the key on this device, or a copy in a file or
+ * on paper.
  */
 
 import { element } from '../../../parts/element.ts'
@@ -10,7 +10,7 @@ import type { Voting } from '../part.ts'
 import { isEnrolled, keyOf, type State } from '../state.ts'
 import { paperInstead } from './paper.ts'
 
-/** Says that the voter needs nothing else, or warns of a key whose log-in a desk may have swapped. */
+/** Says that the voter needs nothing else, or warns that a desk may have swapped the key's log-in. */
 export function readyText({ texts }: State, { isFound, letter }: Key): string {
   return isFound === true && letter === undefined ? texts().foundKey : texts().ready
 }

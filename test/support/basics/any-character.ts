@@ -1,6 +1,6 @@
 /**
- * Any character, for `fc.string({ unit: ANY_CHARACTER })`: the same as fast-check's `binary`, which takes a
- * process two seconds to prepare.
+ * Generates any character, for `fc.string({ unit: ANY_CHARACTER })`. It replaces fast-check's `binary`, which
+ * takes two seconds to prepare in each process.
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'

@@ -2,7 +2,7 @@
 import { assert } from '../../../core/base/index.ts'
 import type { Clock } from '../../../node/clock.ts'
 
-/** A clock whose time its owner moves. */
+/** A clock that advances only when a test tells it to. */
 export interface ManualClock extends Clock {
   /** When the next timer is due, by the wall clock. Undefined without timers. */
   nextTimer(): number | undefined

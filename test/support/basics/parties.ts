@@ -40,8 +40,8 @@ export function signAs(name: string, message: Uint8Array): Uint8Array {
 }
 
 /**
- * Signs a transaction with the key of a named party. Like `signTransaction`, but imports each key only once,
- * which takes longer than a signature.
+ * Signs a transaction with the key of a named party. Unlike `signTransaction`, it imports each key only once,
+ * because importing takes longer than signing.
  */
 export function signed(networkId: Uint8Array, body: Unsigned<Transaction>, name: string): Transaction {
   assert.deepEqual(authorOf(body), keyOf(name), "a transaction is signed with its author's key")

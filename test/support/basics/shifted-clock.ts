@@ -1,6 +1,6 @@
 /**
- * One wall clock for a test and all processes that it starts, which the test can put forward. So elections
- * last for hours, no command is late on a slow machine, and the test never waits for a time.
+ * A wall clock that a test shares with all its processes and can set forward. Elections can then last for
+ * hours, so no command is late on a slow machine, and the test never has to wait.
  */
 import { renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,15 +9,15 @@ import { inTemporaryDirectory } from './temporary-directory.ts'
 const START = Date.parse('2026-06-01T00:00:00Z')
 const HOOK = new URL('./shifted-date.mjs', import.meta.url)
 
-/** Returns the time of an hour on this clock, as drafts have it. */
+/** Returns an hour of this clock in the format that drafts use. */
 export function atHour(hour: number): string {
   return new Date(START + hour * 3_600_000).toISOString()
 }
 
-/** Sets the clock to an hour, from which it runs on. */
+/** Sets the clock to an hour. The clock keeps running. */
 export type SetHour = (hour: number) => void
 
-/** Sets the clock to a time in Unix milliseconds, from which it runs on. */
+/** Sets the clock to a time in Unix milliseconds. The clock keeps running. */
 export type SkipTo = (time: number) => void
 
 /** Calls `use` while the clock is shifted. It begins at `firstHour`. */

@@ -99,10 +99,7 @@ export function aCopy(chain: TestChain): TestChain {
   }
 }
 
-/**
- * What a peer knows: a state, the head that certifies it, the blocks before it, and the ballots on its
- * boards.
- */
+/** A peer's data: a state, the head that certifies it, the earlier blocks, and the ballots on its boards. */
 export interface View {
   readonly state: State
   readonly head: CertifiedHead
@@ -146,13 +143,13 @@ export type SummaryAnswer = Under<SummaryProof>
 export type BallotAnswer = Under<BallotProof>
 export type GrowthAnswer = Under<BoardGrowthProof>
 export type ValidatorsAnswer = Under<ValidatorsProof>
-/** Elections one by one, all certified by one head. */
+/** A list of elections, all certified by one head. */
 export interface ListAnswer {
   readonly head: CertifiedHead
   readonly proofs: readonly SummaryProof[]
 }
 
-/** Changes of honest answers. */
+/** The ways in which a peer falsifies its honest answers. */
 export interface Lies {
   readonly elections?: (answer: ListAnswer, from: number) => ListAnswer
   readonly summary?: (answer: SummaryAnswer, uuid: string) => SummaryAnswer
@@ -313,22 +310,22 @@ export function sent<T>({ head, ...proof }: Under<T>, encode: (proof: T) => Uint
   return encodeCertifiedAnswer({ head, proof: encode(proof as T) })
 }
 
-/** An honest answer about an election. */
+/** Returns an honest answer about an election. */
 export function electionAnswer({ head, state }: View, uuid: string): ElectionAnswer {
   return { head, ...proveElection(state, uuid) }
 }
 
-/** An honest answer about a ballot. */
+/** Returns an honest answer about a ballot. */
 export function ballotAnswer({ head, state }: View, request: BallotRequest): BallotAnswer {
   return { head, ...proveBallot(state, request) }
 }
 
-/** An honest answer about the growth of a board. */
+/** Returns an honest answer about the growth of a board. */
 export function growthAnswer({ head, state }: View, { uuid, ballots }: GrowthRequest): GrowthAnswer {
   return { head, ...proveBoardGrowth(state, uuid, ballots) }
 }
 
-/** An honest list of elections. */
+/** Returns an honest list of elections. */
 export function listAnswer({ head, state }: View, from: number): ListAnswer {
   return { head, proofs: [...proveListing(state, from)] }
 }

@@ -1,4 +1,4 @@
-/** Commands against two peers, whose chain is the test's and takes what the commands send. */
+/** Runs commands against two peers that serve the test's chain and add the commands' transactions to it. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Terminal } from '../../../apps/cli/context.ts'
@@ -25,8 +25,8 @@ export interface ChainCommands {
 }
 
 /**
- * The peers refuse the transactions for which `refuses` says so, as if they were too busy. With `accepted`
- * they take and lose one.
+ * Calls `use` with the commands. `refuses` selects transactions that the peers reject as if they were busy.
+ * If it returns `accepted`, the peers accept the transaction and then lose it.
  */
 export function withChainCommands(
   chain: TestChain,

@@ -1,4 +1,4 @@
-/** Peers for tests that answer over HTTP, as the nodes do that serve pages. */
+/** Peers for tests that answer over HTTP, like the nodes that serve pages. */
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
@@ -40,7 +40,7 @@ export async function aWebPeer(networkId: Uint8Array, view: () => View, lies?: L
   }
 }
 
-/** Two peers that answer the same. */
+/** Two peers that give the same answers. */
 export interface PeersOfCommands {
   /** The options that make a command ask them. */
   readonly options: readonly string[]

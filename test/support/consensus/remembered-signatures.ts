@@ -1,8 +1,8 @@
 /**
- * Remembers verified signatures, because n validators in one process verify each statement n times. This
- * replaces OpenSSL's `verify` in this process. Its answer depends only on its arguments, so a test has the
- * same result without this, only later. The product's own code still decides which key and bytes are
- * verified, after which checks.
+ * Caches verified signatures, because n validators in one process verify each statement n times. The cache
+ * replaces OpenSSL's `verify` in this process. A verdict depends only on the arguments, so the cache changes
+ * only the speed of a test. The product's code still decides which key and bytes are verified, and after
+ * which checks.
  */
 import type { KeyObject } from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'
@@ -24,7 +24,7 @@ const known = new Map<string, Known>()
 const publicKeys = new WeakMap<KeyObject, string>()
 let isPrepared = false
 
-/** Begins to remember. Later calls change nothing. */
+/** Turns the cache on. Later calls do nothing. */
 export function rememberSignatures(): void {
   if (isPrepared) return
   isPrepared = true
@@ -42,7 +42,7 @@ export function rememberSignatures(): void {
   syncBuiltinESMExports()
 }
 
-/** Remembers a signature that this process has just made. */
+/** Adds a signature that this process has just made to the cache. */
 export function rememberSigned(message: Uint8Array, key: KeyObject, signature: Uint8Array): void {
   remember(signature, { message: Buffer.from(message), publicKey: publicKeyOf(key), isGood: true })
 }

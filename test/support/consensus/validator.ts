@@ -19,7 +19,7 @@ import { messageOf, someValidators, TIMING } from './builders.ts'
 import { textOf } from './checker.ts'
 import type { Dice } from './random.ts'
 
-/** What a validator uses of the world around it. */
+/** The dependencies of a simulated validator. */
 export interface Surroundings {
   readonly n: number
   readonly dice: Dice

@@ -1,11 +1,11 @@
 /**
- * Random ballots with all that voters write: whole and broken rankings, equal places, gaps, blanks and
- * nonsense. Few ballots and few answers make many ties.
+ * Generates random ballots: complete and broken rankings, equal places, gaps, blanks and nonsense. There are
+ * few ballots and few answers, so that ties are frequent.
  */
 import type { Ballot } from '../../../core/election/counting/index.ts'
 import { seeded } from '../election/builders.ts'
 
-/** Returns a function that draws whole numbers from 0 up to below its argument. */
+/** Returns a function that draws a whole number from 0 up to but excluding its argument. */
 export function drawing(seed: string): (below: number) => number {
   const random = seeded(seed)
   let bytes = random(1024)
@@ -21,7 +21,7 @@ export function drawing(seed: string): (below: number) => number {
   }
 }
 
-/** Rankings of two to eight answers, most of them with the places 1, 2, 3 and so on. */
+/** Returns rankings of two to eight answers, most of them with the places 1, 2, 3 and so on. */
 export function randomRankings(seed: string): readonly Ballot[] {
   const draw = drawing(seed)
   const answers = 2 + draw(7)
@@ -34,7 +34,7 @@ export function randomRankings(seed: string): readonly Ballot[] {
   })
 }
 
-/** Grades from 1 to `grades` for two to seven answers, some beyond or missing. */
+/** Returns grades from 1 to `grades` for two to seven answers. Some grades are out of range or missing. */
 export function randomGrades(seed: string, grades: number): readonly Ballot[] {
   const draw = drawing(seed)
   const answers = 2 + draw(6)

@@ -1,4 +1,4 @@
-/** An archive with a ranked question, which has a result and nothing that an audit would need. */
+/** Builds an archive with ranked questions. It has a result, but lacks the data that an audit needs. */
 import { GENERATOR } from '../../../core/crypto/index.ts'
 import { nextEvent, payloadHash, setupJson, writeArchive } from '../../../core/election/index.ts'
 import { createAnyElection } from '../../../core/election/internal.ts'

@@ -11,8 +11,8 @@ export type ToolEvent = readonly [string, unknown]
 const TOLERANCE = 1e-9
 
 /**
- * Repeats the tool's events, and checks each against the rules: another answer or act was only as good if its
- * votes differ by a rounding error.
+ * Replays the tool's events and checks each against the rules. The tool may pick another answer or action
+ * only if the votes differ by no more than a rounding error.
  */
 export function isRightButRounded(
   ballots: readonly Ballot[],

@@ -1,4 +1,4 @@
-/** Counts random elections with `belenios-tool method` and with ours, and says where they differ. */
+/** Counts random elections with `belenios-tool method` and with psephos, and reports the differences. */
 import { execFile } from 'node:child_process'
 import {
   type Ballot,
@@ -12,12 +12,12 @@ import { drawing, randomGrades, randomRankings } from './random-ballots.ts'
 import { isRightButRounded, type ToolEvent } from './rounded-stv.ts'
 
 /**
- * `rounded`: the tool counted in another order, or even elected another answer, because its floating-point
- * numbers hid a tie or a quota that was just reached.
+ * The outcome of a comparison. `rounded` means that the tool counted in another order, or even elected
+ * another answer, because its floating-point numbers hid a tie or a quota that was just reached.
  */
 export type Agreement = 'same' | 'rounded' | { readonly tool: string; readonly ours: string }
 
-/** Counts one random election by a method of the tool. */
+/** For each of the tool's methods, a function that compares the counts of one random election. */
 export const COMPARISONS: Readonly<Record<string, (seed: string) => Promise<Agreement>>> = {
   schulze: async (seed) => {
     const ballots = randomRankings(seed)

@@ -13,11 +13,11 @@ export const DRAFT: DraftContent = {
   timeZone: 'Europe/Athens',
 }
 
-/** Returns a day in the future, as the fields of forms have it. */
+/** Returns a day in the future, in the format of a form's date field. */
 export const dayIn = (days: number): string =>
   new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10)
 
-/** What a clerk types into the form of a draft. */
+/** The values that a clerk types into the form of a draft. */
 export const WRITTEN: Readonly<Record<string, string>> & { readonly name: string } = {
   name: 'The "old" <bridge>',
   'question-1': 'Shall it be rebuilt?',
@@ -28,7 +28,7 @@ export const WRITTEN: Readonly<Record<string, string>> & { readonly name: string
   zone: 'Europe/Athens',
 }
 
-/** The fields of a page's forms as the page has filled them in. */
+/** Returns the fields of a page's forms with their prefilled values. */
 export function formFields(html: string): Record<string, string> {
   const inputs = html.matchAll(/<input type="(?!checkbox|radio|file)[a-z]+"([^>]*)>/g)
   const attribute = (tag: string, name: string): string =>

@@ -1,6 +1,6 @@
 /**
- * A clerk's desk for tests, in a directory of its own, beside a network in memory that answers over HTTP; and
- * a browser without scripts.
+ * Starts a clerk's desk for tests, with its own directory and an in-memory network that answers over HTTP.
+ * Also simulates a browser without scripts.
  */
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
@@ -45,7 +45,7 @@ export interface Reply {
 /** Pages that are no part of the desk: letters and reports to print, and the voters' page. */
 const DOCUMENTS = /^(?:letters-file|kept|vote|trial-letter)\b/
 
-/** What a person does in a browser without scripts. */
+/** A simulated browser without scripts. */
 export interface Browser {
   /** The opened desk, such as `127.0.0.1:4711`. */
   readonly host: string
@@ -73,7 +73,7 @@ export function ask(
   })
 }
 
-/** Opens a desk by the address that it printed. */
+/** Opens a desk at the address that it printed. */
 export async function aBrowser(url: string): Promise<Browser> {
   const { host, origin } = new URL(url)
   const opened = await ask(url)

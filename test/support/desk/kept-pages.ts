@@ -1,6 +1,6 @@
 /**
- * Keeps each page of the desk that any test passes, if `PSEPHOS_KEEP_PAGES` names a directory, for the checks
- * that need a real browser (`test/browser/desk/pages.test.ts`).
+ * Saves the desk's pages that tests visit, if `PSEPHOS_KEEP_PAGES` names a directory.
+ * `test/browser/desk/pages.test.ts` checks them in a real browser.
  */
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
@@ -12,8 +12,8 @@ import { tagsOf } from './html.ts'
 const DIRECTORY = process.env.PSEPHOS_KEEP_PAGES
 
 /**
- * Keeps a page unless there is one like it. `translated` loads it again in another language; pages that
- * answer a form cannot be loaded again.
+ * Saves a page unless a similar one is saved already. `translated` reloads it in another language; pages that
+ * answer a form cannot be reloaded.
  */
 export async function keepPage(
   page: string,
@@ -37,10 +37,7 @@ function stateOf(html: string): string {
   return createHash('sha256').update(kindsIn(html).join('\n')).digest('hex').slice(0, 8)
 }
 
-/**
- * Returns which kinds of tags a page has, each with the one around it. Texts, ids and the number of rows do
- * not matter.
- */
+/** Returns the kinds of tags in a page, each with its parent. Ignores texts, ids and the number of rows. */
 export function kindsIn(html: string): readonly string[] {
   const kinds = new Set<string>()
   const around: string[] = []

@@ -86,7 +86,7 @@ async function makeCodes({ browser, chain }: DeskScene, list: string): Promise<v
   extend(chain, [signed(chain.networkId, signature, 'registrar 2')])
 }
 
-/** The form with the settings of the server, as a clerk fills it in. */
+/** Returns the mail server's settings as a clerk types them into the form. */
 export function settingsOf({ settings }: TestMailServer): Record<string, string> {
   return {
     election: ELECTION,

@@ -1,4 +1,4 @@
-/** A desk in a process of its own that can be killed before any change of a file. */
+/** Runs a desk in its own process, so that a test can kill it before any change to a file. */
 import { strict as assert } from 'node:assert'
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'

@@ -49,7 +49,7 @@ export function asSent(all: readonly BallotBeside[]): readonly SentBallot[] {
   return all.map(({ ballot, ...beside }) => ({ ...beside, encoded: encodeBallot(ballot) }))
 }
 
-/** Verifies the ballots. Returns the verdict and the state of the accelerator of each, in a word or two. */
+/** Verifies the ballots. Returns a word or two for each: its verdict and the state of its accelerator. */
 export function outcomes(all: readonly BallotBeside[], tools: BatchTools = TOOLS): readonly string[] {
   return verifySentBallots(asSent(all), tools).map(
     ({ verdict, accelerator }) => `${verdict.ok ? 'valid' : verdict.error.code} ${accelerator}`,
@@ -78,7 +78,7 @@ export function withCoordinates(accelerator: Uint8Array, place: number, coordina
   return changed
 }
 
-/** Decodes any point on the curve, also outside the subgroup. */
+/** Decodes any point on the curve, even outside the subgroup. */
 export function pointOf(encoded: Uint8Array): Point {
   return ed25519.Point.fromBytes(Uint8Array.from(encoded).reverse())
 }

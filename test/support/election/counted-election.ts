@@ -1,6 +1,6 @@
 /**
- * An archive whose questions are counted in rounds, by pairs, by grades and by points, and one that states no
- * method.
+ * Builds an archive whose questions are counted in rounds, by pairs, by grades and by points. One more
+ * question states no method.
  */
 
 import type { PlainAnswer } from '../../../core/election/create-ballot.ts'
@@ -41,7 +41,7 @@ const RANKINGS: readonly (readonly number[])[] = [
   [0, 0, 0, 0],
 ]
 
-/** `answers` are the four names in each question. */
+/** Builds the archive. `answers` are the four names in each question. */
 export function aCountedArchive(answers: readonly string[] = ANSWERS): Uint8Array {
   const questions = COUNTED_QUESTIONS.map((question) => ({ ...question, answers }))
   const votes = RANKINGS.map((ranking, voter) => {

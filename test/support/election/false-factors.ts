@@ -78,8 +78,8 @@ export interface DecryptedRanking {
 }
 
 /**
- * Three voters rank three answers, and two trustees decrypt. The trustee with the number `cheat` sends false
- * factors.
+ * Runs an election in which three voters rank three answers and two trustees decrypt. Trustee number `cheat`
+ * sends false factors.
  */
 export function aDecryptedRanking(cheat?: number): DecryptedRanking {
   const questions = [
@@ -116,7 +116,7 @@ export function aDecryptedRanking(cheat?: number): DecryptedRanking {
   return { election, tally, keys, decryptions, earlier: earlier!, archive: writeArchive(0, board.entries) }
 }
 
-/** The best proofs that the trustees can make for the factors that they sent. */
+/** Returns the best proofs that the trustees can make for the factors that they sent. */
 export function proofsOf({ election, tally, keys, decryptions }: DecryptedRanking): FactorProofs {
   const proofs = decryptions.map(({ factors }, i) => {
     return { owner: i + 1, proof: proveFactors(election, tally, factors, keys[i]!, seeded('proof')) }

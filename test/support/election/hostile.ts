@@ -104,7 +104,7 @@ export function hostileBallots(election: Election, dice: number): readonly Ballo
   ]
 }
 
-/** Returns other compact forms for the values of a ballot, or nearly. */
+/** Returns other compact encodings of a ballot's values, or of nearly the same values. */
 export function otherRecords(election: Election, record: Uint8Array, dice: number): readonly Uint8Array[] {
   const { response } = ballotPlan(election).signature
   const unreduced = record.slice()
@@ -118,7 +118,7 @@ export function otherRecords(election: Election, record: Uint8Array, dice: numbe
   return [unreduced, record.with(at, record[at]! ^ 1), record.subarray(0, at), Uint8Array.of(...record, 0)]
 }
 
-/** Returns other texts for the values of a ballot, or nearly. */
+/** Returns other texts for a ballot's values, or for nearly the same values. */
 export function otherTexts(text: string, dice: number): readonly Uint8Array[] {
   return [
     `\ufeff${text}`,

@@ -1,4 +1,4 @@
-/** Every build of the kernel that runs on this machine. */
+/** Loads every build of the kernel that runs on this machine. */
 import { strict as assert } from 'node:assert'
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -61,7 +61,7 @@ export async function wideKernels(): Promise<ReadonlyMap<string, WideKernel>> {
   return new Map([...real, ['portable wide', await aWideKernel(true)]])
 }
 
-/** A new arithmetic for each build, by its name. The first is the fastest build in WebAssembly. */
+/** Returns a new arithmetic for each build, by name. The first is the fastest WebAssembly build. */
 export async function everyKernel(): Promise<ReadonlyMap<string, Arithmetic>> {
   const builds = [...KERNEL_KINDS.map((kind) => [kind, kind] as const), ...(await wideKernels())]
   return new Map(
@@ -73,7 +73,7 @@ export async function everyKernel(): Promise<ReadonlyMap<string, Arithmetic>> {
   )
 }
 
-/** Returns the name of a build for a title. Suites are repeated for the slower builds in the long tests. */
+/** Returns a build's name for a test title. Only the long tests repeat suites for the slower builds. */
 export function titleOf(name: string): string {
   return name === KERNEL_KINDS[0] || name === 'wide' ? `${name} kernel` : `${name} kernel @long`
 }

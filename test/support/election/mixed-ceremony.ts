@@ -44,7 +44,7 @@ import {
   toSelf,
 } from './tool-messages.ts'
 
-/** The mistakes of the psephos member. */
+/** The mistakes that the psephos member makes on purpose. */
 export interface MixedFaults {
   readonly certificate?: boolean
   readonly coefficients?: boolean

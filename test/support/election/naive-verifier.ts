@@ -13,7 +13,7 @@ import {
 } from '../../../core/crypto/index.ts'
 import type { Proof } from '../../../core/election/index.ts'
 
-/** "This ciphertext encrypts the value." */
+/** The statement that a ciphertext encrypts a value. */
 export interface NaiveStatement {
   readonly alpha: Point
   readonly beta: Point

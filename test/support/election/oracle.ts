@@ -14,7 +14,7 @@ import { type LooseFile, pack, unpack } from './archive-files.ts'
  */
 const knownBallots = new Map<string, readonly string[]>()
 
-/** Returns what the tool refused, one line each; empty if it accepts everything. */
+/** Returns the tool's complaints, one line each; empty if it accepts everything. */
 export function refusedByTool(archive: Uint8Array): readonly string[] {
   const files = unpack(archive)
   const setup = files.slice(0, files.findIndex(({ kind }) => kind === 'event') + 1)

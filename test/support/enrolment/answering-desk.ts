@@ -14,13 +14,15 @@ import {
 import { toHex } from '../../../core/base/index.ts'
 import { keyOf, signAs } from '../basics/parties.ts'
 
-/** The election whose roll is made, and its network. */
+/** The election that voters enrol for, and its network. */
 export interface DeskPlace {
   readonly network: string
   readonly election: string
 }
 
-/** A status, and the body: JSON, or a text as it is. With the status 303, the body is an address. */
+/**
+ * An HTTP status and a body, which is JSON or plain text. With status 303, the body is the redirect address.
+ */
 export type DeskAnswer = readonly [status: number, body: unknown]
 
 export type DeskAnswers = (path: string, entry: Entry | undefined) => DeskAnswer
@@ -49,7 +51,7 @@ export async function startAnsweringDesk(answers: DeskAnswers): Promise<Answerin
   }
 }
 
-/** The key of a desk, signed by a registrar of the test's networks. */
+/** Returns a desk's key, signed by a registrar of the test networks. */
 export function aDeskKey(
   { network, election }: DeskPlace,
   registrar = 'registrar 1',
@@ -59,7 +61,7 @@ export function aDeskKey(
   return { ...key, signature: toHex(signAs(registrar, deskKeyBytes(network, election, key))) }
 }
 
-/** A valid receipt, unless the changes make it wrong. */
+/** Returns a receipt, which is valid unless `changes` breaks it. */
 export function aReceipt(
   { network, election }: DeskPlace,
   { tickets }: Pick<Entry, 'tickets'>,
@@ -70,7 +72,7 @@ export function aReceipt(
   return { ...signed, key: aDeskKey({ network, election }), signature, ...changes }
 }
 
-/** What a desk says about itself. It takes entries for an hour. */
+/** Returns the notice of a desk that accepts entries for an hour. */
 export function aNotice({ network, election }: DeskPlace, changes: Partial<DeskNotice> = {}): DeskNotice {
   const now = Date.now()
   return {

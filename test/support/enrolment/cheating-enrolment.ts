@@ -31,7 +31,10 @@ import { memoryDatabase } from '../storage/memory-database.ts'
 import { aDeskKey } from './enrolment-desk.ts'
 import { DESKS, type TestEnrolment, type TestTicket } from './merged-desks.ts'
 
-/** `to` has the honest desks that get an entry, and `source` counts back from the last entry of a voter. */
+/**
+ * One step of the scenario. `to` lists the honest desks that get an entry; `source` counts back from a
+ * voter's last entry.
+ */
 export type Step =
   | {
       readonly does: 'enrol'

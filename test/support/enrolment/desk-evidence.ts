@@ -1,6 +1,5 @@
 /**
- * The evidence of an enrolment desk for tests that need no desk: people who have logged in at a provider of
- * the test.
+ * Writes the evidence of an enrolment desk without running one. Its people log in at a provider of the test.
  */
 import { generateKeyPairSync } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
@@ -21,8 +20,8 @@ import { anExchangedEntry, anOpenEntry } from './log-in-entries.ts'
 const ISSUER = 'https://login.example/'
 
 /**
- * Writes what the desk of a registrar has after these people have logged in. They have e-mail addresses such
- * as `ada@x.example`. `exchanges` has Belenios' JSON of the exchanges of the election.
+ * Writes the evidence that a registrar's desk has after these people have logged in. Their e-mail addresses
+ * look like `ada@x.example`. `exchanges` holds the Belenios JSON of the election's exchanges.
  */
 export async function someEvidence(
   { network, election }: DeskPlace,

@@ -106,7 +106,7 @@ export async function anEnrolmentDesk(options: TestDeskOptions): Promise<TestDes
   return { ...desk, log }
 }
 
-/** A key of a desk, which a registrar has signed. */
+/** Returns a desk's key, signed by a registrar. */
 export function aDeskKey(
   network: string,
   election: string,

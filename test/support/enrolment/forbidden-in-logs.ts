@@ -1,7 +1,7 @@
-/** What logs must not say of voters who log in: who they are, what they hand in, and from where. */
+/** Finds private data in logs: the identities of voters who log in, their entries, and their addresses. */
 import type { Entry } from '../../../client/index.ts'
 
-/** A voter of a test, and what the device handed in. */
+/** A voter of a test, with the data that the voter's device handed in. */
 export interface LoggedVoter {
   /** Names, e-mail addresses, numbers at the provider: all texts that say who it is. */
   readonly called: readonly string[]
@@ -9,7 +9,7 @@ export interface LoggedVoter {
   readonly nonce?: string
 }
 
-/** Returns what lines of logs say of voters, without regard to capitals. Parts of tokens count, too. */
+/** Returns the voters' data that appears in log lines, ignoring case. Parts of tokens count, too. */
 export function forbiddenIn(lines: readonly string[], voters: readonly LoggedVoter[]): readonly string[] {
   const text = lines.join('\n').toLowerCase()
   const texts = voters.flatMap(({ called, entry, nonce }) => [

@@ -18,10 +18,7 @@ import {
   Provider,
 } from 'oidc-provider'
 
-/**
- * What the provider says about people, by what they type to log in. `sub` is the same text unless it is
- * given.
- */
+/** The provider's claims about each person, by log-in name. `sub` defaults to that name. */
 export type People = Readonly<Record<string, Readonly<Record<string, unknown>>>>
 
 export interface IdentityProvider {

@@ -1,6 +1,6 @@
 /**
- * What a voter's device hands in at enrolment desks, without a network: a ticket for the election or for each
- * of its exchanges, and a log-in.
+ * Builds the entries that a voter's device hands in at enrolment desks, without a network. An entry has a
+ * log-in, and a ticket for the election or for each of its exchanges.
  */
 
 import type { Entry, HandedTicket } from '../../../client/index.ts'

@@ -32,7 +32,7 @@ export interface TestTicket {
   readonly code?: string
 }
 
-/** What a desk puts into its evidence. */
+/** The contents of a desk's evidence. */
 export interface DeskContents {
   readonly entries: readonly Entry[]
   readonly head?: Partial<EvidenceHead>

@@ -131,7 +131,7 @@ export function commitmentBy(
   return signed(at.networkId, { kind: 'ceremonyCommitment', ...act, commitment }, name)
 }
 
-/** What a dealer can do differently. */
+/** The ways in which a dealer can deviate from the protocol. */
 export interface DealingChanges {
   readonly polynomial?: readonly bigint[]
   /**

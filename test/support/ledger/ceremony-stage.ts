@@ -222,7 +222,7 @@ export function playTo(stage: CeremonyStage, step: CeremonyStep): void {
 }
 
 /**
- * Adds empty blocks up to a time. The time between two of them is never more than what counts for deadlines.
+ * Adds empty blocks up to a time. The gaps between them are small enough to count fully towards deadlines.
  */
 export function passTime({ chain }: CeremonyStage, until: number): void {
   const most = countedMs(chain.genesis.parameters)
@@ -287,7 +287,7 @@ export async function archiveOf(stage: CeremonyStage): Promise<Uint8Array> {
   return writeArchive(archiveTimestamp(stageRecord(stage)), entries)
 }
 
-/** Asserts that an election opens, and that its archive, which begins then, passes the audit. */
+/** Asserts that an election opens, and that its new archive passes the audit. */
 export async function assertOpens(stage: CeremonyStage): Promise<void> {
   extend(stage.chain, [], stage.draft.opensAt)
   assert.equal(stageRecord(stage).phase, 'open')

@@ -1,4 +1,4 @@
-/** Elections whose voters enrol with a log-in, with exchanges. */
+/** Builds elections whose voters enrol with a log-in and an exchange. */
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { decodePoint, multiplySecret, ORDER } from '../../../core/crypto/index.ts'
@@ -26,13 +26,13 @@ import {
 } from './ledger-builders.ts'
 import { WITH_ALL_QUESTIONS } from './mixing-builders.ts'
 
-/** The election whose roll is made. */
+/** The election that voters enrol for. */
 export const ENROLLED: ElectionDraft = aDraft({
   opensAt: aDraft().opensAt + 600_000,
   closesAt: aDraft().closesAt + 600_000,
 })
 
-/** The draft of an exchange for {@link ENROLLED}, with its number. */
+/** Returns the draft of the exchange with this number for {@link ENROLLED}. */
 export function anExchangeDraft(
   number: number,
   stated: Partial<Exchange> = {},
@@ -49,8 +49,8 @@ export function anExchangeDraft(
 }
 
 /**
- * A chain with {@link ENROLLED} and these exchanges, all in the phase `draft`. The trustees have made the
- * keys, unless `withKeys` is false.
+ * Creates a chain with {@link ENROLLED} and these exchanges, all in the phase `draft`. The trustees have made
+ * the keys, unless `withKeys` is false.
  */
 export function aChainWithExchanges(exchanges: readonly ElectionDraft[], withKeys = true): TestChain {
   const chain = aCopy(emptyChain())
@@ -62,7 +62,7 @@ export function aChainWithExchanges(exchanges: readonly ElectionDraft[], withKey
   return chain
 }
 
-/** What the trustees of an exchange decrypt from a ballot, which must be valid. In hexadecimal. */
+/** Returns, in hexadecimal, the value that an exchange's trustees decrypt from a valid ballot. */
 export function exchangedBy(chain: TestChain, ballot: AnyBallot): string {
   const { uuid } = ballot
   const exchange = preparedElection(recordOf(chain, uuid), electionCeremony(chain.state, uuid)!)!

@@ -1,7 +1,7 @@
 /**
- * Somebody who wants to know whose credential is whose. The spy has what all registrars, the public ledger
- * and some trustees know: the ballot of each voter by name, every shuffle, the credentials in the order of
- * the last shuffle, and of each corrupt trustee its share of the key and all randomness of its shuffle.
+ * A spy who tries to link credentials to voters. The spy has the knowledge of all registrars, the public
+ * ledger and some trustees: each voter's ballot by name, every shuffle, the credentials in the order of the
+ * last shuffle, and each corrupt trustee's key share and shuffle randomness.
  */
 import { equalBytes } from '../../../core/base/index.ts'
 import {
@@ -18,7 +18,7 @@ import {
 import type { EncodedCiphertext } from '../../../core/election/index.ts'
 import { invert } from '../../../core/election/result.ts'
 
-/** What the public and all registrars know of an exchange. */
+/** The data of an exchange that the public and the registrars can see. */
 export interface Seen {
   /** The ciphertext of each voter, in an order that the spy knows. */
   readonly ballots: readonly EncodedCiphertext[]
@@ -39,7 +39,7 @@ export interface CorruptTrustee {
   readonly replay: () => Random
 }
 
-/** What the spy has found out about one voter. */
+/** The spy's findings about one voter. */
 export interface Trace {
   /** The credential, if the shares at hand decrypt the voter's ballot. */
   readonly opened: Uint8Array | undefined

@@ -1,7 +1,4 @@
-/**
- * Elections whose voters exchange tickets for credentials, on a chain of their own: from the drafts to the
- * roll that comes out.
- */
+/** Runs exchanges of tickets for credentials on a test chain, from the drafts to the resulting roll. */
 
 import { exchangeDrafts } from '../../../apps/office/drafts/exchange-drafts.ts'
 import type { ExchangeSize } from '../../../apps/office/drafts/exchange-plan.ts'
@@ -104,7 +101,7 @@ export function decryptExchange(chain: TestChain, { uuid }: ElectionDraft): void
     for (const name of TRUSTEES) for (const part of publish(chain, uuid, name)) extend(chain, [part])
 }
 
-/** Voters with different secrets. Their tickets belong to the group of the exchange. */
+/** Returns voters with different secrets. Their tickets belong to the group of the exchange. */
 export function exchangingVoters(
   { questions, uuid }: ElectionDraft,
   count: number,

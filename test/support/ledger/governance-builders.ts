@@ -42,8 +42,8 @@ export function aMotionFor(
 }
 
 /**
- * Creates a change of an office: somebody joins, leaves, or takes over another's seat. The parties are given
- * by name.
+ * Creates a change of an office: a party joins, leaves, or takes over another's seat. Parties are given by
+ * name.
  */
 export function aChange(
   office: Office,
@@ -87,9 +87,7 @@ const [VERSION_1, VERSION_2] = RELEASE.versions as [VersionRules, VersionRules]
 /** A release that knows only the first protocol version, like that of commit 105071f. */
 export const OLD_RELEASE: Release = { ...RELEASE, versions: [VERSION_1] }
 
-/**
- * A release whose version 2 is visible in blocks, too: it refuses evidence, which version 1 always accepts.
- */
+/** A release whose version 2 visibly changes blocks: it refuses evidence, which version 1 always accepts. */
 export const NEXT_RELEASE: Release = {
   ...RELEASE,
   versions: [VERSION_1, { ...VERSION_2, takes: (kind) => kind !== 'evidence' }],

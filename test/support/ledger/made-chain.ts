@@ -1,6 +1,6 @@
 /**
- * A certified chain without a network: the ledger builds each block, and a quorum of the validators' keys
- * signs it. Also peers that serve it, honestly or not.
+ * Builds a certified chain without a network: the ledger builds each block, and a quorum of the validators'
+ * keys signs it. Also starts peers that serve the chain, honestly or not.
  */
 
 import { quorum } from '../../../consensus/index.ts'
@@ -96,7 +96,7 @@ export async function aPeer(
   return transport
 }
 
-/** Returns the requested blocks. */
+/** Returns a handler that serves the requested blocks. */
 export function honestly(made: Pick<MadeChain, 'payloads'>): RequestHandler {
   return async function* (_from, request) {
     const { from, to } = rangeOf(request)

@@ -1,6 +1,5 @@
 /**
- * Builds elections with rankings, lists and grades for tests, and what trustees publish while the ballots are
- * mixed.
+ * Builds elections with rankings, lists and grades, and the trustees' transactions for mixing their ballots.
  */
 import { strict as assert } from 'node:assert'
 import { concat } from '../../../core/base/index.ts'
@@ -74,7 +73,7 @@ export const ALL_TYPES: readonly AnyQuestion[] = [
   },
 ]
 
-/** The answers of a voter to {@link ALL_TYPES}. */
+/** Returns a voter's answers to {@link ALL_TYPES}. */
 export function answersOf(voter: number): readonly PlainAnswer[] {
   const ranking = [1, 2, 3].map((rank) => ((rank + voter) % 3) + 1)
   const list =
@@ -102,7 +101,7 @@ export function anAnyBallot(
   return createAnyBallot(anyBeleniosOf(chain, uuid), secretOf(voter), answers, random)
 }
 
-/** A trustee's shuffle of the present ciphertexts, in parts. `change` can falsify its bytes. */
+/** Creates a trustee's shuffle of the current ciphertexts, in parts. `change` can falsify its bytes. */
 export function aShuffle(
   chain: TestChain,
   uuid: string,
@@ -115,7 +114,7 @@ export function aShuffle(
   return splitMixing(uuid, keyOf(name), change(encodeShuffle(shuffle))).map(signer(chain, uuid, name))
 }
 
-/** A trustee's decryption of the sums and of the shuffled ballots, in parts. */
+/** Creates a trustee's decryption of the sums and of the shuffled ballots, in parts. */
 export function aLongDecryption(
   chain: TestChain,
   uuid: string,
@@ -136,7 +135,9 @@ export function aLongDecryption(
   return splitProvedDecryption(uuid, keyOf(name), concat(whole, proof)).map(signer(chain, uuid, name))
 }
 
-/** Signs the parts of a publication that begins now. All name the step of the first. */
+/**
+ * Returns a function that signs the parts of a new publication. All parts name the step of the first part.
+ */
 export function signer(chain: TestChain, uuid: string, name: string): (part: Part) => Transaction {
   return (part) => {
     const { step = 0 } = withStep(recordOf(chain, uuid), { ...part, index: 0 })
@@ -144,7 +145,7 @@ export function signer(chain: TestChain, uuid: string, name: string): (part: Par
   }
 }
 
-/** An election with {@link ALL_TYPES} and its result, on a chain of its own. */
+/** Creates a chain with a tallied election that has {@link ALL_TYPES}. */
 export function aTalliedMix(voters = 5): { readonly chain: TestChain; readonly uuid: string } {
   const chain = aChain(aGenesis(), WITH_ALL_QUESTIONS)
   const draft = { questions: ALL_TYPES, ...thresholdTrustees(2, 2) }

@@ -1,5 +1,5 @@
 /**
- * Elections of protocol version 4 as the bytes that a peer sends, and what a lying quorum can make of them.
+ * Builds the bytes that a peer sends about elections of protocol version 4, and a lying quorum's forgeries.
  */
 import { concat, concatAll, unwrap, utf8 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
@@ -45,7 +45,7 @@ import { ALL_TYPES, aLongDecryption, anAnyBallot, answersOf, aShuffle } from './
 import { aNewestChain } from './newest-chain.ts'
 import { rollChunksBy, rollSignatureBy } from './roll-builders.ts'
 
-/** A tallied election, and what an honest peer answers about it. */
+/** A tallied election, and an honest peer's answers about it. */
 export interface Held {
   readonly chain: TestChain
   readonly uuid: string
@@ -119,8 +119,8 @@ export function aWeightedElection(
 }
 
 /**
- * Holds an election with lists and a ranking, in which these of four voters give their `answersOf`. A
- * registrar replaces the roll, and the first shuffle is false, so later transactions have their longer forms.
+ * Holds an election with lists and a ranking. It has four voters; those in `voters` cast their `answersOf`. A
+ * registrar replaces the roll and the first shuffle is false, so later transactions have their longer forms.
  */
 export function aRankedElection(voters: readonly number[], onPaper: readonly number[]): Promise<Held> {
   const chain = aNewestChain()

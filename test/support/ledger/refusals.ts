@@ -1,6 +1,6 @@
 /**
- * Asserts what a ledger refuses. Tests every party that could accept it, including validators that get it
- * from a dishonest proposer.
+ * Asserts that the ledger refuses transactions. Tests every party that could accept one, including validators
+ * that get it from a dishonest proposer.
  */
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'

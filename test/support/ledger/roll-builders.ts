@@ -1,8 +1,8 @@
-/** Builds what registrars send to publish and sign a roll, for the step at which a chain is now. */
+/** Builds the registrars' transactions that publish and sign a roll, for the chain's current step. */
 import { splitRoll, type Transaction, withStep } from '../../../core/ledger/index.ts'
 import { aRoll, keyOf, recordOf, signed, type TestChain } from './ledger-builders.ts'
 
-/** Creates the chunks with which a registrar publishes the roll of so many voters. */
+/** Creates the chunks with which a registrar publishes a roll of the given size. */
 export function rollChunksBy(
   chain: TestChain,
   uuid: string,
@@ -14,7 +14,7 @@ export function rollChunksBy(
   return chunks.map((chunk) => signed(chain.networkId, withStep(record, chunk), name))
 }
 
-/** Creates a registrar's signature under the roll of so many voters. */
+/** Creates a registrar's signature on a roll of the given size. */
 export function rollSignatureBy(chain: TestChain, uuid: string, name: string, voters: number): Transaction {
   const registrar = keyOf(name)
   const { rollHash } = splitRoll(uuid, registrar, aRoll(voters), false)[0]!

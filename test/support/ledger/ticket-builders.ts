@@ -1,6 +1,6 @@
 /**
- * Builds elections whose rolls come from exchanges, and what registrars and trustees publish to strike off
- * voters by their tickets.
+ * Builds elections whose rolls come from exchanges, and the transactions that strike off voters by their
+ * tickets.
  */
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
@@ -57,8 +57,8 @@ export const ELECTION: string = aDraft().uuid
 export const TWO_OF_THREE: Partial<ElectionDraft> = thresholdTrustees(3, 2)
 
 /**
- * A voter has the ticket of the test voter with this number, and the credential of the test voter 1,000
- * higher.
+ * Returns the ticket of voter n, which is test voter n's credential. The voter's own credential is that of
+ * test voter n + 1,000.
  */
 export function ticketOf(voter: number): Uint8Array {
   return publicCredential(secretOf(voter))
@@ -103,7 +103,7 @@ export function draftExchange(chain: TestChain, number: number): void {
   extend(chain, [aPreparation(chain.networkId, exchangeDraft(chain, number), aRoll(1)).draft])
 }
 
-/** Holds an exchange for {@link ELECTION}. Returns the credentials that came out. */
+/** Holds an exchange for {@link ELECTION}. Returns the resulting credentials. */
 export function holdExchange(
   chain: TestChain,
   { voters, without = [], number = 0, stated, draft }: ExchangeOptions,
@@ -145,12 +145,12 @@ function decryptedPoints(chain: TestChain, uuid: string): readonly Point[] {
   return unwrap(combineDecryptions(trusteesOf(record.draft, ceremony), tally, decryptions)).flat()
 }
 
-/** A chain with the protocol version that knows tickets. */
+/** Creates a chain with a protocol version that supports tickets. */
 export function aTicketChain(protocolVersion = 3): TestChain {
   return aChain(aGenesis({ validators: 4, protocolVersion }))
 }
 
-/** A chain with an exchange and its election, which is frozen. */
+/** Creates a chain with an exchange and its frozen election. */
 export function anExchangedElection(options: ExchangeOptions, protocolVersion?: number): TestChain {
   const chain = aTicketChain(protocolVersion)
   freezeElection(chain, holdExchange(chain, options))
@@ -176,7 +176,7 @@ export function openElection(chain: TestChain): void {
   extend(chain, [], recordOf(chain, ELECTION).draft.opensAt)
 }
 
-/** A registrar's list of tickets. */
+/** Creates a registrar's list of tickets to strike off. */
 export function aTicketStrike(
   { networkId }: Pick<TestChain, 'networkId'>,
   name: string,
@@ -187,7 +187,7 @@ export function aTicketStrike(
   return signed(networkId, list, name)
 }
 
-/** Names tickets by as many registrars as are needed. */
+/** Lets enough registrars name the tickets of these voters. */
 export function nameTickets(chain: TestChain, voters: readonly number[]): void {
   extend(
     chain,
@@ -199,7 +199,7 @@ export function openBatches(chain: TestChain): readonly TicketBatch[] {
   return recordOf(chain, ELECTION).tickets?.open ?? []
 }
 
-/** A trustee's shuffle of an open batch. `change` can falsify it. */
+/** Creates a trustee's shuffle of an open batch. `change` can falsify it. */
 export function aTicketShuffle(
   chain: TestChain,
   name: string,
@@ -224,14 +224,14 @@ export function aTicketShuffle(
   )
 }
 
-/** The private key of a trustee for an exchange. */
+/** Returns a trustee's private key for an exchange. */
 export function exchangeKeyOf(chain: TestChain, uuid: string, name: string): bigint {
   const { draft } = recordOf(chain, uuid)
   const isMandatory = draft.mandatoryTrustees.some((trustee) => trustee.name === name)
   return isMandatory ? trusteeScalar(uuid, name) : shareOf(draft, electionCeremony(chain.state, uuid)!, name)
 }
 
-/** A trustee's decryption of an open batch. */
+/** Creates a trustee's decryption of an open batch. */
 export function aTicketDecryption(
   chain: TestChain,
   name: string,
@@ -269,7 +269,7 @@ export function aTicketDecryption(
   )
 }
 
-/** Lets these trustees shuffle and decrypt all batches, those that begin meanwhile, too. */
+/** Lets these trustees shuffle and decrypt all batches, including those that begin in the meantime. */
 export function openTickets(chain: TestChain, names: readonly string[] = ['trustee 1', 'trustee 2']): void {
   extend(chain, [])
   while (openBatches(chain).length > 0) {
@@ -279,7 +279,7 @@ export function openTickets(chain: TestChain, names: readonly string[] = ['trust
   }
 }
 
-/** The credentials in hexadecimal, sorted. */
+/** Returns the credentials in hexadecimal, sorted. */
 export function inHex(credentials: readonly Uint8Array[]): readonly string[] {
   return credentials.map(toHex).sort()
 }

@@ -1,4 +1,4 @@
-/** Shows another history, certified by a head that one validator fewer than a quorum signed. */
+/** Shows another history, whose head has one signature fewer than a quorum. */
 import { certify, viewOf } from '../client/certified-peers.ts'
 import { aHistory, type Liar } from './scene.ts'
 

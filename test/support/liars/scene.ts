@@ -1,6 +1,7 @@
 /**
- * One tallied election and a client's questions about it, for peers that lie. Each file next to this one is a
- * liar. It shows another state under the network's head, changes honest answers, or does not answer at all.
+ * The setting for tests of lying peers: one tallied election, and a client's questions about it. Each other
+ * file in this folder is a liar, which shows another state under the network's head, changes honest answers,
+ * or does not answer.
  */
 import { strict as assert } from 'node:assert'
 import type { BoardMark, Client, ClientError } from '../../../client/index.ts'
@@ -101,7 +102,7 @@ export function underHead({ view }: Scene, { state, ballots }: TestChain): View 
   return { ...view, state, ballots: new Map(ballots) }
 }
 
-/** Creates a client of such peers, which asks them in this order. */
+/** Creates a client that asks these peers, in this order. */
 export async function aClientOf(
   { chain }: Scene,
   peers: readonly Liar[],
@@ -135,7 +136,7 @@ type Answer =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly error: ClientError }
 
-/** All questions, by a description. */
+/** All questions that the client asks, by their descriptions. */
 export const QUESTIONS: Readonly<Record<string, (client: Client, scene: Scene) => Promise<Answer>>> = {
   'the election': (client) => client.election(uuid),
   'an election that is not there': (client) => client.election('NoSuchVote1234'),

@@ -1,7 +1,7 @@
 /**
- * Chains of signed headers without blocks, for light clients, which need no more. The validators can change
- * at any height. Certificates are created when a test asks for them. Validators are named, and their keys are
- * derived from the names.
+ * Builds chains of signed headers without block bodies, which light clients do not need. The validators can
+ * change at any height. Certificates are created on demand. Validators have names, from which their keys are
+ * derived.
  */
 
 import type { LightBlock } from '../../../client/light/block.ts'

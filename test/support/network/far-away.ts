@@ -1,7 +1,7 @@
 /**
- * Counts the trips between hosts that talk over TCP, however fast the machine is. A proxy holds back what
- * both sides send. As soon as both are silent, because each waits for the other, it delivers everything at
- * once: that is one trip.
+ * Counts the trips between hosts that talk over TCP, independently of the machine's speed. A proxy holds back
+ * the bytes of both sides. When both are silent, because each waits for the other, it delivers everything at
+ * once. Each such delivery is one trip.
  */
 import { connect, createServer, type Server, type Socket } from 'node:net'
 
@@ -23,8 +23,8 @@ export interface Distance {
 }
 
 /**
- * Returns the fewest trips that `count` finds. A busy machine can add trips and never saves one, so this
- * repeats the count with more patience, until it is not above `expected`.
+ * Returns the fewest trips that `count` finds. A busy machine can add trips but never removes one, so this
+ * repeats the count with longer waits until it is at most `expected`.
  */
 export async function fewestTrips(
   expected: number,

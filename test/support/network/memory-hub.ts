@@ -1,7 +1,6 @@
 /**
- * The centre of a network in memory. It knows which transports are started and which links are cut, and
- * carries gossip. Any two started transports of a hub are connected, unless their link is cut or one refuses
- * the other.
+ * The hub of an in-memory network. It tracks started transports and cut links, and carries gossip. Any two
+ * started transports of a hub are connected, unless their link is cut or one refuses the other.
  */
 
 import type { Tuning } from '../../../network/tuning.ts'

@@ -1,4 +1,7 @@
-/** Voters and peers with distance between them, on virtual time. Records what a voter waits for. */
+/**
+ * Simulates network delay between voters and peers, on virtual time. Records the requests that a voter waits
+ * for.
+ */
 import type { Voter } from '../../../client/api.ts'
 import { openVoter } from '../../../client/voter.ts'
 import { genesisFile, type Transaction } from '../../../core/ledger/index.ts'
@@ -135,7 +138,9 @@ function slowed(transport: Transport, clock: ManualClock, asked: Asked[], roundT
   })
 }
 
-/** The longest row of questions of which each was sent only after the one before was answered. */
+/**
+ * Returns the longest sequence of questions in which each was sent only after the previous one was answered.
+ */
 export function oneAfterTheOther(asked: readonly Asked[]): readonly string[] {
   const row: Asked[] = []
   for (const one of asked) if (one.from >= (row.at(-1)?.to ?? 0)) row.push(one)

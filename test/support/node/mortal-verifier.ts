@@ -1,14 +1,14 @@
 /**
- * A thread that verifies ballots like `node/verifier/verifier-worker.ts`, but dies when the election's name
- * says so: from `company` (more than one ballot at a time), from `poison` (a ballot whose signature has a
- * certain challenge, even alone), or always.
+ * A thread that verifies ballots like `node/verifier/verifier-worker.ts`, but crashes if the election's name
+ * says so: on more than one ballot at a time (`company`), on a ballot whose signature has a certain challenge
+ * (`poison`), or always.
  */
 import { parentPort } from 'node:worker_threads'
 import { assert } from '../../../core/base/index.ts'
 import type { Ballot } from '../../../core/election/index.ts'
 import type { Batch, Verdicts } from '../../../node/verifier/verifier-worker.ts'
 
-/** The names of these elections. */
+/** The election names that make the thread crash. */
 export const DEATHS = { company: 'dies of company', poison: 'dies of poison', always: 'dies' } as const
 /** The challenge of a signature that kills the thread. */
 export const POISON = 7n

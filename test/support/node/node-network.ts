@@ -58,7 +58,7 @@ import { memoryDatabase } from '../storage/memory-database.ts'
 import { createInlineMixer } from '../trustees/inline-mixer.ts'
 import { createInlineVerifier } from './inline-verifier.ts'
 
-/** What a node keeps when it stops. */
+/** The data that a node keeps when it stops. */
 export interface Disk {
   readonly database: Database
   readonly journal: Journal
@@ -97,8 +97,8 @@ export function aDisk(): Disk {
 
 /**
  * Returns a last-signed record that claims to be above every slot, so that its node does not notice that its
- * key is used elsewhere. It still prevents double signing. For puppets, whose adversary signs without the
- * record, and to show what would happen.
+ * key is used elsewhere. It still prevents double signing. Puppets need it, because their adversary signs
+ * without the record; other tests use it to show what would happen without the check.
  */
 export function heedless(record: LastSigned): LastSigned {
   return {

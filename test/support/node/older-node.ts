@@ -3,7 +3,7 @@ import { identified, type Transaction } from '../../../core/ledger/index.ts'
 import type { NodeNetwork } from './node-network.ts'
 
 /**
- * Lets a node put a transaction into its next proposal, past its pool, and waits until all nodes have that
+ * Puts a transaction into a node's next proposal, bypassing its pool, and waits until all nodes have the
  * block.
  */
 export async function throughOlderNode(

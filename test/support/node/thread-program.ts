@@ -1,6 +1,6 @@
 /**
- * Bundles the program of a thread into one file. A thread that loads a program from source takes more than a
- * second of a processor to start.
+ * Bundles the program of a thread into one file, because loading it from source takes more than a second of
+ * processor time.
  */
 import { rmSync } from 'node:fs'
 import { mkdtemp } from 'node:fs/promises'

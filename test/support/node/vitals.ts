@@ -1,9 +1,9 @@
-/** The vital signs of a healthy node, with the changes of a test. */
+/** Builds the vital signs of a healthy node, which a test can then change. */
 import { quorum } from '../../../consensus/index.ts'
 import { LOW_DISK_BYTES } from '../../../node/health/limits.ts'
 import type { Presence, Vitals } from '../../../node/health/vitals.ts'
 
-/** What a test can change. `undefined` removes a measurement. */
+/** A test's changes to the vital signs. `undefined` removes a measurement. */
 export type Ailments = { readonly [K in keyof Vitals]?: Vitals[K] | undefined } & {
   /** Number of validators. This node is the first. */
   readonly count?: number

@@ -13,8 +13,8 @@ export interface Received {
 }
 
 /**
- * What the server does with an e-mail before it answers. To refuse it, throw what {@link refusal} makes;
- * `drop` ends all connections.
+ * A hook that runs before the server answers an e-mail. To refuse the e-mail, throw a {@link refusal}. `drop`
+ * closes all connections.
  */
 export type Reaction = (mail: Received, drop: () => void) => void | Promise<void>
 
@@ -28,12 +28,12 @@ export interface TestMailServer {
   stop(): Promise<void>
 }
 
-/** An answer such as `550 no such user`. */
+/** Creates an SMTP refusal such as `550 no such user`. */
 export function refusal(code: number, text: string): Error {
   return Object.assign(new Error(text), { responseCode: code })
 }
 
-/** Starts a server. `refuses` says with which answer it refuses a recipient. */
+/** Starts a server. `refuses` returns the answer with which it refuses a recipient. */
 export async function aMailServer({
   refuses = () => undefined,
   reacts = () => undefined,

@@ -1,11 +1,11 @@
 /**
- * What some tests need of the machine: Linux, a compiler or another program. If it is missing, these tests
- * are skipped and stderr gives the reason. With PSEPHOS_REQUIRE_INTEROP=1, as in CI, they fail instead.
+ * Skips tests that need Linux, a compiler or another program if the machine lacks it, and prints the reason
+ * to stderr. With PSEPHOS_REQUIRE_INTEROP=1, as in CI, these tests fail instead.
  */
 import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
-/** Something that a machine may lack. */
+/** A requirement that a machine may not meet. */
 export interface Need {
   /** Completes the sentence "Some tests need ...". */
   readonly name: string
@@ -30,7 +30,7 @@ export function program(name: string): Need {
 /** The needs that this process has reported as missing. */
 const reported = new Set<string>()
 
-/** Whether all needs are met. For a part of a test that can be left out. */
+/** Whether all needs are met. Use it to skip only a part of a test. */
 export function has(...needs: readonly Need[]): boolean {
   const missing = needs.find(({ isMet }) => !isMet)
   if (missing === undefined) return true

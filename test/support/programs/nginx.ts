@@ -28,8 +28,8 @@ export interface Nginx {
 }
 
 /**
- * Runs nginx with a server block before a port of this machine, without TLS. Outside the block, it logs all
- * it can.
+ * Runs nginx with a server block as a proxy for a local port, without TLS. Outside the block, all logging is
+ * on.
  */
 export async function startNginx(directory: string, block: string, upstream: number): Promise<Nginx> {
   const [port] = await freePorts(1)

@@ -21,7 +21,7 @@ export async function anOldDatabase(
 }
 
 /**
- * Unpacks what a release wrote in each of its formats, and returns the directory.
+ * Unpacks a release's sample files, one for each format, and returns the directory.
  * `test/fixtures/make-105071f.ts` and `make-30508cf.ts` describe the contents.
  */
 export function releasedFiles(directory: string, release: ReleaseName = '105071f'): string {

@@ -1,7 +1,7 @@
 /**
- * The rules of ARCHITECTURE.md that the source can show: which folder may import which, and what pure folders
- * may not use. Each rule takes files and returns complaints, one line each, so that its own tests can pass
- * invented files.
+ * Checks the source against ARCHITECTURE.md: which folder may import which, and what pure folders may not
+ * use. Each rule takes files and returns one line for each complaint, so that its own tests can pass invented
+ * files.
  */
 import { builtinModules } from 'node:module'
 import { posix } from 'node:path'
@@ -78,8 +78,8 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
 }
 
 /**
- * Additional entries of folders, next to their `index.ts`. Each loads only a part of the folder, for
- * processes that start often or threads that start late, or has what pages should not load.
+ * Further entry files of folders, besides `index.ts`. Each loads only a part of its folder, so that processes
+ * and threads start faster, or holds exports that pages should not load.
  */
 export const SECOND_DOORS: readonly string[] = [
   'client/counting/index.ts',

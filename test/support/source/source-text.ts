@@ -6,7 +6,7 @@
  * expression. Each part keeps its position: other parts are replaced by blanks.
  */
 
-/** One file, in parts that are as long as `text`. Every part contains the line breaks. */
+/** One file, split into parts that each have the length and the line breaks of `text`. */
 export interface SourceText {
   /** The unchanged text. */
   readonly text: string

@@ -59,8 +59,8 @@ export function aVolatileJournal(): VolatileJournal {
 }
 
 /**
- * Creates a disk that loses power at the moment with this number, before or after one operation. With
- * Infinity, it never does.
+ * Creates a disk that loses power at moment number `at`, just before or after an operation. With Infinity, it
+ * never does.
  */
 export function aCrashingDisk(below: Disk, journal: VolatileJournal, at: number): CrashingDisk {
   const spokeTooEarly: string[] = []

@@ -21,8 +21,7 @@ export interface FullDisk {
 }
 
 /**
- * Puts a folder on a small disk. `pid` is the process that writes there, which opens its files by their
- * paths.
+ * Puts a folder on a small disk. `pid` returns the writing process, which must open its files by their paths.
  */
 export async function aFullDisk(folder: string, pid: () => number): Promise<FullDisk> {
   const copy = await mkdtemp(join(tmpdir(), 'psephos-test-disk-'))

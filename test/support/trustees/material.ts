@@ -59,7 +59,7 @@ export interface KeyMaterial {
 
 const pointOf = (secret: bigint): string => toHex(encodePoint(multiplySecret(GENERATOR, secret)))
 
-/** Returns what the secrets of an attempt with these members cover. */
+/** Returns the context that the members' secrets are bound to in one attempt. */
 export function placesOf(
   networkId: Uint8Array,
   draft: ElectionDraft,

@@ -120,8 +120,8 @@ export async function finaliseWaiting(on: NodeChain, others: readonly Transactio
 }
 
 /**
- * Adds empty blocks up to the deadline of the current step. The time between two of them is the most that
- * counts for deadlines.
+ * Adds empty blocks up to the deadline of the current step, with the largest gaps that count fully towards
+ * it.
  */
 export async function passDeadline(on: NodeChain, uuid: string): Promise<void> {
   const most = countedMs(on.genesis.parameters)

@@ -1,4 +1,4 @@
-/** Shows a trustee without a validator whatever a quorum likes to certify. */
+/** Shows a standalone trustee any state that a dishonest quorum could certify. */
 
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
@@ -13,7 +13,7 @@ export interface Showing extends TrusteeChanges {
   readonly board?: Partial<TrusteeBoard>
 }
 
-/** Starts a trustee, shows it these elections one after the other, and returns what it has submitted. */
+/** Starts a trustee, shows it these elections one after the other, and returns its submitted transactions. */
 export async function answersTo(
   on: NodeChain,
   name: string,

@@ -29,7 +29,7 @@ export interface Corrupted {
 /** Creates the board for the corrupted trustee. */
 export type Adversary = (corrupted: Corrupted) => TrusteeBoard
 
-/** The answer to a withheld transaction. The trustee believes that it was submitted. */
+/** The answer to a withheld transaction, which makes the trustee believe that it was submitted. */
 export const WITHHELD: SubmitOutcome = { code: 'accepted', detail: 'withheld' }
 
 /**
@@ -54,7 +54,7 @@ export function tampering(
 }
 
 /**
- * Hides what mandatory trustees have published, so that the trustee continues with a key that is not its own.
+ * Hides the mandatory trustees' published keys, so that the trustee continues with a key that is not its own.
  */
 export function hidingMandatory(board: TrusteeBoard): TrusteeBoard {
   return {

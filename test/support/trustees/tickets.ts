@@ -58,13 +58,15 @@ async function freezeOn(
   assert.equal(recordOn(on, draft.uuid).phase, 'frozen')
 }
 
-/** Names the tickets of these voters by as many registrars as are needed. */
+/** Lets enough registrars name the tickets of these voters. */
 export async function strikeOn(on: NodeChain, voters: readonly number[]): Promise<void> {
   await on.extend(['registrar 1', 'registrar 2'].map((name) => aTicketStrike(on, name, voters)))
   await on.clock.settle()
 }
 
-/** Finalises one of the transactions that wait. Only one shuffle or decryption of a batch can come next. */
+/**
+ * Finalises one transaction from the pool, because a batch accepts only one shuffle or decryption at a time.
+ */
 export async function finaliseOne(on: NodeChain): Promise<Transaction | undefined> {
   await on.clock.settle()
   const [first] = waitingOn(on)

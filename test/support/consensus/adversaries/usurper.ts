@@ -1,7 +1,7 @@
 /**
  * Helps only one honest validator to finalise a block. Then, as the proposer of the next rounds, it tries to
- * replace the block that is prepared, or perhaps final. For this it uses round changes that oblige it to
- * propose the old block, or its own claim that the new block was prepared in a higher round.
+ * replace the prepared or final block. It justifies this with round changes that actually demand the old
+ * block, or with its own claim that the new block was prepared in a higher round.
  */
 import { type Message, proposerOf, quorum, type Signed } from '../../../../consensus/index.ts'
 import type { Adversary, AdversaryView } from '../consensus-network.ts'

@@ -5,7 +5,7 @@ import { encodeLightBlock } from '../../../../network/index.ts'
 import type { LightChain } from '../chain.ts'
 import type { LightPeer } from '../peers.ts'
 
-/** `sent` counts the chunks. */
+/** Creates the peer. `sent` counts the chunks. */
 export function endless(chain: LightChain, sent: { chunks: number }): LightPeer {
   const block = encodeLightBlock(sentLightBlock(chain.light(chain.height)))
   return async function* () {

@@ -1,7 +1,7 @@
 /**
- * Claims a head at the largest possible height, signed by its own validators. It has a block of theirs at
- * each height that the client asks for, so that the client could halve the distance again and again without
- * reaching anything.
+ * Claims a head at the largest possible height, signed by its own validators. It invents a block at each
+ * height that the client asks for, so that the client's bisection could go on without reaching a trusted
+ * block.
  */
 
 import { MAX_HEIGHT } from '../../../../consensus/index.ts'

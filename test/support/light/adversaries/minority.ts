@@ -4,7 +4,7 @@ import type { LightChain } from '../chain.ts'
 import { honestAnswer, type LightPeer, sending } from '../peers.ts'
 import { forkOf } from './two-faced.ts'
 
-/** `signers` is the number of validators that collude. */
+/** Creates the peer. `signers` is the number of validators that collude. */
 export function minority(chain: LightChain, height: number, signers: number): LightPeer {
   const fork = forkOf(chain, height)
   return sending((request) =>

@@ -13,7 +13,7 @@ export function forkOf(chain: LightChain, height: number, length: number = chain
   return aLightChain({ length, sets, forkOf: { chain, height } })
 }
 
-/** Serves that chain. */
+/** Serves the fork that {@link forkOf} creates. */
 export function twoFaced(chain: LightChain, height: number, length?: number): LightPeer {
   return honest(forkOf(chain, height, length))
 }

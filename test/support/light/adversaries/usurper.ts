@@ -2,7 +2,7 @@
 import { aLightChain, type LightChain, validatorNames } from '../chain.ts'
 import { honestAnswer, type LightPeer, sending } from '../peers.ts'
 
-/** From this height on, usurpers sign everything. */
+/** Creates the peer. Its own validators sign all blocks from `height` on. */
 export function usurper(chain: LightChain, height: number): LightPeer {
   const own = aLightChain({
     length: chain.height,

@@ -11,7 +11,7 @@ import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
 import { type Adversary, resigned, standingOf, stolenKeys, tampering } from '../tampering.ts'
 
-/** `victim` is the number of the cheated member, counted from 0. */
+/** Creates the adversary. `victim` is the index of the cheated member, from 0. */
 export function badDealer(victim: number): Adversary {
   return (corrupted) =>
     tampering(corrupted, async (transaction) => {

@@ -5,7 +5,7 @@ import { memberNumber, proveShare, trusteePlace } from '../../../../core/ledger/
 import { seededRandom } from '../../basics/parties.ts'
 import { type Adversary, resigned, standingOf, stolenKeys, tampering } from '../tampering.ts'
 
-/** `accused` is the number of the accused member, counted from 0. */
+/** Creates the adversary. `accused` is the index of the accused member, from 0. */
 export function falseAccuser(accused: number): Adversary {
   return (corrupted) =>
     tampering(corrupted, async (transaction) => {

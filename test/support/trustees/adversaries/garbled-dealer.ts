@@ -2,7 +2,7 @@
 import { assert } from '../../../../core/base/index.ts'
 import { type Adversary, resigned, tampering } from '../tampering.ts'
 
-/** `victim` is the number of the cheated member, counted from 0. */
+/** Creates the adversary. `victim` is the index of the cheated member, from 0. */
 export function garbledDealer(victim: number): Adversary {
   return (corrupted) =>
     tampering(corrupted, async (transaction) => {

@@ -5,7 +5,7 @@ import { decodeTransaction } from '../../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../../network/index.ts'
 import { type Adversary, WITHHELD } from '../tampering.ts'
 
-/** `told` collects the answers to the late submissions. */
+/** Creates the adversary. `told` collects the answers to the late submissions. */
 export function lateDecryptor(told: SubmitOutcome[] = []): Adversary {
   return ({ board }) => {
     const held = new Map<string, Uint8Array>()

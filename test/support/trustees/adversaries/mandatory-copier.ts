@@ -1,7 +1,4 @@
-/**
- * A mandatory trustee that claims another one's key: it publishes what the other one publishes, under its own
- * name.
- */
+/** A mandatory trustee that republishes another trustee's key under its own name. */
 
 import { unwrap } from '../../../../core/base/index.ts'
 import { decodeTransaction } from '../../../../core/ledger/index.ts'

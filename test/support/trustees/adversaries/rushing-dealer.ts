@@ -1,6 +1,6 @@
 /**
- * Waits until all others have dealt. Then it knows their coefficients and decides whether to reveal what it
- * committed to, or something that it now prefers (T17).
+ * Waits until all others have dealt. Knowing their coefficients, it then reveals either the polynomial that
+ * it committed to or another one (T17).
  */
 
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
@@ -15,7 +15,7 @@ import type { SubmitOutcome } from '../../../../network/index.ts'
 import { type Adversary, WITHHELD } from '../tampering.ts'
 import { otherDealing } from './broken-commitment.ts'
 
-/** `told` collects the answers to the submitted dealings. */
+/** Creates the adversary. `told` collects the answers to the submitted dealings. */
 export function rushingDealer(plan: 'reveal' | 'choose', told: SubmitOutcome[] = []): Adversary {
   return (corrupted) => {
     const { board } = corrupted

@@ -19,7 +19,7 @@ import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
 import { type Adversary, type Corrupted, resigned, standingOf } from '../tampering.ts'
 
-/** `told` collects the answers to the submitted decryptions. */
+/** Creates the adversary. `told` collects the answers to the submitted decryptions. */
 export function wrongDecryptor(told: SubmitOutcome[] = []): Adversary {
   return (corrupted) => ({
     ...corrupted.board,

@@ -1,7 +1,7 @@
 /**
- * The voters' page for drafts, which the clerk's desk serves: the screens, texts and steps of
- * `apps/pages/vote/`, with a stand-in for the client. In a window it is the trial run. In a frame beside the
- * form of a draft it is the preview, which follows what the clerk writes.
+ * The voters' page for drafts, which the clerk's desk serves. It has the screens, texts and steps of
+ * `apps/pages/vote/`, with a stand-in for the client. In its own window, it is the trial run. In a frame
+ * beside the draft's form, it is the preview, which updates as the clerk writes.
  */
 
 import { Turns } from '../../../core/base/index.ts'
@@ -22,7 +22,7 @@ const readDrafts = async (): Promise<TrialFile> => {
   return response.json()
 }
 
-/** A voter's page moves the focus to each new screen. The preview must not take it out of the form. */
+/** Keeps the preview from taking the focus out of the clerk's form on each new screen. */
 function leaveFocusToForm(): void {
   const { focus } = HTMLElement.prototype
   HTMLElement.prototype.focus = function (options) {
@@ -56,7 +56,7 @@ const visit = createVisit({
   },
 })
 
-/** Opens the link of the specimen letter. Each time, the trial begins anew. */
+/** Opens the link of the specimen letter, and restarts the trial. */
 async function follow(): Promise<void> {
   const [, election, code = ''] = /^#([^/]*)\/?(.*)$/.exec(location.hash) ?? []
   history.replaceState(null, '', location.pathname + location.search)
@@ -75,7 +75,7 @@ async function update({ place }: PreviewNews): Promise<void> {
   if (election === undefined || (!isChanged && place === undefined)) return
   visit.election = await readElection(visit, voter, election.uuid)
   visit.enrolment = await enrolments.open(visit.election)
-  // The choices were made for other answers.
+  // The earlier choices do not fit the changed answers.
   if (isChanged) Object.assign(memory, { choices: [], prepared: undefined })
   if (place === undefined) return visit.replace(step)
   memory.isAdmitted = true
@@ -87,7 +87,7 @@ if (isPreview) {
   await visit.begin(new URLSearchParams(location.search).get('election') ?? undefined)
   const updates = new Turns()
   addEventListener('message', ({ origin, data }: MessageEvent<PreviewNews>) => {
-    // A desk that does not answer says so at the form.
+    // Errors are ignored, because the form reports it when the desk does not answer.
     if (origin === location.origin) updates.take(() => update(data)).catch(() => undefined)
   })
   window.parent.postMessage('ready', location.origin)

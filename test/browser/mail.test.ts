@@ -81,11 +81,11 @@ describe('e-mails to voters, by keyboard alone', () => {
       await page.keyboard.press('Enter')
       await isPaused
       gates['v7@athens.example']!.open()
-      await sees(page, 'What became of the e-mails')
+      await sees(page, 'What happened to the e-mails')
       assert.equal(server.mails.length, 8, 'seven voters and the test')
       await tabTo(page, 'Send 8 e-mails')
       await page.keyboard.press('Enter')
-      await sees(page, 'Nobody is waiting for this e-mail.')
+      await sees(page, 'There are no voters left to send this e-mail to.')
       assert.equal(new Set(server.mails.map(({ to }) => to)).size, 16)
       assert.equal(server.mails.length, 16)
     })

@@ -59,7 +59,7 @@ async function find(page: Page, name: string): Promise<void> {
 }
 
 async function strike(page: Page, hasRegister = true): Promise<void> {
-  await page.getByRole('link', { name: 'Look at 2 voters once more' }).press('Enter')
+  await page.getByRole('link', { name: 'Review 2 voters' }).press('Enter')
   await sees(page, 'Nobody can undo this')
   if (!hasRegister) await page.getByLabel('Yes, I rely on the other registrar').press('Space')
   await page.getByLabel('Passphrase of your key').fill(PASSPHRASE)
@@ -104,16 +104,16 @@ describe('two registrars while people vote', () => {
         await first.getByRole('button', { name: 'Tick off 1 voter' }).press('Enter')
         await sees(first, '2 voters are ticked off')
         await strike(first)
-        await sees(first, /For 2 voters, this does not count yet.*registrar-2/)
+        await sees(first, /Striking off 2 voters does not count yet.*registrar-2/)
         const saving = first.waitForEvent('download')
         await first.getByRole('link', { name: 'Save the file for the other registrars' }).press('Enter')
         const file = await (await saving).path()
 
         const second = await open(browser, desks[1]!)
         await second.getByRole('link', { name: 'Next: Strike off voters who vote on paper' }).press('Enter')
-        await sees(second, '2 voters on paper must be struck off by you, too')
+        await sees(second, 'You also need to strike off 2 voters on paper')
         await second.getByLabel('The file from the other registrar').setInputFiles(file)
-        await second.getByRole('button', { name: 'Take over' }).press('Enter')
+        await second.getByRole('button', { name: 'Import' }).press('Enter')
         await strike(second, false)
 
         const { paper, voted } = unwrap(await town.client.election(uuid)).record

@@ -87,7 +87,7 @@ describe('the clerk who drafts an election', () => {
       await preview.getByText('Your key is on this device.').waitFor()
       await page.getByLabel('With a voting code that they get from you').check()
       await preview.getByText('You need the letter with your voting code.').waitFor()
-      await page.getByLabel('They log in with an account that they have').check()
+      await page.getByLabel('They log in with an existing account').check()
       await preview.getByText('Your key is on this device.').waitFor()
       await page.goto(`${root}trial?election=${election}`)
       assert.deepEqual(await faultsOf(page), [])

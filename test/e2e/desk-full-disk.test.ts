@@ -16,7 +16,7 @@ class NoRoom extends Error {}
 
 function careful({ open, send, ...browser }: Browser): Browser {
   const checked = (reply: Reply): Reply => {
-    if (/A file could not be written.*Make sure that the disk has room/s.test(reply.text)) throw new NoRoom()
+    if (/A file could not be saved.*Check that the disk has free space/s.test(reply.text)) throw new NoRoom()
     return reply
   }
   return {

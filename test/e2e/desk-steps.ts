@@ -101,7 +101,7 @@ export const STEPS: readonly Step[] = [
     },
     page: ({ written }) => `draft?election=${written}`,
     check: async (scene, { text }) => {
-      assert.match(text, /2 elections are published/)
+      assert.match(text, /This publishes 2 elections/)
       assert.equal((await json(scene, scene.written, 'draft.json')).name, WRITTEN.name)
     },
   },

@@ -73,11 +73,11 @@ export async function publish(
 
 /** Brings a list of voters. */
 export async function bringList(clerk: Clerk, list: string, voters: number): Promise<void> {
-  await clerk.click('Next: Bring the list of voters')
+  await clerk.click('Next: Import the list of voters')
   await clerk.page.getByLabel('The file with the list').setInputFiles(list)
   clerk.effort.fields++
   await clerk.click('Continue')
-  await clerk.click(`Take over ${voters} voters`)
+  await clerk.click(`Import ${voters} voters`)
   await clerk.sees(`${voters} voters are on the list`)
   await clerk.click('Continue')
 }
@@ -90,7 +90,7 @@ export async function setUpMail(clerk: Clerk, mails: MailOffice, pace: number): 
   await clerk.page.getByRole('radio', { name: /^None/ }).check()
   await clerk.type('E-mail address of the sender', 'vote@town.example')
   await clerk.type('Name of the sender', 'Town hall')
-  await clerk.type('E-mails in a minute', `${pace}`)
+  await clerk.type('E-mails per minute', `${pace}`)
   await clerk.type('Your own e-mail address', 'clerk@town.example')
   await clerk.click('Save, and send me a test e-mail')
   await clerk.click('It has arrived')
@@ -126,7 +126,7 @@ function codesIn(letters: Page): Promise<readonly string[]> {
 
 /** Strikes off all voters who are ticked, who are so many. */
 export async function strikeTicked(clerk: Clerk, paper: number): Promise<void> {
-  await clerk.click(`Look at ${paper} voters once more`)
+  await clerk.click(`Review ${paper} voters`)
   await clerk.type('Passphrase of your key', PASSPHRASE)
   await clerk.click(`Strike off ${paper} voters`)
   await clerk.sees(`You have struck off ${paper} voters`)

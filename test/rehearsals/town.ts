@@ -152,16 +152,16 @@ async function writeEmails({ clerk, mails, emails }: Scene): Promise<void> {
   await clerk.click(/^Notice/)
   await clerk.click('Show me an example')
   await clerk.click(`Send ${emails} e-mails`)
-  await clerk.sees('What became of the e-mails')
+  await clerk.sees('What happened to the e-mails')
   const refused = Array.from({ length: emails }, (_, i) => i).filter((i) => i % REFUSED_EVERY === 3).length
   assert.equal(mails.taken.length, emails - refused + 1)
   const returned = mails.taken.slice(1, 1 + refused)
-  await clerk.page.getByText('E-mails that came back').click()
+  await clerk.page.getByText('Returned e-mails').click()
   await clerk.type('Text or addresses', returned.map((address) => `<${address}>: no such user`).join('\n'))
   await clerk.click('Mark as returned')
   await toTasks(clerk, NAME)
-  await clerk.click(/^Call or write to voters/)
-  assert.equal(await clerk.page.getByRole('button', { name: /is reached$/ }).count(), 2 * refused)
+  await clerk.click(/^Contact voters you cannot reach/)
+  assert.equal(await clerk.page.getByRole('button', { name: /has been reached$/ }).count(), 2 * refused)
   say(`${emails} e-mails: ${refused} refused, ${returned.length} came back`)
 }
 
@@ -193,7 +193,7 @@ async function strike({ clerk, registrar, voters, paper }: Scene): Promise<void>
   await toTasks(registrar, NAME)
   await registrar.click(/^Strike off voters who vote on paper/)
   await registrar.page.getByLabel('The file from the other registrar').setInputFiles(file)
-  await registrar.click('Take over')
+  await registrar.click('Import')
   await strikeTicked(registrar, paper)
   say(`${paper} voters on paper are struck off`)
 }

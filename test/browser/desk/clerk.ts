@@ -94,21 +94,21 @@ export async function settle(
   keys: Readonly<Record<string, string>>,
 ): Promise<void> {
   await clerk.type('Address of the voting page', town.pages[0]!)
-  await clerk.type('Network id, from paper', idText(town.trust.networkId))
+  await clerk.type('Network id, from your paper copy', idText(town.trust.networkId))
   await clerk.click('Connect')
   for (const [office, file] of Object.entries(keys)) {
     await clerk.click('My keys')
     await clerk.click(`Get a key as ${office}`)
     await clerk.page.getByText('I have a key already').click()
-    await clerk.page.getByLabel('The file of the key').setInputFiles(file)
-    await clerk.type('Its passphrase', PASSPHRASE)
-    await clerk.click('Take this key')
+    await clerk.page.getByLabel('Key file').setInputFiles(file)
+    await clerk.type('Passphrase of the key file', PASSPHRASE)
+    await clerk.click('Import this key')
     const saving = clerk.page.waitForEvent('download')
     await clerk.click(`Save the ${office}'s key`)
     await clerk.page.getByLabel('The copy on the USB stick').setInputFiles(await (await saving).path())
     await clerk.click('Check this copy')
   }
-  await clerk.sees('All your keys have a copy')
+  await clerk.sees('You have a copy of each key')
 }
 
 /** Returns the date in so many days, as a date field takes it. */
@@ -140,10 +140,10 @@ export async function publish(clerk: Clerk): Promise<void> {
 }
 
 export async function bringVoters(clerk: Clerk, list: string): Promise<void> {
-  await clerk.click('Next: Bring the list of voters')
+  await clerk.click('Next: Import the list of voters')
   await clerk.page.getByLabel('The file with the list').setInputFiles(list)
   await clerk.click('Continue')
-  await clerk.click('Take over 4 voters')
+  await clerk.click('Import 4 voters')
   await clerk.sees('4 voters are on the list')
   await clerk.click('Continue')
 }

@@ -60,7 +60,7 @@ describe('a clerk at the desk', () => {
         await clerk.click('Save the register')
         const register = await (await savingRegister).path()
         await clerk.click('Continue')
-        await clerk.sees(/Awaited by .*: registrar-2/)
+        await clerk.sees(/Waiting for (registrar-2 to act by|.* to act by .*: registrar-2)/)
 
         const registrar = await aClerk(browser, second.url)
         await settle(registrar, town, { registrar: town.registrarKeys[1] })
@@ -127,7 +127,7 @@ describe('a clerk at the desk', () => {
           document.body.append(form)
           form.submit()
         }, page.url())
-        await other.getByText('This desk is closed to this window').waitFor()
+        await other.getByText('You cannot use the desk in this window').waitFor()
         assert.deepEqual([...new Set(cookies)], [''])
       } finally {
         await browser.close()

@@ -63,7 +63,7 @@ describe('a clerk who has the desk open twice', () => {
           await tab.getByLabel('Passphrase of your key').fill(PASSPHRASE)
         }
         await Promise.all(publishing.map((tab) => press(tab, 'Publish this election')))
-        for (const tab of publishing) await sees(tab, 'Next: Bring the list of voters')
+        for (const tab of publishing) await sees(tab, 'Next: Import the list of voters')
         assert.deepEqual(
           elections(chain.state).map(({ draft }) => draft.name),
           [WRITTEN.name],
@@ -71,12 +71,12 @@ describe('a clerk who has the desk open twice', () => {
 
         const [first, second] = await open('voters')
         await bringList(first, 'Name\nAda\nBen\n')
-        await sees(first, 'Take over 2 voters')
+        await sees(first, 'Import 2 voters')
         await bringList(second, 'Name\nAda\nBen\nCy\n')
-        await sees(second, 'Take over 3 voters')
-        await press(first, 'Take over 2 voters')
-        await sees(first, 'Take over 3 voters')
-        await press(second, 'Take over 3 voters')
+        await sees(second, 'Import 3 voters')
+        await press(first, 'Import 2 voters')
+        await sees(first, 'Import 3 voters')
+        await press(second, 'Import 3 voters')
         await sees(second, '3 voters are on the list')
 
         const making = await open('codes')
@@ -107,7 +107,7 @@ describe('a clerk who has the desk open twice', () => {
         )
         for (const tab of [one!, other!]) {
           await bringList(tab, 'Name\nAda\nBen\n')
-          await press(tab, 'Take over 2 voters')
+          await press(tab, 'Import 2 voters')
           await sees(tab, '2 voters are on the list')
           await tab.getByRole('link', { name: 'Continue' }).click()
           await tab.getByRole('link', { name: 'Next: Give each voter a voting code' }).click()
@@ -116,9 +116,9 @@ describe('a clerk who has the desk open twice', () => {
         await press(one!, /^Make 2 codes/)
         await sees(one!, 'The codes are made')
         await press(other!, /^Make 2 codes/)
-        await sees(other!, 'You have made the voting codes at another desk with the same key.')
+        await sees(other!, 'You made the voting codes at another desk with the same key.')
         await other!.getByRole('link', { name: 'All tasks of this election' }).click()
-        await sees(other!, 'Go on there, because only that desk has the codes.')
+        await sees(other!, 'Continue at that desk, because only it has the codes.')
         assert.equal(recordOf(chain, election).rolls.length, 1)
       } finally {
         await chromium.close()

@@ -55,7 +55,7 @@ async function readFiles(stage: Stage): Promise<void> {
 
 async function openTheDesk(browser: Browser, { plain, unpublished }: Ids): Promise<void> {
   for (const [page, text] of [
-    ['keys', /You hold this office/],
+    ['keys', /You hold this role/],
     [`draft?election=${unpublished}`, /value="unpublished"/],
     [`voters?election=${plain}`, /3 voters/],
     [`letters-file?election=${plain}&batch=1`, /Ada.*Town hall.*Ben/s],

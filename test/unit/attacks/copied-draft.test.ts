@@ -29,7 +29,7 @@ describe("an administrator that copies another one's draft under a new id", () =
         const seen = /name="seen" value="(\w+)"/.exec(offered.text)?.[1] ?? ''
         await browser.send('voters', { election, does: 'take', seen })
         const codes = await browser.open(`codes?election=${election}`)
-        assert.match(codes.text, /Administrator<.*administrator 2<.*Id of the election.*CopyCopyCopyCo/s)
+        assert.match(codes.text, /Administrator<.*administrator 2<.*Election id.*CopyCopyCopyCo/s)
       },
       { protocolVersion: 4, administrators: 2, registrars: 3 },
     ))

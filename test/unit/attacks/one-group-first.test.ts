@@ -286,7 +286,7 @@ describe('an accepted roll of one group of an exchange', () => {
       const [withBen, withHal] = [file(3, [await entry('ben')]), file(3, [await entry('hal')])]
       await accept(1, [...honest, withBen])
       await accept(5, [...honest, withHal])
-      assert.match(await bring(...honest, withBen), /accepted a list that does not follow/)
+      assert.match(await bring(...honest, withBen), /accepted a list that does not match/)
       assert.deepEqual(await paperPeople(), ['Ada', 'Ben'])
       await bring(withHal)
       assert.deepEqual(await paperPeople(), ['Ada', 'Ben', 'Cy', 'Hal'])
@@ -397,7 +397,7 @@ describe('a person whom a later file moves to another group', () => {
       await bring(file(1, [first]), file(2, [second]), file(3, [first], CLOSES_AT))
       await sign({ complete: 'yes' })
       assert.equal(coSign(0), 1)
-      assert.match(await bring(file(3, [second])), /also on the list of another group[^<]*mal.*second vote</s)
+      assert.match(await bring(file(3, [second])), /also on another group’s list[^<]*mal.*second vote</s)
       await sign()
       assert.equal(coSign(1), undefined)
       await sign({ does: 'twice' })

@@ -82,7 +82,10 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
         const tasks = await browser.open(`election?election=${election}`)
         assert.match(tasks.text, /An earlier list of voters was accepted/)
         const people = (await browser.open(`voters?election=${election}`)).text
-        assert.match(people, /Have no code<\/dt><dd>2: Dina, Zed<.*still have a code<\/dt><dd>2: Ben, Di</s)
+        assert.match(
+          people,
+          /Voters without a code<\/dt><dd>2: Dina, Zed<.*still have a code<\/dt><dd>2: Ben, Di</s,
+        )
         assert.match((await PLACES.register.find(join(directory, '..'))).join(), /register-for-mails/)
       },
       { protocolVersion: 4, registrars: 3 },

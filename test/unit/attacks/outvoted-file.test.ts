@@ -106,7 +106,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.equal(await signs({ complete: 'yes' }), false)
       assert.match(
         await bring(fileOf(2, honest)),
-        /1 of 3 voters.*<h2>Look at this.*registrar 3: it has other/s,
+        /1 of 3 voters.*<h2>Check this.*registrar 3: it has other/s,
       )
       assert.equal(await signs(), true)
     }))
@@ -150,7 +150,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       for (const number of [1, 2]) await bring(fileOf(number, honest))
       const brought = Object.fromEntries([1, 2].map((number) => [toHex(keyOf(`registrar ${number}`)), 1]))
       await changeCount(path, (stored) => ({ ...stored, at: 1, brought }))
-      assert.match(await bring(fileOf(3, honest)), /these files are older/)
+      assert.match(await bring(fileOf(3, honest)), /could still enrol after these files were made/)
       assert.equal(await signs({ complete: 'yes' }), false)
       await bring(fileOf(1, honest))
       assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
@@ -208,7 +208,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
   it('goes on working after huge texts, broken characters and times beyond the calendar @long', () =>
     withClerk(async ({ path, evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
-      assert.match(await bring(fileOf(3, honest, { terms: { closesAt: 1e300 } })), /Bring this file/)
+      assert.match(await bring(fileOf(3, honest, { terms: { closesAt: 1e300 } })), /Import this file/)
       for (const number of [1, 2]) await bring(fileOf(number, honest))
       const many = Array.from({ length: 500 }, (_, i) => ({ kty: 'EC', x: `${i}`, kid: '\ud800<b>' }))
       const providerKeys = [{ kty: 'EC', kid: 'k'.repeat(2_200_000) }, { kty: 'RSA', n: 'NESTED' }, ...many]

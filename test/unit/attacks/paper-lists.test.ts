@@ -102,7 +102,7 @@ describe('lists of a polling station', () => {
       assert.match(text, /Found among the voters<\/dt><dd>0/)
       assert.match(
         text,
-        /Ben \(99\): no enrolment.*Soma: looks like.*Ada \(7\): the list of voters has another/,
+        /Ben \(99\): no enrolment.*Soma: looks like.*Ada \(7\): the list of voters has a different/,
       )
       const seen = /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
       assert.match(await send({ does: 'take', seen }), /Still to be found.*Ben \(99\).*Soma.*Ada \(7\)/s)

@@ -91,7 +91,7 @@ describe('the desk of a second registrar', () => {
       assert.match(stranger, /Not on your list.*Mallory \(99\).*without a code.*Ben \(12\)/s)
       assert.match(stranger, /who made the voting codes can still.*vote for people who do not/s)
       for (const register of Object.values(FALSE_REGISTERS))
-        assert.match(await compare(browser, register), /does not agree with yours/)
+        assert.match(await compare(browser, register), /does not match yours/)
       for (const register of [REGISTER.replace(BEN!, ADA!), 'name,credential\nAda,x\n'])
         assert.match(await compare(browser, register), /does not belong to this list/)
       const secret = 'name,credential\nAda,ABCDE-FGHJKL-MNPQR-STUVWX\n'
@@ -112,11 +112,8 @@ describe('the desk of a second registrar', () => {
       const refused = await takeOver(browser, `Ada,11,${BEN}`)
       await strike(browser, { trust: 'yes' })
       assert.equal(namedIn(scene), 0)
-      assert.match(refused, /does not agree with the register on this desk, for example here: Ada/)
-      assert.match(
-        await takeOver(browser, `Voter 1,Room 3,${BEN},forged`),
-        /does not agree with the register/,
-      )
+      assert.match(refused, /does not match the register on this desk, for example for: Ada/)
+      assert.match(await takeOver(browser, `Voter 1,Room 3,${BEN},forged`), /does not match the register/)
       assert.doesNotMatch(await takeOver(browser, `Ada,Another street,${ADA}`), /Another street|not checked/)
       assert.match(await strike(browser), /You have struck off 1 voter/)
 
@@ -161,7 +158,7 @@ describe('the desk of a second registrar', () => {
       const questions = [{ question: 'Who?', answers: ['A', 'B', 'C'], type: 'NonHomomorphic' } as const]
       const registrars = [b.keyOf('registrar 1'), b.keyOf('registrar 2')]
       b.anOpenElection(chain, { draft: { registrars, questions, closesAt: Date.now() + 300_000 } })
-      const warning = /Rankings and grades on paper are not counted in/
+      const warning = /includes only electronic rankings and grades, not those on paper/
       assert.match(await takeOver(browser, `Ada,11,${ADA}`), warning)
       assert.match((await browser.open(`strike?election=${election}`)).text, warning)
     }, SECOND))

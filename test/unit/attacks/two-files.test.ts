@@ -168,7 +168,7 @@ describe('a final file that stops the count', () => {
       await remove('registrar 3')
       assert.match(
         await bring(honest[1]!),
-        /1 of 3 voters.*missing from: registrar 3.*brought all the files/s,
+        /1 of 3 voters.*missing from: registrar 3.*imported all the files/s,
       )
       await bring(third([CY]))
       await othersSign([...honest, third([CY])], 'registrar 2')
@@ -250,9 +250,9 @@ describe('two different files of one enrolment desk', () => {
     withClerk('hidden', async ({ honest, third, bring, othersSign, paperPeople }) => {
       const other = third([CY])
       await othersSign([...honest, other], 'registrar 2', 'registrar 3')
-      assert.match(await bring(...honest, third([BEN], FINAL + 1)), /accepted a list that does not follow/)
+      assert.match(await bring(...honest, third([BEN], FINAL + 1)), /accepted a list that does not match/)
       assert.equal(await paperPeople(), undefined)
-      assert.doesNotMatch(await bring(other), /accepted a list that does not follow/)
+      assert.doesNotMatch(await bring(other), /accepted a list that does not match/)
       assert.deepEqual(await paperPeople(), ['Ada', 'Cy'])
       await bring(third([BEN, CY], FINAL + 2))
       assert.deepEqual(await paperPeople(), ['Ada', 'Cy'])

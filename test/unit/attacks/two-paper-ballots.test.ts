@@ -68,7 +68,7 @@ describe('a voter who wants two paper ballots', () => {
       assert.doesNotMatch(await showCode(browser, ''), TAKEN)
       const refused = await showCode(browser, 'no')
       assert.doesNotMatch(refused, TAKEN)
-      assert.match(refused, /Do not take codes/)
+      assert.match(refused, /Do not accept codes/)
       const { text } = await browser.open(`paper-codes?election=${election}`)
       assert.match(text, /could get a ballot at each/)
       assert.doesNotMatch(text, / checked/)

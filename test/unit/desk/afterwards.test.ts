@@ -124,7 +124,7 @@ describe('the paper ballots at the desk', () => {
       const { chain } = scene
       const election = await aClosedElection(scene, [1, 2])
       const early = await scene.browser.open(`totals?election=${election}`)
-      assert.match(early.text, /People must have voted first/)
+      assert.match(early.text, /Voting must end first/)
       close(scene, election)
       const browser = await scene.restart()
       let page = await browser.open(`totals?election=${election}`)
@@ -132,7 +132,7 @@ describe('the paper ballots at the desk', () => {
       assert.equal(page.status, 422)
       assert.match(page.text, /value="two"/)
       page = await type(browser, page.text, election, ['2', '0', '3', '0'])
-      assert.match(page.text, /more votes than the paper ballots can give/)
+      assert.match(page.text, /more votes than this number of paper ballots allows/)
       page = await type(browser, page.text, election, ['2', '0', '2', '0'])
       assert.match(page.text, /the second person/)
       assert.ok(!/value="2"/.test(page.text), 'the second person does not see the numbers of the first')
@@ -144,7 +144,7 @@ describe('the paper ballots at the desk', () => {
       assert.match(page.text, /fewer answers than expected.*Sign the totals of 2 paper ballots/s)
       const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
       const wrong = await browser.send('totals', { election, seen, does: 'sign', passphrase: 'wrong' })
-      assert.match(wrong.text, /not the passphrase/)
+      assert.match(wrong.text, /passphrase is wrong/)
       page = await browser.send('totals', { election, seen, does: 'sign', passphrase: PASSPHRASE })
       assert.match(page.text, /You have signed these totals.*Awaited: registrar 2.*Good day/s)
 
@@ -152,7 +152,7 @@ describe('the paper ballots at the desk', () => {
       extend(chain, [aPaperCount(chain, election, 'registrar 2', other)])
       const later = await scene.restart()
       page = await later.open(`totals?election=${election}`)
-      assert.match(page.text, /registrar 2 has other numbers here:.*=Yes/s)
+      assert.match(page.text, /registrar 2 has different numbers here:.*=Yes/s)
       assert.match((await later.open(`election?election=${election}`)).text, /Next: Count the paper ballots/)
       const same = { ballots: 2, counts: [[0n, 1n, 0n]] }
       extend(chain, [aPaperCount(chain, election, 'registrar 2', same, 2)])
@@ -280,7 +280,10 @@ describe('an election at the desk', () => {
       close(scene, election)
       extend(chain, [aDecryption(chain, election, 'trustee 1')])
       const browser = await scene.restart()
-      assert.match((await browser.open(place)).text, /First, the desk must fetch what proves the result/)
+      assert.match(
+        (await browser.open(place)).text,
+        /First, the desk must download the files that prove the result/,
+      )
       await browser.send('result', { election, does: 'recount' })
       await checkZip(await browser.open(`kept?election=${election}&file=all`), own)
       await browser.send('put-away', { election, does: 'archived' })
@@ -292,7 +295,7 @@ describe('an election at the desk', () => {
       const tomorrow = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10)
       await browser.send('put-away', { election, does: 'until', until: tomorrow })
       const asked = await browser.open(`destroy?election=${election}&what=register`)
-      assert.match(asked.text, /lost for good.*whether a certain person has voted.*if somebody contests/s)
+      assert.match(asked.text, /lost permanently.*whether a certain person has voted.*if somebody contests/s)
       // A desk that was killed while it deleted codes has left a part of them.
       await mkdir(join(own, 'credentials.new-killed'))
       const draft = join(own, `.${randomUUID()}`)
@@ -305,7 +308,7 @@ describe('an election at the desk', () => {
       assert.match((await browser.open(place)).text, /no more files about the voters.*Deleted on/s)
       assert.match(
         (await browser.open(`election?election=${election}`)).text,
-        /Put the election away<.*>Done</,
+        /Archive the election<.*>Done</,
       )
     }))
 })

@@ -70,7 +70,7 @@ describe('a desk', () => {
       return closePage.take!(visit as unknown as Visit, formOf(data))
     }
     const question = await press('')
-    assert.deepEqual(['title' in question && question.title, closings], ['The desk is still at work', []])
+    assert.deepEqual(['title' in question && question.title, closings], ['The desk is still working', []])
     await press('anyway')
     assert.deepEqual(closings, ['anyway'])
   })

@@ -136,7 +136,7 @@ describe('writing a draft at the desk', () => {
       assert.match(check.page, /^publish/)
       assert.ok(check.text.includes('The &quot;old&quot; &lt;bridge&gt;'))
       const wrong = await browser.send('publish', { election, name: 'bridge', passphrase: 'wrong' })
-      assert.match(wrong.text, /not the name of the election.*not the passphrase/s)
+      assert.match(wrong.text, /not the name of the election.*passphrase is wrong/s)
       const right = { election, name: WRITTEN.name, passphrase: PASSPHRASE }
       assert.match((await browser.send('publish', right)).page, /^election/)
       assert.equal(recordOf(chain, election).draft.name, WRITTEN.name)

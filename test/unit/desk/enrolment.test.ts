@@ -37,15 +37,15 @@ describe('an election whose voters log in, at the desk', () => {
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'log-in' })
       const page = await browser.open(`publish?election=${election}`)
-      assert.match(page.text, /They log in with an account that they have.*The registrars can see who votes/s)
+      assert.match(page.text, /They log in with an existing account.*The registrars can see who votes/s)
       const hidden = await aDraftAtTheDesk(browser, { access: 'hidden' })
       const schedule = await browser.open(`publish?election=${hidden}`)
-      assert.match(schedule.text, /Voters log in, and the registrars sign.*The codes are exchanged: from/s)
-      assert.match(schedule.text, /If that fails, it is repeated/)
+      assert.match(schedule.text, /voters log in and the registrars sign.*The codes are exchanged from/s)
+      assert.match(schedule.text, /If the exchange fails, it is repeated/)
       assert.doesNotMatch(schedule.text, /others can guess/)
       await bringVoters(browser, hidden)
       const few = await browser.open(`publish?election=${hidden}`)
-      assert.match(few.text, /others can guess who has voted\. Sizes of such groups on your list: 3\./)
+      assert.match(few.text, /others can guess who has voted\. Sizes of these groups: 3\./)
     }))
 
   it('can have several groups, each with its own exchange, list and desks', () =>
@@ -55,7 +55,7 @@ describe('an election whose voters log in, at the desk', () => {
         const election = await aDraftAtTheDesk(browser, groups)
         assert.match(
           (await browser.open(`publish?election=${election}`)).text,
-          /The codes are exchanged: from/,
+          /The codes are exchanged from/,
         )
         const page = await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
         const links = [...page.text.matchAll(/href="election\?election=(\w{30})"/g)].map(([, uuid]) => uuid!)

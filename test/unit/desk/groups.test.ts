@@ -47,9 +47,9 @@ describe('several groups of voters', () => {
       const election = await aDraftAtTheDesk(browser, GROUPS)
       assert.match(
         (await browser.open(`election?election=${election}`)).text,
-        /Bring the list of voters<\/span> <span[^>]*>Cannot start yet/,
+        /Import the list of voters<\/span> <span[^>]*>Cannot start yet/,
       )
-      assert.match((await browser.open(`publish?election=${election}`)).text, /3 elections are published/)
+      assert.match((await browser.open(`publish?election=${election}`)).text, /This publishes 3 elections/)
       const { name } = WRITTEN
       const poll = await browser.send('publish', {
         election,
@@ -68,8 +68,8 @@ describe('several groups of voters', () => {
       const again = await restart()
       const list = await again.open('elections')
       assert.equal(list.text.match(/3 groups of voters/g)?.length, 1)
-      assert.ok(!list.text.includes('Being written'))
-      assert.match((await again.open(`election?election=${athens}`)).text, /Next: Bring the list of voters/)
+      assert.ok(!list.text.includes('Draft on this desk'))
+      assert.match((await again.open(`election?election=${athens}`)).text, /Next: Import the list of voters/)
       assert.equal((await again.open(`draft?election=${election}`)).page, poll.page)
       const draft = await again.open(`draft?election=${athens}`)
       assert.match(draft.text, /Nobody can change it any more.*Proof-read by <bdi>Ben/s)

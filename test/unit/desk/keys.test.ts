@@ -22,7 +22,7 @@ describe("the desk's keys", () => {
       const page = await browser.open('keys')
       assert.match(
         page.text,
-        /The key of &quot;Ada &lt;i&gt;&quot; is here, but the network does not know it yet/,
+        /has the key of &quot;Ada &lt;i&gt;&quot;, but the network has not registered it yet/,
       )
       const card = JSON.parse((await browser.open('card?office=registrar')).text)
       assert.equal(card.name, 'Ada <i>')
@@ -35,10 +35,13 @@ describe("the desk's keys", () => {
       rmSync(join(folder, 'keys'), { recursive: true })
       const bring = (office: string, file: Uint8Array): ReturnType<typeof browser.send> =>
         browser.send('key', { office, does: 'take', file, 'file-passphrase': PASSPHRASE })
-      assert.match((await bring('administrator', plain('registrar 2'))).text, /Nobody holds this office/)
-      assert.match((await bring('registrar', Buffer.from('no key'))).text, /This file is no key/)
+      assert.match(
+        (await bring('administrator', plain('registrar 2'))).text,
+        /This key is not registered for this role/,
+      )
+      assert.match((await bring('registrar', Buffer.from('no key'))).text, /This file is not a key/)
       assert.equal((await bring('registrar', plain('registrar 2'))).page, 'backup')
-      assert.match((await browser.open('keys')).text, /You hold this office as &quot;registrar 2&quot;/)
+      assert.match((await browser.open('keys')).text, /You hold this role as &quot;registrar 2&quot;/)
       const card = JSON.parse((await browser.open('card?office=registrar')).text)
       assert.equal(card.publicKey, toHex(keyOf('registrar 2')))
       assert.match(readFileSync(join(folder, 'keys/registrar/registrar.key'), 'utf8'), /"scrypt"/)
@@ -47,10 +50,13 @@ describe("the desk's keys", () => {
   it('are the subject of a reminder until the clerk has shown a copy of each', () =>
     atADesk(async ({ browser, folder }) => {
       const isReminded = async (): Promise<boolean> =>
-        (await browser.open('elections')).text.includes('exists only on this machine')
+        (await browser.open('elections')).text.includes('exists only on this computer')
       assert.ok(await isReminded())
       for (const office of ['administrator', 'registrar']) {
-        assert.match((await browser.send('backup', { copy: plain('registrar 1') })).text, /not the same/)
+        assert.match(
+          (await browser.send('backup', { copy: plain('registrar 1') })).text,
+          /does not match any key/,
+        )
         const copy = readFileSync(join(folder, 'keys', office, `${office}.key`))
         assert.equal((await browser.open(`key-file?office=${office}`)).text, copy.toString())
         assert.equal((await browser.send('backup', { copy })).status, 200)

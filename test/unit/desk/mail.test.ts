@@ -46,12 +46,15 @@ describe('e-mails at the desk', () => {
         assert.match(overview.text, /with an e-mail address<\/dt><dd>4<.*without one<\/dt><dd>2</s)
         assert.match(overview.text, /Dora.*Eve.*eve@athens/s)
         const first = await browser.open(pageOf('notice'))
-        assert.match(first.text, /First, the desk must know the mail server/)
+        assert.match(first.text, /First, enter the details of your office’s mail server/)
 
         const fields = settingsOf(server)
         const wrong = await browser.send('mail-server', { ...fields, host: 'a b', from: 'x' })
         assert.match(wrong.text, /Type the name of the server.*Type an e-mail address/s)
-        assert.match((await browser.send('mail-server', fields)).text, /has taken the test e-mail to clerk@/)
+        assert.match(
+          (await browser.send('mail-server', fields)).text,
+          /has accepted the test e-mail to clerk@/,
+        )
 
         const { text: sent } = await sendAll(browser, 'notice')
         assert.match(sent, /Handed over to your mail server<\/dt><dd>3<.*Refused<\/dt><dd>1</s)
@@ -60,7 +63,7 @@ describe('e-mails at the desk', () => {
         assert.deepEqual(receivers(server).slice(1), people)
         assert.match(server.mails[1]!.source, /Good day Ada <b>,/)
         const tasks = await browser.open(`election?election=${election}`)
-        assert.match(tasks.text, /Send e-mails to the voters<.*>Done<.*whom e-mails do not reach<.*>To do</s)
+        assert.match(tasks.text, /Send e-mails to the voters<.*>Done<.*you cannot reach by e-mail<.*>To do</s)
       },
     ))
 
@@ -71,11 +74,11 @@ describe('e-mails at the desk', () => {
       const returned = (text: string): Promise<Reply> =>
         browser.send('mailing', { election, mailing: 'notice', does: 'returned', returned: text })
       const none = await returned('From: vote@athens.example\nTo: nobody@athens.example')
-      assert.match(none.text, /there is no address to which this e-mail was sent/)
+      assert.match(none.text, /does not contain any address that the e-mail was sent to/)
       assert.ok(none.text.includes('To: nobody@'), 'what was pasted is still there')
       assert.match(
         (await returned('Final-Recipient: rfc822;Ben@Athens.example')).text,
-        /Came back<\/dt><dd>2</,
+        /Returned<\/dt><dd>2</,
       )
 
       const list = await browser.open(`unreached?election=${election}`)
@@ -85,10 +88,16 @@ describe('e-mails at the desk', () => {
       assert.match(ben.text, /<bdi>Cy<\/bdi>/)
       assert.doesNotMatch(ben.text, /<bdi>Ben<\/bdi>/)
       const cy = { election, mailing: 'notice', voter: voterOf('Cy') }
-      assert.match((await browser.send('mail-voter', { ...cy, address: 'cy' })).text, /not an e-mail address/)
+      assert.match(
+        (await browser.send('mail-voter', { ...cy, address: 'cy' })).text,
+        /Type an e-mail address/,
+      )
       await browser.send('mail-voter', { ...cy, address: 'cy@athens.example' })
       assert.equal(receivers(server).at(-1), 'cy@athens.example')
-      assert.match((await browser.open(`unreached?election=${election}`)).text, /All voters are reached/)
+      assert.match(
+        (await browser.open(`unreached?election=${election}`)).text,
+        /All voters have been reached/,
+      )
     }))
 
   it('go to one voter again, and never to all because a name is unknown @long', () =>
@@ -98,8 +107,8 @@ describe('e-mails at the desk', () => {
       const { length } = server.mails
       const find = (name: string): Promise<Reply> =>
         browser.send('mailing', { election, mailing: 'notice', does: 'find', name })
-      assert.match((await find('Zoe')).text, /No voter has &quot;Zoe&quot; in the name. Nothing was sent/)
-      assert.match((await find(' ')).text, /Type a part of the name/)
+      assert.match((await find('Zoe')).text, /No voter’s name contains &quot;Zoe&quot;. Nothing was sent/)
+      assert.match((await find(' ')).text, /Type part of the name/)
       const voter = /voter=(\w+)"><bdi>Ada/.exec((await find('ADA')).text)?.[1] ?? ''
       const again = { election, mailing: 'notice', address: 'ada@athens.example' }
       for (const unknown of ['', '00', 'all']) await browser.send('mail-voter', { ...again, voter: unknown })
@@ -112,10 +121,13 @@ describe('e-mails at the desk', () => {
     withMail(LIST, {}, async ({ browser, server, folder }) => {
       await browser.send('mail-server', settingsOf(server))
       const mailing = 'codes'
-      assert.match((await browser.open(pageOf(mailing))).text, /Whoever reads such an e-mail can vote/)
+      assert.match(
+        (await browser.open(pageOf(mailing))).text,
+        /Anybody who reads one of these e-mails can vote/,
+      )
       await browser.send('mailing', { election, mailing, does: 'agree' })
       const without = { election, mailing, does: 'text', subject: 'Vote', text: 'Good day' }
-      assert.match((await browser.send('mailing', without)).text, /must have \{code\} or \{link\}/)
+      assert.match((await browser.send('mailing', without)).text, /must include \{code\} or \{link\}/)
       assert.match((await sendAll(browser, mailing)).text, /2 voters need a letter.*Dora.*Eve/s)
       const place = join(folder, 'elections', election)
       const codes = await readFile(join(place, 'credentials/credentials.csv'), 'utf8')
@@ -151,7 +163,7 @@ describe('e-mails at the desk', () => {
           /Type the password for the mail server/,
         )
         const refused = await browser.send('mail-server', { ...fields, password: 'x' })
-        assert.match(refused.text, /refuses the user or the password/)
+        assert.match(refused.text, /refuses the username or password/)
         await browser.send('mail-server', { ...fields, password: 'green pears' })
         const later = await restart()
         const seen = seenIn(await takeText(later, 'notice'))
@@ -173,7 +185,7 @@ describe('e-mails at the desk', () => {
       async ({ browser, server }) => {
         await browser.send('mail-server', settingsOf(server))
         const page = await sendAll(browser, 'notice')
-        assert.match(page.text, /One e-mail was perhaps sent.*<bdi>Ben<.*handed over.*<dd>3</is)
+        assert.match(page.text, /One e-mail may have been sent.*<bdi>Ben<.*handed over.*<dd>3</is)
         const tasks = (): Promise<Reply> => browser.open(`election?election=${election}`)
         assert.match((await tasks()).text, /Send e-mails to the voters<.{0,60}>If you want</s)
         await browser.send('mailing', { election, mailing: 'notice', does: 'was-sent' })
@@ -185,7 +197,7 @@ describe('e-mails at the desk', () => {
   it('remind everybody, or only those who have not voted, while people vote @long', () =>
     withMail(LIST, {}, async ({ browser, server, open }) => {
       await browser.send('mail-server', settingsOf(server))
-      assert.match((await browser.open(pageOf('reminder'))).text, /once the voting has begun/)
+      assert.match((await browser.open(pageOf('reminder'))).text, /once voting has begun/)
       const later = await open(1)
       assert.match((await later.open(`election?election=${election}`)).text, /Remind the voters by e-mail/)
       await sendAll(later, 'reminder')

@@ -64,10 +64,10 @@ describe("the desk's network", () => {
       const id = idText(ID)
       for (const [fields, text] of [
         [{}, /Type the address.*Type the network id/s],
-        [{ address, id: '12' }, /this one has 2/],
-        [{ address: `${address}/town`, id }, /no psephos voting page/],
+        [{ address, id: '12' }, /You typed 2/],
+        [{ address: `${address}/town`, id }, /not a psephos voting page/],
         [{ address: 'http://127.0.0.1:1', id }, /does not answer/],
-        [{ address: 'a b', id }, /not a web address/],
+        [{ address: 'a b', id }, /cannot use this web address/],
         [{ genesis: Buffer.from('{}'), id }, /not the genesis file/],
       ] as const) {
         const sent = await browser.send('network', fields)

@@ -65,12 +65,12 @@ describe('the desk of a polling station', () => {
         (await browser.send('paper-codes', { election, station, code: text, only: 'yes' })).text
       assert.match((await browser.open(`paper?election=${election}`)).text, /href="paper-codes\?election=/)
       assert.match(await send(code('Room 3'), ' '), /Type the name or number of your polling station/)
-      assert.match(await send('Ada'), /This is not the code of a voter on paper/)
+      assert.match(await send('Ada'), /This is not a code for voting on paper/)
       assert.match(await send(code('Room 4')), /made for another election or polling station/)
       assert.match(await send(code('room 3')), /Ticked off: <bdi>Ada/)
-      assert.match(await send(code('Room 3')), /This code was taken already/)
+      assert.match(await send(code('Room 3')), /This code has already been accepted/)
       const stranger = createCredential(seededRandom('on no roll'))
-      assert.match(await send(code('Room 3', stranger)), /belongs to nobody who may vote here/)
+      assert.match(await send(code('Room 3', stranger)), /does not belong to anybody who may vote here/)
       assert.match((await browser.open(`paper?election=${election}`)).text, /1 voter is ticked off/)
       assert.equal(recordOf(chain, election).paper, undefined, 'nobody is struck off yet')
       // Ben has voted on paper at another station.
@@ -82,7 +82,7 @@ describe('the desk of a polling station', () => {
         credentials,
       } as const
       extend(chain, [signed(chain.networkId, strike, 'registrar 1')])
-      assert.match(await send(code('Room 3', ben)), /This code was taken already/)
+      assert.match(await send(code('Room 3', ben)), /This code has already been accepted/)
       await scene.silence()
       assert.match(
         await send(code('Room 3', createCredential(seededRandom('new')))),
@@ -115,7 +115,7 @@ describe('the desk of a polling station', () => {
       await rm(join(place, 'paper.json'))
       const takeOver = async (content: string): Promise<string> =>
         (await browser.send('paper', { election, does: 'take-over', file: Buffer.from(content) })).text
-      assert.match(await takeOver(file.replace('Room 3', 'Room 4')), /does not agree/)
+      assert.match(await takeOver(file.replace('Room 3', 'Room 4')), /does not match/)
       const taken = await takeOver(file)
       assert.match(taken, /1 voter is ticked off/)
       assert.match(taken, /not checked/)

@@ -67,7 +67,7 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
         const done = await browser.send('strike', { election: ELECTION, seen, passphrase: PASSPHRASE })
         assert.match(
           done.text,
-          /You have struck off 1 voter.*For 1 voter, this does not count yet.*registrar 2/s,
+          /You have struck off 1 voter.*Striking off 1 voter does not count yet.*registrar 2/s,
         )
         extend(chain, [aTicketStrike(chain, 'registrar 2', [1])])
         assert.equal(recordOf(chain, ELECTION).tickets?.waiting, 1)
@@ -110,9 +110,9 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
           const file = Buffer.from(`name,about,credential\n${name},11,${toHex(credential)}\n`)
           return (await browser.send('paper', { election: ELECTION, does: 'take-over', file })).text
         }
-        assert.match(await takeOver('Ada', ticketOf(1)), /does not agree with the register/)
-        assert.match(await takeOver('Ada', credentialOf(1)), /does not agree with the register/)
-        assert.doesNotMatch(await takeOver('Ada', ticketOf(0)), /not checked|does not agree/)
+        assert.match(await takeOver('Ada', ticketOf(1)), /does not match the register/)
+        assert.match(await takeOver('Ada', credentialOf(1)), /does not match the register/)
+        assert.doesNotMatch(await takeOver('Ada', ticketOf(0)), /not checked|does not match/)
         assert.match(await takeOver('Voter 12ab', credentialOf(1)), /Voter 12ab.*not checked/s)
       },
       { protocolVersion: 3 },

@@ -122,7 +122,7 @@ describe('the desk while people vote', () => {
       )
       assert.match(await choose(browser, 'voting', 'BEN', '13'), /This person has voted on paper/)
       const nobody = await browser.send('voting', { election, does: 'find', name: 'Zoe' })
-      assert.match(nobody.text, /Nobody of this name is on the list/)
+      assert.match(nobody.text, /Nobody with this name is on the list/)
       const code = await browser.send('voting', { election, does: 'find', name: 'RvAPN-gWsEqZ-ptno9-t4znLK' })
       assert.match(code.text, /This looks like a voting code/)
       assert.ok(!code.text.includes('RvAPN'))
@@ -173,11 +173,11 @@ describe('the desk while people vote', () => {
 
       assert.match(
         (await browser.send('strike', { election, passphrase: PASSPHRASE })).text,
-        /has changed meanwhile/,
+        /The list has changed/,
       )
       assert.match(
         await strike(browser),
-        /You have struck off 2 voters.*For 2 voters, this does not count yet.*registrar 2/s,
+        /You have struck off 2 voters.*Striking off 2 voters does not count yet.*registrar 2/s,
       )
       assert.equal(recordOf(chain, election).voted, 1)
       // As if the desk had been killed before it noted the end.
@@ -215,7 +215,7 @@ describe('the desk while people vote', () => {
         )
         assert.match(
           (await browser.open(`paper?election=${election}`)).text,
-          /1 voter on paper must be struck off/,
+          /You also need to strike off 1 voter on paper/,
         )
         const lineOf = (voter: number): string => `Ada,Hill 3,${toHex(publicCredential(secretOf(voter)))}`
         const take = (...lines: readonly string[]): ReturnType<Browser['send']> =>
@@ -224,7 +224,7 @@ describe('the desk while people vote', () => {
             does: 'take-over',
             file: Buffer.from(['name,about,credential', ...lines].join('\n')),
           })
-        assert.match((await take('Ada,Hill 3,secret')).text, /not a file with voters on paper/)
+        assert.match((await take('Ada,Hill 3,secret')).text, /not a list of voters on paper/)
         assert.match((await take(lineOf(7))).text, /not on the list of this election/)
         assert.match((await take(lineOf(1))).text, /1 voter is ticked off/)
         assert.match(await strike(browser, 'yes'), /You have struck off 1 voter/)
@@ -270,7 +270,7 @@ describe('the list of who has voted', () => {
         until: '2099-01-01',
         passphrase: PASSPHRASE,
       }
-      assert.match((await browser.send('attendance', make)).text, /only be made when the voting is over/)
+      assert.match((await browser.send('attendance', make)).text, /only make this list when voting is over/)
       closeElection(chain, election)
       browser = await scene.restart()
       assert.match((await browser.open(`voting?election=${election}`)).text, /List of who has voted/)
@@ -280,7 +280,7 @@ describe('the list of who has voted', () => {
         until: '2020-01-01',
         passphrase: 'x',
       })
-      assert.match(wrong.text, /Name the law.*a day in the future.*not the passphrase/s)
+      assert.match(wrong.text, /Name the law.*a day in the future.*passphrase is wrong/s)
       assert.match((await browser.send('attendance', make)).text, /Article &lt;7&gt;.*1 January 2099/s)
       const printed = await browser.open(`attendance-file?election=${election}&print=1`)
       assert.match(printed.text, /Ada Müller.*With a voting code.*=Dora\(\)/s)
@@ -300,7 +300,7 @@ describe('the list of who has voted', () => {
         (await browser.open('elections')).text,
         /The list of who has voted on .* must be destroyed now/,
       )
-      assert.match((await browser.open(`attendance?election=${election}`)).text, /The day has come/)
+      assert.match((await browser.open(`attendance?election=${election}`)).text, /Destroy this list now/)
       assert.match(
         (await browser.send('attendance', { election, does: 'destroy' })).text,
         /The list was deleted on/,

@@ -75,7 +75,7 @@ describe('the trial run', () => {
         /Try it out as a voter<\/span> <span[^>]*>([^<]+)</.exec(
           (await from.open(`election?election=${election}`)).text,
         )?.[1]
-      assert.equal(await stateOf(browser), 'If you want')
+      assert.equal(await stateOf(browser), 'Optional')
       assert.match((await browser.send('trial', { election })).page, /^election/)
       const again = await restart()
       assert.equal(await stateOf(again), 'Done')
@@ -84,7 +84,7 @@ describe('the trial run', () => {
       assert.equal(await stateOf(again), 'Done')
       const changed = formFields((await again.open(`draft?election=${election}`)).text)
       await again.send('draft', { ...changed, 'answer-1-1': 'Of course', does: 'save' })
-      assert.equal(await stateOf(again), 'If you want')
+      assert.equal(await stateOf(again), 'Optional')
     }))
 
   it('leads back to the draft as long as something is missing', () =>

@@ -57,7 +57,7 @@ describe('the list of voters at the desk', () => {
       const page = await bring(browser, LIST)
       assert.match(
         page.text,
-        /Voters<\/dt><dd>3<.*Are these names spelled correctly\? Ada Müller.*Take over 3 voters/s,
+        /Voters<\/dt><dd>3<.*Are these names spelled correctly\? Ada Müller.*Import 3 voters/s,
       )
       const journal = join(folder, 'elections', election, 'journal.json')
       assert.equal(JSON.parse(await readFile(journal, 'utf8')).voters, undefined)
@@ -94,8 +94,8 @@ describe('the list of voters at the desk', () => {
       ])
       assert.match((await bring(browser, workbook)).text, /Which one is the list of voters\?/)
       const chosen = await browser.send('voters', { election, does: 'read', sheet: 'Guests' })
-      assert.match(chosen.text, /Take over 1 voter/)
-      assert.match((await bring(browser, 'Ada,120\nBen,80\n')).text, /One column has numbers/)
+      assert.match(chosen.text, /Import 1 voter/)
+      assert.match((await bring(browser, 'Ada,120\nBen,80\n')).text, /One column contains numbers/)
       const weighted = await browser.send('voters', {
         election,
         does: 'read',
@@ -110,7 +110,7 @@ describe('the list of voters at the desk', () => {
       )
       assert.match(
         (await bring(browser, 'name\nAda\nada\n')).text,
-        /must be corrected.*is there twice, on the lines 2, 3.*the same name/s,
+        /has mistakes.*appears twice, on lines 2, 3.*the same name/s,
       )
       await browser.send('language', { language: 'de', place: 'elections' })
       const faults = [
@@ -170,7 +170,7 @@ describe('voting codes at the desk', () => {
       const make = { election, passphrase: PASSPHRASE }
       assert.match(
         (await browser.send('codes', { election, passphrase: 'wrong' })).text,
-        /not the passphrase/,
+        /passphrase is wrong/,
       )
       // A desk that was killed while it made codes leaves a part of them.
       const place = join(folder, 'elections', election)
@@ -187,7 +187,7 @@ describe('voting codes at the desk', () => {
       assert.equal(chain.blocks.length, length)
       assert.equal(await readFile(join(place, 'credentials/credentials.csv'), 'utf8'), codes)
       const tasks = await browser.open(`election?election=${election}`)
-      assert.match(tasks.text, /Awaited by .*: registrar 2.*must sign the list of voters first/s)
+      assert.match(tasks.text, /Waiting for .*to act by .*: registrar 2.*must sign the list of voters first/s)
 
       const [roll] = recordOf(chain, election).rolls
       const signature = {
@@ -210,9 +210,9 @@ describe('voting codes at the desk', () => {
         )
         const register = Buffer.from(['name,credential', ...lines].join('\n'))
         const sign = { election, roll, register, trust: 'yes', passphrase: PASSPHRASE }
-        assert.match((await browser.send('compare', sign)).text, /you need a list of voters of your own/)
+        assert.match((await browser.send('compare', sign)).text, /you need your own list of voters/)
         await takeOver(browser, `${LIST}Dora;;\n`)
-        assert.match((await browser.send('compare', sign)).text, /does not agree with yours/)
+        assert.match((await browser.send('compare', sign)).text, /does not match yours/)
         const other = Buffer.from(publicCredentialsJson(aRoll(4), false))
         assert.match(
           (await browser.send('compare', { ...sign, roll: other })).text,

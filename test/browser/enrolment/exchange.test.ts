@@ -72,7 +72,7 @@ async function isHeld(
     await tooLate.getByText('Letters can no longer be exchanged.').waitFor()
     await assertScreen(tooLate, 'The ferry', 'letter-over')
     await again(pages[0]!, election)
-    await pages[0]!.getByText('You are on the roll.').waitFor()
+    await pages[0]!.getByText('You are on the list of voters.').waitFor()
     if (!(await comes(election.uuid, 'open'))) return false
     await Promise.all(pages.map((page) => votes(page, election)))
     assert.equal(unwrap(await client.turnout(election.uuid)).ballots, pages.length)
@@ -109,7 +109,7 @@ async function enrolled(stage: EnrolmentStage, { address }: Enrolling, voter: st
 /** Scans a letter, and exchanges it. */
 async function exchanged(page: Page, letter: string): Promise<Page> {
   await again(page, { address: letter })
-  await page.getByText('Exchange your letter until').waitFor()
+  await page.getByText('Exchange your letter by').waitFor()
   await assertTree(page, 'letter-open')
   await page.getByRole('button', { name: 'Exchange my letter' }).click()
   await page.getByText('The link has filled in this code.').waitFor()

@@ -29,13 +29,13 @@ async function takeUpEarlierKey(page: Page, earlier: { readonly code: string }):
   const mine = page.getByRole('button', { name: 'The earlier key is mine' })
   await mine.waitFor()
   await assertEveryLanguage(page, 'earlier-key')
-  const complaint = page.getByRole('heading', { name: 'You are not on the roll' })
+  const complaint = page.getByRole('heading', { name: 'You are not on the list of voters' })
   assert.equal(await complaint.isVisible(), false)
   await page.getByText('If the earlier key is not yours').click()
   await complaint.waitFor()
   assert.equal((await storedKey(page)).code, latest.code)
   await mine.click()
-  await page.getByText('You are on the roll.').waitFor()
+  await page.getByText('You are on the list of voters.').waitFor()
   assert.equal((await storedKey(page)).code, earlier.code)
 }
 
@@ -51,9 +51,9 @@ describe('enrolment in trouble', () => {
 
   it('says why a log-in led to no entry, and what to do', async () => {
     for (const [person, reason] of [
-      ['eve', /Nobody who may take part in this vote/],
-      ['twin', /Several people who may vote/],
-      [undefined, /You did not finish the log-in/],
+      ['eve', /Your log-in details do not match anybody/],
+      ['twin', /match more than one person/],
+      [undefined, /You did not finish logging in/],
     ] as const) {
       const { page } = await aBrowser(stage)
       await page.goto(election.address)
@@ -168,7 +168,7 @@ describe('enrolment in trouble', () => {
     })
     await page.goto(election.address)
     await page.getByRole('button', { name: 'Log in' }).click()
-    await page.getByRole('paragraph').filter({ hasText: 'This browser stores nothing' }).waitFor()
+    await page.getByRole('paragraph').filter({ hasText: 'This browser is not storing any data' }).waitFor()
     assert.equal(new URL(page.url()).origin, new URL(election.address).origin)
     await page.context().close()
   })
@@ -189,7 +189,7 @@ describe('enrolment in trouble', () => {
     }, abandoned)
     await page.goto(election.address)
     await page.reload()
-    await page.getByRole('heading', { name: 'Your entry is void' }).waitFor()
+    await page.getByRole('heading', { name: 'Your entry is no longer valid' }).waitFor()
     await page.getByRole('button', { name: 'Log in' }).waitFor()
     await atHeading(page, 'The park')
     await assertEveryLanguage(page, 'entry-void')
@@ -227,15 +227,15 @@ describe('enrolment in trouble', () => {
     await atHeading(page, 'You are enrolled')
     await late.unrouteAll()
     await late.getByRole('button', { name: 'Try again' }).click()
-    await late.getByText('You have enrolled on another device since').waitFor()
+    await late.getByText('You have since enrolled on another device').waitFor()
 
     await election.publishRoll()
     await page.reload()
     await page.getByRole('button', TO_START).click()
-    await page.getByText('You are on the roll.').waitFor()
+    await page.getByText('You are on the list of voters.').waitFor()
     await lost.reload()
     await lost.getByRole('button', TO_START).click()
-    await lost.getByRole('heading', { name: 'You are not on the roll' }).waitFor()
+    await lost.getByRole('heading', { name: 'You are not on the list of voters' }).waitFor()
     await assertScreen(lost, 'The park', 'not-on-roll')
     const receipt = await savedWith(lost, 'Save the receipt')
     assert.ok(JSON.parse(receipt).receipts.length === 2)

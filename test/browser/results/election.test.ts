@@ -72,7 +72,7 @@ describe('the observers’ pages of an election', () => {
     assert.match(list, /Later\s+The road \(2 groups of voters\)\s+Voting begins on \w+day.*\s+Later vote/)
     const draft = await textOf(`#${later}`, 'Later vote', 'election-being-prepared')
     assert.match(draft, /being prepared/)
-    assert.match(draft, /needs the signatures of 2 of: registrar-1 and registrar-2/)
+    assert.match(draft, /needs signatures from 2 of these registrars: registrar-1 and registrar-2/)
     assert.doesNotMatch(draft, /Turnout|Votes|\b0\b/)
     const road = await textOf(`#${poll}`, 'The road', 'poll')
     assert.match(road, /2 groups of voters answer the same questions/)
@@ -121,7 +121,7 @@ describe('the observers’ pages of an election', () => {
     await textOf(`#${uuid}`, 'Town vote', 'election-with-votes')
     // The page asks again by itself.
     await page
-      .getByText('Voting is over, but this result lacks votes on paper.')
+      .getByText('Voting is over, but this result is missing votes on paper.')
       .waitFor({ timeout: 200_000 })
     for (const key of town.registrarKeys)
       await psephosJson([
@@ -146,7 +146,10 @@ describe('the observers’ pages of an election', () => {
     await page.getByText('The recount gives the certified result.').waitFor({ timeout: 60_000 })
     const text = await page.locator('main').innerText()
     assert.match(text, /Answer\s+Recounted\s+Certified\s+Yes\s+1\s+1\s+No\s+0\s+0/)
-    assert.match(text, /1 electronic ballot of somebody who also voted on paper.*no other ballot is missing/)
+    assert.match(
+      text,
+      /1 electronic ballot from somebody who also voted on paper.*no other ballot is missing/,
+    )
     const saving = page.waitForEvent('download')
     await page.getByRole('link', { name: 'Save the record' }).click()
     const file = await (await saving).path()
@@ -167,6 +170,6 @@ describe('the observers’ pages of an election', () => {
 
   it('say what to do if there is no such election', async () => {
     await textOf('#GnV4KBVfcnFcae', 'Elections', 'no-such-election')
-    await page.getByText(/There is no such vote here/).waitFor({ timeout: 60_000 })
+    await page.getByText(/This vote was not found/).waitFor({ timeout: 60_000 })
   })
 })

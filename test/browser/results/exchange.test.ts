@@ -72,10 +72,10 @@ describe('the pages of a network with an exchange', () => {
     const list = await textOf('results.html', 'Elections')
     assert.match(list, /The bridge\s+Voting begins on .*\s+Exchange of credentials: 1, 2/)
     assert.doesNotMatch(list, /in reserve/)
-    const shown = await textOf(`results.html#${town.exchanges[0]?.uuid}`, 'Exchange of credentials')
+    const shown = await textOf(`results.html#${town.exchanges[0]?.uuid}`, 'Exchange of voting codes')
     assert.match(shown, /Credentials exchanged: 4/)
     assert.doesNotMatch(shown, /Voting|voted|rankings|How many ballots/)
-    await page.getByRole('link', { name: 'To the election itself' }).click()
+    await page.getByRole('link', { name: 'Go to the election' }).click()
     await page.getByText('This election is being prepared.').waitFor()
   })
 

@@ -1,6 +1,6 @@
 - main:
   - heading "Abandoned vote" [level=1]
-  - paragraph: This vote does not take place.
+  - paragraph: This vote will not take place.
   - paragraph: It was abandoned, and no ballot counts. Ask the office whether there will be another vote.
   - paragraph: "The reason: REASON"
   - list:

@@ -3,11 +3,11 @@
     - heading "Please correct this" [level=2]
     - list:
       - listitem:
-        - 'link "This voting code is not on the list of voters. Compare it with your letter, group by group: capital and small letters differ. If it is the same, the letter is for another vote."':
+        - link "This voting code is not on the list of voters. Compare it with your letter, group by group, and check capital and small letters. If it is the same, the letter is for another vote.":
           - /url: "#code"
   - heading "Your voting code" [level=1]
-  - paragraph: It is in your letter and looks like XXXXX-XXXXXX-XXXXX-XXXXXX. Capital and small letters differ.
-  - paragraph: "This voting code is not on the list of voters. Compare it with your letter, group by group: capital and small letters differ. If it is the same, the letter is for another vote."
+  - paragraph: It is in your letter and looks like XXXXX-XXXXXX-XXXXX-XXXXXX. Type capital and small letters exactly as shown.
+  - paragraph: This voting code is not on the list of voters. Compare it with your letter, group by group, and check capital and small letters. If it is the same, the letter is for another vote.
   - textbox "Your voting code" [invalid]: CODE
   - button "Continue"
   - button "Back"

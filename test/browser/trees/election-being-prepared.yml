@@ -2,9 +2,9 @@
   - heading "Later vote" [level=1]
   - paragraph:
     - strong: This election is being prepared.
-  - heading "What is awaited" [level=2]
+  - heading "What needs to happen next" [level=2]
   - list:
-    - listitem: "The list of voters must be published and signed. It needs the signatures of 2 of: registrar-1 and registrar-2."
+    - listitem: "The list of voters must be published and signed. It needs signatures from 2 of these registrars: registrar-1 and registrar-2."
   - paragraph:
     - link "See who did what, and when":
       - /url: "#ELECTION/records"
@@ -20,7 +20,7 @@
   - term: Voting ends
   - definition: TIME
   - heading "Who holds the key" [level=2]
-  - paragraph: Ballots are encrypted. By the rules, the trustees decrypt only the sum of all ballots.
+  - paragraph: Ballots are encrypted. The rules allow the trustees to decrypt only the sum of all ballots.
   - paragraph:
     - strong: "One trustee has the whole key, and alone could read every ballot: node-1."
   - paragraph: If only one person votes, or all vote alike, the result itself shows how they voted.

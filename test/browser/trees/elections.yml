@@ -1,6 +1,6 @@
 - main:
   - heading "Elections" [level=1]
-  - paragraph: Here you can see how each election of this network stands and what came out. You can also recount it.
+  - paragraph: See the status and result of each election on this network. You can also recount an election.
   - heading "Later" [level=2]
   - list:
     - listitem:

@@ -1,7 +1,7 @@
 - main:
   - heading "The pool" [level=1]
   - paragraph: Enrolment has ended.
-  - paragraph: "If you have enrolled, you can vote when the vote begins: with the device on which you logged in, or with the key that you saved."
+  - paragraph: If you have enrolled, you can vote when the vote begins. Use the device that you logged in on, or the key that you saved.
   - paragraph: If you have not enrolled, or have lost your key, call the office and ask whether you can vote on paper. Nobody can give you a new key.
   - list:
     - listitem:

@@ -26,7 +26,7 @@
       - text: Fair
       - radio "Bad"
       - text: Bad
-  - paragraph: After the vote, what each ballot says here is published without names, so somebody who asked you for something unusual could recognise it.
+  - paragraph: After the vote, each ballot’s answer to this question is published without names. If somebody asked you to give an unusual answer, they could recognise it.
   - button "Clear my choice"
   - button "Continue"
   - button "Back"

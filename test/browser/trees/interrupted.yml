@@ -3,7 +3,7 @@
   - paragraph: Three questions to all voters of the town.
   - paragraph:
     - strong: You have not voted yet.
-  - paragraph: This page was loaded again. It stores no choices, so those that you had not cast are gone.
+  - paragraph: This page was reloaded. It does not store your choices, so any that you had not cast are gone.
   - paragraph: You can vote until TIME.
   - paragraph: You need the letter with your voting code.
   - paragraph: You can change your vote until the end. Only your last ballot counts.

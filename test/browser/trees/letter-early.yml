@@ -2,7 +2,7 @@
   - heading "The ferry" [level=1]
   - paragraph: You can exchange your letter from TIME.
   - paragraph: Keep the letter with your voting code until then.
-  - paragraph: You get a key for your letter, and vote with the key when the vote begins. This device makes the key, so the office that sent the letter cannot link it to your name, unless the trustees help it against the rules.
+  - paragraph: You get a key in exchange for your letter, and vote with the key when the vote begins. This device makes the key, so the office that sent the letter cannot link the key to your name, unless the trustees break the rules to help it.
   - list:
     - listitem:
       - button "Check my ballot"

@@ -1,7 +1,7 @@
 - main:
   - heading "The ferry" [level=1]
-  - paragraph: Exchange your letter until TIME.
-  - paragraph: You get a key for your letter, and vote with the key when the vote begins. This device makes the key, so the office that sent the letter cannot link it to your name, unless the trustees help it against the rules.
+  - paragraph: Exchange your letter by TIME.
+  - paragraph: You get a key in exchange for your letter, and vote with the key when the vote begins. This device makes the key, so the office that sent the letter cannot link the key to your name, unless the trustees break the rules to help it.
   - button "Exchange my letter"
   - list:
     - listitem:

@@ -1,13 +1,13 @@
 - main:
   - heading "The bridge" [level=1]
-  - paragraph: Enrol until TIME.
-  - paragraph: You need no letter for this vote. Log in once, and this device makes your key. When the vote begins, you vote with the key and without a log-in.
-  - paragraph: The registrars can see whether you vote, because they know whose key it is. They cannot see what you choose.
+  - paragraph: Enrol by TIME.
+  - paragraph: You do not need a letter for this vote. Log in once, and this device makes your key. When the vote begins, you vote with the key, without logging in.
+  - paragraph: The registrars can see whether you vote, because they know which key is yours. They cannot see what you choose.
   - paragraph: "One trustee has the whole key, and alone could read every ballot: node-1."
   - group: Who can decrypt the ballots?
   - paragraph: "You log in at: The town account"
   - button "Log in"
-  - paragraph: "Help with the log-in: City clerk, +30 21 0000 0000"
+  - paragraph: "Help with logging in: City clerk, +30 21 0000 0000"
   - group: Have you lost the device with your key?
   - group: What could others still find out?
   - list:

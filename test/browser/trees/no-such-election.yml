@@ -1,6 +1,6 @@
 - main:
   - heading "Elections" [level=1]
-  - paragraph: There is no such vote here. Check whether the address is complete, or choose the vote from the list.
+  - paragraph: This vote was not found. Check that the address is complete, or choose the vote from the list.
   - paragraph:
     - button "Try again"
   - group: Details for the office that helps you

@@ -1,6 +1,6 @@
 - main:
   - heading "You are not enrolled" [level=1]
-  - paragraph: Nobody who may take part in this vote has the data of your log-in. If you may vote, call the office before enrolment ends.
-  - paragraph: "Help with the log-in: City clerk, +30 21 0000 0000"
+  - paragraph: Your log-in details do not match anybody on the list of voters. If you are entitled to vote, call the office before enrolment ends.
+  - paragraph: "Help with logging in: City clerk, +30 21 0000 0000"
   - button "Go to the first page"
   - group: Details for the office that helps you

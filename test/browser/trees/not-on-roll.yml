@@ -1,10 +1,10 @@
 - main:
   - heading "The park" [level=1]
-  - heading "You are not on the roll" [level=2]
+  - heading "You are not on the list of voters" [level=2]
   - paragraph: "Complain now: save your receipt, and send it to the office. It proves that you enrolled, and does not contain your key."
   - button "Save the receipt"
-  - paragraph: "Help with the log-in: City clerk, +30 21 0000 0000"
-  - paragraph: If you have logged in on another device since, the key on that device counts. Vote there.
+  - paragraph: "Help with logging in: City clerk, +30 21 0000 0000"
+  - paragraph: If you have since logged in on another device, the key on that device counts. Vote there.
   - list:
     - listitem:
       - button "Check my ballot"

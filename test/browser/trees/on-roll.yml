@@ -1,6 +1,6 @@
 - main:
   - heading "The bridge" [level=1]
-  - paragraph: You are on the roll.
+  - paragraph: You are on the list of voters.
   - paragraph: You can vote from TIME.
   - paragraph: Your key is on this device. You need nothing else.
   - button "Show my key"

@@ -1,7 +1,7 @@
 - main:
   - group "Question 1 of 3 Which colour shall the boathouse have?":
     - heading "Question 1 of 3 Which colour shall the boathouse have?" [level=1]
-    - paragraph: Choose the answers in your order, the one that you like best first. You need not rank all of them.
+    - paragraph: Choose the answers in order of preference, starting with your favourite. You do not have to rank them all.
     - checkbox "2 Green" [checked]
     - text: 2 Green
     - checkbox "3 Blue with <b>white</b> windows" [checked]
@@ -15,7 +15,7 @@
     - text: "Blank vote: I choose none of these answers"
   - region "Your order so far":
     - heading "Your order so far" [level=2]
-    - paragraph: You can change it with the arrows, or drag an answer by its number. To take an answer out, press it again above.
+    - paragraph: To change the order, use the arrows or drag an answer by its number. To remove an answer, press it again above.
     - list:
       - listitem:
         - text: 1 Red
@@ -29,7 +29,7 @@
         - text: 3 Blue with <b>white</b> windows
         - 'button "Up: Blue with <b>white</b> windows"': ↑
         - 'button "Down: Blue with <b>white</b> windows" [disabled]': ↓
-  - paragraph: After the vote, all rankings are published without names, so somebody who asked you for an unusual one could recognise it.
+  - paragraph: After the vote, all rankings are published without names. If somebody asked you to use an unusual ranking, they could recognise it.
   - button "Clear my choice"
   - button "Continue"
   - button "Back"

@@ -1,7 +1,7 @@
 - main:
   - group "Question 1 of 3 Which colour shall the boathouse have?":
     - heading "Question 1 of 3 Which colour shall the boathouse have?" [level=1]
-    - paragraph: Choose the answers in your order, the one that you like best first. You need not rank all of them.
+    - paragraph: Choose the answers in order of preference, starting with your favourite. You do not have to rank them all.
     - checkbox "Green"
     - text: Green
     - checkbox "Blue with <b>white</b> windows"
@@ -13,6 +13,6 @@
     - paragraph: or
     - 'checkbox "Blank vote: I choose none of these answers"'
     - text: "Blank vote: I choose none of these answers"
-  - paragraph: After the vote, all rankings are published without names, so somebody who asked you for an unusual one could recognise it.
+  - paragraph: After the vote, all rankings are published without names. If somebody asked you to use an unusual ranking, they could recognise it.
   - button "Continue"
   - button "Back"

@@ -1,6 +1,6 @@
 - main:
   - 'heading "Who did what: Town vote" [level=1]'
-  - paragraph: These are all acts of the election, in order. The institutions that keep the record have signed them, and your browser has verified the signatures.
+  - paragraph: These are all the actions in the election, in order. The institutions that keep the record have signed them, and your browser has verified the signatures.
   - list:
     - listitem: administrator (administrator) drafted the election, and so fixed everything about it.
     - listitem: node-1 (trustee) registered its keys for the key ceremony.

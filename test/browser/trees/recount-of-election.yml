@@ -1,12 +1,12 @@
 - main:
   - 'heading "Recount: Town vote" [level=1]'
   - paragraph: Your device can count all electronic ballots again and check every proof. No ballot is decrypted for this.
-  - paragraph: The record has 2 ballots. Your device loads about SIZE from the servers.
+  - paragraph: The record has 2 ballots. Your device will download about SIZE from the servers.
   - paragraph:
     - button "Recount here"
     - button "Save the record as a file"
   - heading "Recount a file" [level=2]
-  - paragraph: "If somebody else gave you the record as a file, recount that one: then you do not depend on these servers. The name of the file ends in .bel. The file stays on your device, and you need no network. If you also got a file that ends in .proofs, choose both files together."
+  - paragraph: If somebody else gave you the record as a file, recount that file, so that you do not depend on these servers. Its name ends in .bel. The file stays on your device, and you do not need a connection. If you also got a file that ends in .proofs, choose both files together.
   - text: Choose the file, or drop it here
   - button "Choose the file, or drop it here"
   - navigation "Other pages":

@@ -25,7 +25,7 @@
         - cell "0"
         - cell "0"
         - cell "0.0%"
-  - paragraph: Shares are of all who voted.
+  - paragraph: Shares are based on everybody who voted.
   - paragraph:
     - link "Recount here":
       - /url: "#ELECTION/recount"
@@ -58,7 +58,7 @@
   - term: Voting ends
   - definition: TIME
   - heading "Who holds the key" [level=2]
-  - paragraph: Ballots are encrypted. By the rules, the trustees decrypt only the sum of all ballots.
+  - paragraph: Ballots are encrypted. The rules allow the trustees to decrypt only the sum of all ballots.
   - paragraph:
     - strong: "One trustee has the whole key, and alone could read every ballot: node-1."
   - paragraph: If only one person votes, or all vote alike, the result itself shows how they voted.

@@ -1,5 +1,5 @@
 - main:
-  - heading "Which vote do you take part in?" [level=1]
+  - heading "Which vote do you want to take part in?" [level=1]
   - list:
     - listitem:
       - button "Short vote"

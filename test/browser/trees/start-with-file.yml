@@ -1,11 +1,11 @@
 - main:
   - heading "The bridge" [level=1]
   - paragraph: You can vote until TIME.
-  - paragraph: You need your voting code. It is in your letter or, if you enrolled with a log-in, in the file or on the paper with your key.
+  - paragraph: You need your voting code. It is in your letter. If you enrolled by logging in, it is in your key file or on the printout of your key.
   - paragraph: You can change your vote until the end. Only your last ballot counts.
   - button "Start"
   - group:
-    - text: Take the code from the file of your key The file that you saved when you enrolled
+    - text: Use the code from your key file The file that you saved when you enrolled
     - button "The file that you saved when you enrolled"
   - list:
     - listitem:

@@ -1,6 +1,6 @@
 - main:
   - heading "That was a test. You have not voted yet." [level=1]
-  - paragraph: "Save the file and take it to another device, if possible of another owner. There, the program psephos compares it with the number that you wrote down:"
+  - paragraph: "Save the file and take it to another device, if possible somebody else’s. On that device, the psephos program compares the file with the number that you wrote down:"
   - paragraph: TRACKER
   - paragraph: "The program must also show what you chose:"
   - term: Shall the bridge be built?
@@ -13,5 +13,5 @@
   - definition:
     - list:
       - listitem: Ada Müller
-  - button "Save the file of the test"
+  - button "Save the test file"
   - button "Back to my choices"

@@ -3,12 +3,12 @@
     - heading "Please correct this" [level=2]
     - list:
       - listitem:
-        - link "You chose 4 answers, but only 3 are allowed. Take some back before you continue.":
+        - link "You chose 4 answers, but only 3 are allowed. Remove some before you continue.":
           - /url: "#answer-1"
   - group "Question 2 of 3 Which projects come next?":
     - heading "Question 2 of 3 Which projects come next?" [level=1]
     - paragraph: Choose up to 3 answers, or none.
-    - paragraph: You chose 4 answers, but only 3 are allowed. Take some back before you continue.
+    - paragraph: You chose 4 answers, but only 3 are allowed. Remove some before you continue.
     - checkbox "A school" [checked]
     - text: A school
     - checkbox "A park" [checked]

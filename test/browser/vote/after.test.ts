@@ -68,7 +68,7 @@ describe("the checks of the voters' page", () => {
     const commitment = await page.locator('details .exact').innerText()
     await page.getByRole('button', { name: 'Open this ballot as a test' }).click()
     await assertScreen(page, 'That was a test. You have not voted yet.', 'tested')
-    const file = await savedWith(page, 'Save the file of the test')
+    const file = await savedWith(page, 'Save the test file')
     const { choices } = unwrap(verifyChallenge(file, { trust: stage.town.trust, commitment }))
     assert.deepEqual(
       choices.map(({ chosen }) => chosen),

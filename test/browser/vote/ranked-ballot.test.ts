@@ -51,7 +51,7 @@ describe('a ballot with a ranking, grades and a list', () => {
         await page.getByText('Test this device').click()
         const commitment = await page.locator('details .exact').innerText()
         await page.getByRole('button', { name: 'Open this ballot as a test' }).click()
-        const file = await savedWith(page, 'Save the file of the test')
+        const file = await savedWith(page, 'Save the test file')
         const { choices } = unwrap(verifyChallenge(file, { trust: town.trust, commitment }))
         assert.deepEqual(
           choices.map(({ chosen }) => chosen),

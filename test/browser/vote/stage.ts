@@ -104,7 +104,7 @@ async function aLateVoter(browser: Browser, address: string, code: string): Prom
   const { page } = await aBrowser({ browser })
   const next = page.getByRole('button', { name: 'Continue' })
   await page.goto(address)
-  await assertScreen(page, 'Which vote do you take part in?', 'several-votes')
+  await assertScreen(page, 'Which vote do you want to take part in?', 'several-votes')
   await page.getByRole('button', { name: 'Short vote' }).click()
   await page.getByRole('button', { name: 'Start' }).click()
   await page.getByLabel('Your voting code').fill(code)

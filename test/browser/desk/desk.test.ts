@@ -60,7 +60,7 @@ describe('a clerk at the desk', () => {
         await clerk.click('Save the register')
         const register = await (await savingRegister).path()
         await clerk.click('Continue')
-        await clerk.sees(/Waiting for (registrar-2 to act by|.* to act by .*: registrar-2)/)
+        await clerk.sees(/Waiting for registrar-2 to act by/)
 
         const registrar = await aClerk(browser, second.url)
         await settle(registrar, town, { registrar: town.registrarKeys[1] })

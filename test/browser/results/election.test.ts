@@ -69,7 +69,7 @@ describe('the observers’ pages of an election', () => {
 
   it('say what an election waits for, and from whom', async () => {
     const list = await textOf('', 'Elections', 'elections')
-    assert.match(list, /Later\s+The road \(2 groups of voters\)\s+Voting begins on \w+day.*\s+Later vote/)
+    assert.match(list, /Upcoming\s+The road \(2 groups of voters\)\s+Voting begins on \w+day.*\s+Later vote/)
     const draft = await textOf(`#${later}`, 'Later vote', 'election-being-prepared')
     assert.match(draft, /being prepared/)
     assert.match(draft, /needs signatures from 2 of these registrars: registrar-1 and registrar-2/)

@@ -61,7 +61,7 @@ describe('a ranking with paper ballots', () => {
         assert.doesNotMatch(text, NAMES_WINNERS)
         assert.match(text, NAMES_NONE)
       }
-      assert.match(files[1]!, /this result does not include the rankings and grades on paper/)
+      assert.match(files[1]!, /this result lacks the rankings and grades on paper/)
       assert.match(result, /3 of 4 voters voted: 2 on paper, and 1 electronically/)
     })
   })

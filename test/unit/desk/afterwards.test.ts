@@ -146,7 +146,7 @@ describe('the paper ballots at the desk', () => {
       const wrong = await browser.send('totals', { election, seen, does: 'sign', passphrase: 'wrong' })
       assert.match(wrong.text, /passphrase is wrong/)
       page = await browser.send('totals', { election, seen, does: 'sign', passphrase: PASSPHRASE })
-      assert.match(page.text, /You have signed these totals.*Awaited: registrar 2.*Good day/s)
+      assert.match(page.text, /You have signed these totals.*Waiting for registrar 2.*Hello/s)
 
       const other = { ballots: 2, counts: [[0n, 2n, 0n]] }
       extend(chain, [aPaperCount(chain, election, 'registrar 2', other)])
@@ -188,7 +188,7 @@ describe('the result at the desk', () => {
       close(scene, election)
       let browser = await scene.restart()
       const place = `result?election=${election}`
-      assert.match((await browser.open(place)).text, /There is no result yet.*Awaited: trustee 1/s)
+      assert.match((await browser.open(place)).text, /There is no result yet.*Waiting for trustee 1/s)
       const totals = { ballots: 2, counts: [[0n, 1n, 1n]] }
       extend(chain, [
         aDecryption(chain, election, 'trustee 1'),

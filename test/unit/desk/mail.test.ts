@@ -43,7 +43,10 @@ describe('e-mails at the desk', () => {
       { refuses: (address) => (address.startsWith('fay') ? refusal(550, 'no <such> user') : undefined) },
       async ({ browser, server }) => {
         const overview = await browser.open(`mail?election=${election}`)
-        assert.match(overview.text, /with an e-mail address<\/dt><dd>4<.*without one<\/dt><dd>2</s)
+        assert.match(
+          overview.text,
+          /with an e-mail address<\/dt><dd>4<.*without an e-mail address<\/dt><dd>2</s,
+        )
         assert.match(overview.text, /Dora.*Eve.*eve@athens/s)
         const first = await browser.open(pageOf('notice'))
         assert.match(first.text, /First, enter the details of your office’s mail server/)
@@ -187,7 +190,7 @@ describe('e-mails at the desk', () => {
         const page = await sendAll(browser, 'notice')
         assert.match(page.text, /One e-mail may have been sent.*<bdi>Ben<.*handed over.*<dd>3</is)
         const tasks = (): Promise<Reply> => browser.open(`election?election=${election}`)
-        assert.match((await tasks()).text, /Send e-mails to the voters<.{0,60}>If you want</s)
+        assert.match((await tasks()).text, /Send e-mails to the voters<.{0,60}>Optional</s)
         await browser.send('mailing', { election, mailing: 'notice', does: 'was-sent' })
         assert.match((await tasks()).text, /Send e-mails to the voters<.{0,60}>Done</s)
         assert.equal(server.mails.length, 5)

@@ -111,7 +111,7 @@ describe('the desk while people vote', () => {
       const browser = await scene.restart()
       const page = await browser.open(`voting?election=${election}`)
       assert.match(page.text, /2 of 5 voters \(40\.0%\).*With a voting code<\/dt><dd>1</s)
-      assert.match(page.text, /2 of 5 voters \(40\.0%\) have voted on &quot;The &lt;b&gt;bridge/)
+      assert.match(page.text, /2 of 5 voters \(40\.0%\) had voted on &quot;The &lt;b&gt;bridge/)
       assert.match(
         await choose(browser, 'voting', 'müller ada', '11'),
         /A ballot from this person has arrived/,
@@ -138,7 +138,7 @@ describe('the desk while people vote', () => {
       let browser = await scene.restart()
       assert.match(
         (await browser.open(`election?election=${election}`)).text,
-        /vote on paper<\/span> <span[^>]*>If you want/,
+        /vote on paper<\/span> <span[^>]*>Optional/,
       )
       const first = await choose(browser, 'paper', 'ada', '12')
       assert.match(first, /Time left[^<]*<\/dt><dd><span[^>]*>0:0[0-5]<.*1 voter is ticked off/s)
@@ -198,7 +198,7 @@ describe('the desk while people vote', () => {
       browser = await scene.restart()
       assert.match(
         (await browser.open(`election?election=${election}`)).text,
-        /vote on paper<\/span> <span[^>]*>If you want/,
+        /vote on paper<\/span> <span[^>]*>Optional/,
       )
     }))
 

@@ -1,9 +1,12 @@
 /** Defines the commands `export`, `records`, `audit`, `verify` and `compare`. */
+
+import { REPORT_LANGUAGES } from '../../office/report/languages.ts'
 import type { Command } from '../command.ts'
 import { THREADS_MAX } from '../limits.ts'
 
 const REPORT =
   'write a report to keep: result, turnout and every check in plain words, as one page that loads nothing'
+const LANGUAGE = ['--language <tag>', 'the language of the report (default: en)', REPORT_LANGUAGES] as const
 
 export function defineAuditing(program: Command): void {
   program
@@ -27,6 +30,7 @@ When trustees have decrypted, the command also writes the proofs of their decryp
     .description('print every act of an election in order: who did what, when, and the blocks that prove it')
     .argument('<uuid>', 'the election, or a poll for all its electorates and their sum in the report')
     .option('--html <file>', REPORT)
+    .choice(...LANGUAGE)
     .explain(`
 The acts are the draft, key ceremony, roll, signatures, opening, closing, decryptions and result, and any
 evidence against validators from that time. The command asks two peers where the acts are. The record of the
@@ -46,6 +50,7 @@ election, which a quorum certified, shows that none is missing. Ballots are only
     .option('--proofs <file>', 'proofs of the decryptions (default: the .proofs file beside the archive)')
     .option('--hints <file>', 'hints of psephos export, for speed; wrong ones cannot make a check pass')
     .option('--html <file>', REPORT)
+    .choice(...LANGUAGE)
     .explain(`
 The command reports every failed check with its place, and exits with 1 if there is one. It needs no network,
 and no other party has to be trusted. An archive alone does not fully prove its decryptions: without the

@@ -9,6 +9,7 @@ import { type Connection, type NetworkOptions, withNetwork } from '../../office/
 import { pollOf } from '../../office/records/poll-text.ts'
 import { recordsJson, recordsText } from '../../office/records/records-text.ts'
 import { reportElection, reportPoll } from '../../office/report/certified.ts'
+import type { Language } from '../../office/report/languages.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
@@ -50,15 +51,16 @@ export async function runExport(
 export interface RecordsOptions extends NetworkOptions {
   /** The path of the report. Without it, the command prints the records. */
   readonly html?: string
+  readonly language?: Language
 }
 
 export async function runRecords(id: string, options: RecordsOptions, context: Context): Promise<void> {
-  const { html } = options
+  const { html, language } = options
   await withNetwork(options, context, async (network) => {
     const { client, trust } = network
     const poll = await pollOf(client, id)
-    if (html !== undefined && poll !== undefined) return reportAll(poll, html, network, context)
-    if (html !== undefined) return reportOne(id, html, network, context)
+    if (html !== undefined && poll !== undefined) return reportAll(poll, html, network, context, language)
+    if (html !== undefined) return reportOne(id, html, network, context, language)
     const all: ElectionRecords[] = []
     for (const uuid of poll?.electorates.map(({ read }) => read.record.draft.uuid) ?? [id]) {
       context.progress(`looking for the acts of election ${uuid}, and verifying the blocks that have them`)
@@ -75,8 +77,14 @@ export async function runRecords(id: string, options: RecordsOptions, context: C
 /**
  * Writes the report of an election. If its audit fails, the command still writes the report and then fails.
  */
-async function reportOne(uuid: string, file: string, network: Connection, context: Context): Promise<void> {
-  const { chain, summary, problem } = await reportElection(uuid, file, network, context)
+async function reportOne(
+  uuid: string,
+  file: string,
+  network: Connection,
+  context: Context,
+  language?: Language,
+): Promise<void> {
+  const { chain, summary, problem } = await reportElection(uuid, file, network, context, language)
   const { read, acts } = chain.records
   const outcome = problem === undefined ? 'every check passed' : 'a check that FAILED'
   const audited = summary === undefined ? '' : ` and ${outcome}`
@@ -94,8 +102,9 @@ async function reportAll(
   file: string,
   network: Connection,
   context: Context,
+  language?: Language,
 ): Promise<void> {
-  const { problem } = await reportPoll(poll, file, network, context)
+  const { problem } = await reportPoll(poll, file, network, context, language)
   const failure = problem === undefined ? '' : ' and a check that FAILED'
   context.say(
     `${file}: the report of ${oneLine(poll.name)}, with the sum of ${poll.electorates.length} ` +

@@ -3,6 +3,7 @@
  * start and the file is read.
  */
 import { statSync } from 'node:fs'
+import type { Language } from '../../locales/index.ts'
 import { readInput, requireFree } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
 import type { Prompter } from '../prompter.ts'
@@ -15,6 +16,8 @@ import type { TimedAudit } from './timed-audit.ts'
 export interface AuditOptions {
   readonly threads?: number
   readonly html?: string
+  /** The language of the report. */
+  readonly language?: Language
   /** A file of hints, as `psephos export --hints` writes it. */
   readonly hints?: string
   /** A file of factor proofs. By default, the one beside the archive is used if it is there. */
@@ -55,7 +58,7 @@ export async function auditFile(
   const audit = await timedAudit(archive, prompter, late, undefined, { hints: helping, proofs })
   if (html !== undefined) {
     const { writeReport } = await import('../report/page.ts')
-    await writeReport(html, sourceOfShared(archive), audit.report)
+    await writeReport(html, sourceOfShared(archive), audit.report, options.language)
     prompter.progress(`the report is in ${html}; open or print it in any browser`)
   }
   return audit

@@ -7,7 +7,8 @@ import type { Method } from '../../../core/election/counting/index.ts'
 import type { Rankings } from '../counting/rankings.ts'
 import { foreign, type Html, html, listed, pageHead } from '../html.ts'
 import { count } from '../text.ts'
-import { BASE_STYLE, FORMAT } from './style.ts'
+import { BASE_STYLE } from './style.ts'
+import { ENGLISH } from './words.ts'
 
 /** The content of the printed ballots of one question. */
 export interface BallotsContent extends Pick<Rankings, 'answers' | 'ballots' | 'grades'> {
@@ -38,7 +39,7 @@ export function* ballotsFile(content: BallotsContent, from: number, upTo: number
 }
 
 function instructions({ election, uuid, question, number, method, ballots, record }: BallotsContent): Html {
-  const all = FORMAT.number(ballots.length)
+  const all = ENGLISH.format.number(ballots.length)
   const steps = [
     `Check that there are ${all} pages with ballots, numbered from 1.`,
     ...(method === undefined ? [] : COUNT_BY_HAND[method]),
@@ -103,7 +104,7 @@ function ballotPage(content: BallotsContent, ballot: readonly number[], place: n
   const unranked = rest.length === 0 ? undefined : html`<p class="rest">Without a place: ${listed(rest)}</p>`
   const marks =
     rows.length === 0 ? html`<p class="empty">This ballot is empty.</p>\n` : html`${list}\n${unranked}`
-  return html`<section><h2>Ballot ${FORMAT.number(place + 1)} <small>of ${FORMAT.number(ballots.length)}</small></h2>
+  return html`<section><h2>Ballot ${ENGLISH.format.number(place + 1)} <small>of ${ENGLISH.format.number(ballots.length)}</small></h2>
 <p class="question">${foreign(question)}</p>
 ${marks}
 <footer>${foreign(election)}</footer></section>

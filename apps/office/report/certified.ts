@@ -10,6 +10,7 @@ import {
   proofsFileOf,
 } from '../../../client/index.ts'
 import type { ByteSource } from '../../../core/election/index.ts'
+import type { Language } from '../../locales/index.ts'
 import { fetchArchive } from '../audit/export.ts'
 import { sourceOfShared } from '../audit/file-source.ts'
 import { writeProofs } from '../audit/proofs.ts'
@@ -20,11 +21,11 @@ import { OfficeError, orFail } from '../error.ts'
 import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../files.ts'
 import type { Connection } from '../network.ts'
 import { type Prompter, partOf } from '../prompter.ts'
-import { descriptionWarnings } from '../records/poll-text.ts'
 import { archiveFacts } from './archive.ts'
 import type { ReportContent } from './figures.ts'
 import { reportPage } from './page.ts'
 import { pollPage } from './poll-page.ts'
+import { loadWords } from './words.ts'
 
 interface CertifiedContent extends ReportContent {
   readonly chain: NonNullable<ReportContent['chain']>
@@ -40,10 +41,11 @@ export async function reportElection(
   file: string,
   network: Network,
   prompter: Prompter,
+  language?: Language,
 ): Promise<CertifiedContent> {
   await requireFree(file)
   const content = await contentOf(uuid, network, prompter)
-  await writeNewFile(file, reportPage(content), 0o644)
+  await writeNewFile(file, reportPage(content, await loadWords(language)), 0o644)
   return content
 }
 
@@ -53,10 +55,11 @@ export async function keepRecord(
   files: { readonly report: string; readonly archive: string },
   network: Network,
   prompter: Prompter,
+  language?: Language,
 ): Promise<CertifiedContent> {
   const content = await contentOf(uuid, network, prompter, (archive) => copyTo(files.archive, archive))
   await writeProofs(files.archive, proofsFileOf(content.chain.records.read.record))
-  await replaceFile(files.report, reportPage(content))
+  await replaceFile(files.report, reportPage(content, await loadWords(language)))
   return content
 }
 
@@ -76,6 +79,7 @@ export async function reportPoll(
   file: string,
   network: Network,
   prompter: Prompter,
+  language?: Language,
 ): Promise<{ readonly problem?: string }> {
   await requireFree(file)
   const contents: ReportContent[] = []
@@ -84,8 +88,9 @@ export async function reportPoll(
     contents.push(await contentOf(read.record.draft.uuid, network, prompter))
   }
   const names = poll.electorates.map(({ name }) => name)
-  const warnings = descriptionWarnings(poll)
-  await writeNewFile(file, pollPage({ id: poll.id, name: poll.name, names, contents, warnings }), 0o644)
+  const { id, name, otherDescriptions = [] } = poll
+  const page = pollPage({ id, name, names, contents, otherDescriptions }, await loadWords(language))
+  await writeNewFile(file, page, 0o644)
   const [problem] = contents.flatMap(({ problem }, i) =>
     problem === undefined ? [] : `${names[i]}: ${problem}`,
   )

@@ -4,19 +4,15 @@ import {
   type CountWords,
   explainResult,
   type PicturePart,
-  PLAIN_ENGLISH,
   type TablePart,
 } from '../../../client/counting/index.ts'
 import type { NumbersResult } from '../../../client/index.ts'
 import { foreign, type Html, html } from '../html.ts'
-import { FORMAT } from './style.ts'
 
 /** Counts the ballots for a question, and explains the result. */
-export function countHtml(result: NumbersResult): Html {
-  return html`<h3>${foreign(result.question.question)}</h3>${partsHtml(explainResult(result, REPORT_WORDS))}`
+export function countHtml(result: NumbersResult, words: CountWords): Html {
+  return html`<h3>${foreign(result.question.question)}</h3>${partsHtml(explainResult(result, words))}`
 }
-
-const REPORT_WORDS: CountWords = { ...PLAIN_ENGLISH, number: FORMAT.number }
 
 /** Formats an explanation in any language. */
 export function partsHtml(parts: readonly CountPart[]): Html {

@@ -8,67 +8,78 @@ import {
   keyHolder,
   partText,
   roleText,
-  type TrusteeRole,
   trusteeViews,
 } from '../../../client/index.ts'
 import { allTrustees } from '../../../core/ledger/index.ts'
+import { actText } from '../../locales/act-text.ts'
 import { foreign, type Html, html } from '../html.ts'
 import { clockTime, machineTimeZone } from '../local-time.ts'
-import { daysText, placeText } from '../records/records-text.ts'
+import { daysText } from '../records/records-text.ts'
 import { custodyHtml } from './custody.ts'
-import { FORMAT } from './style.ts'
+import { ENGLISH, inEnglish, type Words } from './words.ts'
 
-export function trusteesSection({ read, genesis }: ElectionRecords): Html {
+export function trusteesSection({ read, genesis }: ElectionRecords, words: Words): Html {
+  const t = words.texts.key
   const isMade = read.ceremony.step === 'done'
-  const names = allTrustees(read.record.draft).map((party) => holderText(keyHolder(party, genesis)))
+  const plain = { ...words.custody, name: (name: string) => name }
+  const names = allTrustees(read.record.draft).map((party) => holderText(keyHolder(party, genesis), plain))
   const custody = custodyOf(read, genesis)
-  const roles = custody.alone.length === 0 ? ROLES : { ...ROLES, member: 'holds the whole key' }
+  const roles = { mandatory: t.mandatory, member: custody.alone.length === 0 ? t.member : t.whole }
   const rows = trusteeViews(read).map(({ role }, place) => {
-    const part = (isMade ? roles[role] : undefined) ?? roleText(read, place)
-    const name = foreign(names[place] ?? '')
-    return html`<tr><th scope="row">${name}</th><td>${part}</td><td>${partText(read, place)}</td></tr>`
+    const exact = roleText(read, place)
+    const translated =
+      role === 'left-out' ? html`${words.results.parts[role]} (${inEnglish(words, exact)})` : t.making
+    const inKey = isMade && role !== 'left-out' ? roles[role] : words === ENGLISH ? exact : translated
+    const inCount = translatedParts(partText(read, place), words)
+    return html`<tr><th scope="row">${foreign(names[place] ?? '')}</th><td>${inKey}</td><td>${inCount}</td></tr>`
   })
-  const story = read.record.mixing === undefined ? SUM : MIXED
-  return html`<p>${isMade ? story : 'The election has no key: its trustees have not completed it.'}</p>
-    ${custodyHtml(custody)}
-    <table class="people"><caption>Trustees</caption>
-    <thead><tr><th scope="col">Trustee</th><th scope="col">Part in the key</th><th scope="col">Part in the count</th></tr></thead>
+  const story = read.record.mixing === undefined ? t.sum : t.mixed
+  return html`<p>${isMade ? story : t.none}</p>
+    ${custodyHtml(custody, words.custody)}
+    <table class="people"><caption>${t.trustees}</caption>
+    <thead><tr><th scope="col">${t.trustee}</th><th scope="col">${t.inKey}</th><th scope="col">${t.inCount}</th></tr></thead>
     <tbody>${rows}</tbody></table>`
 }
 
-const SUM = 'Ballots are encrypted. By the rules, the trustees decrypt only the sum of all ballots.'
-const MIXED =
-  'Ballots are encrypted. Rankings and grades cannot be added up, so the trustees shuffle the ballots in secret, ' +
-  'and then decrypt each one. The public record does not say whose they are.'
-
-const ROLES: Readonly<Partial<Record<TrusteeRole, string>>> = {
-  mandatory: 'has its own key, and is always needed',
-  member: 'holds a share',
+/** Translates the fixed phrases of `partText` by finding each one among the English messages. */
+function translatedParts(text: string, { texts, format }: Words): string {
+  const english = ENGLISH.texts.parts
+  const keys = Object.keys(english) as (keyof typeof english)[]
+  const phrases = new Map(keys.map((key) => [english[key], texts.parts[key]]))
+  return format.names(text.split(', ').map((phrase) => phrases.get(phrase) ?? phrase))
 }
 
-export function courseSection({ acts, blocks, days }: ElectionRecords): Html {
+export function courseSection({ acts, blocks, days }: ElectionRecords, words: Words): Html {
+  const t = words.texts.course
   const times = new Map(blocks.map(({ height, time }) => [height, time]))
   const rows = actsForPeople(acts).map((act) => {
     const time = times.get(act.height)
     const transaction = act.transaction && html`<br><code>${act.transaction}</code>`
-    return html`<tr><td class="short">${time === undefined ? '' : clockTime(time)}</td><td>${sentence(act)}${transaction}</td>
-      <td class="short">${placeText(act).replace('block ', '')}</td></tr>`
+    return html`<tr><td class="short">${time === undefined ? '' : clockTime(time)}</td><td>${sentence(act, words)}${transaction}</td>
+      <td class="short">${t.place({ height: act.height, bound: act.bound ?? 'exact' })}</td></tr>`
   })
-  return html`<table class="course"><caption>Every act of the election, in order</caption>
-    <thead><tr><th scope="col">Time (${machineTimeZone()})</th><th scope="col">What happened, and the transaction that did it</th><th scope="col">Block</th></tr></thead>
-    <tbody>${rows}</tbody></table>${days.length === 0 ? undefined : daysTable(days)}
-    <p class="note">Openings, closings and results have no transaction, because they follow from the rules and nobody announces them. Ballots are counted but not
-    listed, so that this report does not show when somebody voted.</p>`
+  return html`<table class="course"><caption>${t.caption}</caption>
+    <thead><tr><th scope="col">${t.time({ zone: machineTimeZone() })}</th><th scope="col">${t.what}</th><th scope="col">${t.block}</th></tr></thead>
+    <tbody>${rows}</tbody></table>${days.length === 0 ? undefined : daysTable(days, words)}
+    <p class="note">${t.note}</p>`
 }
 
-function daysTable(days: ElectionRecords['days']): Html {
-  const rows = days.map(
-    (row) =>
-      html`<tr><th scope="row">${daysText(row)}</th><td class="number">${FORMAT.number(row.ballots)}</td></tr>`,
-  )
-  return html`<table class="pairs"><caption>Ballots by days (UTC)</caption><tbody>${rows}</tbody></table>`
+function daysTable(days: ElectionRecords['days'], words: Words): Html {
+  const { texts, format } = words
+  const rows = days.map((row) => {
+    const name =
+      words === ENGLISH ? daysText(row) : format.days(row.from, row.to).replace(/\p{Bidi_Control}/gu, '')
+    return html`<tr><th scope="row">${name}</th><td class="number">${format.number(row.ballots)}</td></tr>`
+  })
+  return html`<table class="pairs"><caption>${texts.course.days}</caption><tbody>${rows}</tbody></table>`
 }
 
-function sentence({ by, text }: Act): Html {
-  return by === undefined ? foreign(text) : html`<b>${foreign(by.name)}</b> (${by.office}) ${foreign(text)}`
+function sentence(act: Act, words: Words): Html {
+  const text = foreign(actText(words.results, act))
+  const { by } = act
+  return by === undefined ? text : html`<b>${foreign(by.name)}</b> (${officeText(by, words)}) ${text}`
+}
+
+export function officeText({ office }: NonNullable<Act['by']>, words: Words): string {
+  return words === ENGLISH ? office : words.results.records.offices[office]
 }

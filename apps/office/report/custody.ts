@@ -1,11 +1,11 @@
 /** Says who can decrypt an election, as HTML for reports and for the pages of the desk. */
-import { type CustodyWords, custodyLines } from '../../../client/custody/index.ts'
+import { type CustodyWords, custodyLines, ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
 import type { Custody } from '../../../client/index.ts'
 import { foreign, type Html, html, visible } from '../html.ts'
 
-/** Formats the dangers in bold, then the other sentences. English unless `words` are given. */
-export function custodyHtml(custody: Custody, words?: CustodyWords): Html {
-  const safe = words && { ...words, name: (name: string) => words.name(visible(name)) }
+/** Formats the dangers in bold, then the other sentences. */
+export function custodyHtml(custody: Custody, words: CustodyWords = ENGLISH_CUSTODY): Html {
+  const safe = { ...words, name: (name: string) => words.name(visible(name)) }
   const { dangers, facts } = custodyLines(custody, safe)
   const warnings = dangers.map((line) => html`<p class="panel"><strong>${lineHtml(line)}</strong></p>`)
   const sentences = facts.map((line) => html`<p>${lineHtml(line)}</p>`)

@@ -8,34 +8,38 @@ import { decodeCertificate } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { foreign, type Html, html, listed } from '../html.ts'
 import { clockTime, machineTimeZone } from '../local-time.ts'
+import { officeText } from './course.ts'
 import { pair, type ReportContent } from './figures.ts'
+import type { Words } from './words.ts'
 
-export function evidenceSection(content: ReportContent): Html {
+type Texts = Words['texts']['evidence']
+
+export function evidenceSection(content: ReportContent, words: Words): Html {
   const { chain } = content
-  const genesis = chain && ', and the genesis file'
-  return html`${fingerprints(content)}<h3>How to verify this report again</h3>
-    <p>A report proves nothing by itself, but anybody can verify it with these steps. \
-Keep it together with the public record, its file of proofs (.proofs) if it has one${genesis}.</p>
-    <ol>${chain === undefined ? stepsOfFile() : stepsOfNetwork(content, chain.records)}</ol>
-    ${chain && signatures(chain.records)}`
+  const t = words.texts.evidence
+  return html`${fingerprints(content, t)}<h3>${t.how}</h3>
+    <p>${t.story({ hasNetwork: chain !== undefined })}</p>
+    <ol>${chain === undefined ? stepsOfFile(t) : stepsOfNetwork(content, chain.records, t)}</ol>
+    ${chain && signatures(chain.records, words)}`
 }
 
-function signatures(records: ElectionRecords): Html {
-  return html`<h3>Who signed what</h3>${keys(records)}${blocks(records)}${lastCertificate(records)}`
+function signatures(records: ElectionRecords, words: Words): Html {
+  const t = words.texts.evidence
+  return html`<h3>${t.whoSigned}</h3>${keys(records, words)}${blocks(records, words)}${lastCertificate(records, t)}`
 }
 
-function fingerprints({ chain, board }: ReportContent): Html {
+function fingerprints({ chain, board }: ReportContent, t: Texts): Html {
   const row = (name: string, hash: string | undefined): Html | undefined =>
     hash === undefined ? undefined : pair(name, html`<code>${hash}</code>`)
   const facts = board?.facts
   const record = chain?.records.read.record
   const election = record?.electionHash ?? facts?.election?.hash
-  return html`<table class="pairs hashes"><caption>Fingerprints (SHA-256)</caption><tbody>
-    ${row('Network (genesis file)', chain && toHex(chain.trust.networkId))}
-    ${row('Election, with its key', election && toHex(election))}
-    ${row('Roll', record?.roll && toHex(record.roll.hash))}
-    ${row('Public record (.bel file)', facts?.hash)}
-    ${row(`Its last entry, no. ${facts?.head?.height ?? 0}`, facts?.head?.hash)}
+  return html`<table class="pairs hashes"><caption>${t.fingerprints}</caption><tbody>
+    ${row(t.network, chain && toHex(chain.trust.networkId))}
+    ${row(t.election, election && toHex(election))}
+    ${row(t.roll, record?.roll && toHex(record.roll.hash))}
+    ${row(t.record, facts?.hash)}
+    ${row(t.lastEntry({ number: facts?.head?.height ?? 0 }), facts?.head?.hash)}
     </tbody></table>`
 }
 
@@ -45,43 +49,44 @@ const command = (text: string): Html => html`<pre><code>${text}</code></pre>`
  * Lists the steps for verifying a report that was made from a file alone. They also say what the file cannot
  * prove.
  */
-function stepsOfFile(): Html {
-  return html`<li>See that the file is the one of this report; this must print the fingerprint of the public record: ${command('sha256sum FILE.bel')}</li>
-    <li>Repeat every check, without a network: ${command('psephos audit FILE.bel')}</li>
-    <li>This report was made from a file alone. Only the network can confirm that the file is the record of its election:
+function stepsOfFile(t: Texts): Html {
+  return html`<li>${t.sameFile} ${command('sha256sum FILE.bel')}</li>
+    <li>${t.repeat} ${command('psephos audit FILE.bel')}</li>
+    <li>${t.fileAlone}
       ${command('psephos verify IDENTIFIER --genesis genesis.json --peer ADDRESS')}</li>`
 }
 
-function stepsOfNetwork({ board }: ReportContent, { read }: ElectionRecords): Html {
+function stepsOfNetwork({ board }: ReportContent, { read }: ElectionRecords, t: Texts): Html {
   const { draft, result } = read.record
   const network = '--genesis genesis.json --peer ADDRESS'
-  const recount = html`<li>Fetch the public record. ADDRESS is that of any node; no node has to be trusted. ${command(`psephos export ${draft.uuid} --out election.bel ${network}`)}</li>
-    <li>${result === undefined ? 'Unless it has grown since, this' : 'This'} must print the fingerprint of the public record: ${command('sha256sum election.bel')}</li>
-    <li>Repeat every check, without a network: ${command('psephos audit election.bel')}</li>`
-  return html`<li>Get the network’s genesis file from an institution that you trust. This must print the fingerprint of the network: ${command('sha256sum genesis.json')}</li>
+  const recount = html`<li>${t.fetch} ${command(`psephos export ${draft.uuid} --out election.bel ${network}`)}</li>
+    <li>${t.mustPrint({ isFinal: result !== undefined })} ${command('sha256sum election.bel')}</li>
+    <li>${t.repeat} ${command('psephos audit election.bel')}</li>`
+  return html`<li>${t.genesis} ${command('sha256sum genesis.json')}</li>
     ${board && recount}
-    <li>Repeat the course of events, with the certificate of every block: ${command(`psephos records ${draft.uuid} --json ${network}`)}</li>`
+    <li>${t.course} ${command(`psephos records ${draft.uuid} --json ${network}`)}</li>`
 }
 
-function keys({ acts }: ElectionRecords): Html {
+function keys({ acts }: ElectionRecords, words: Words): Html {
+  const t = words.texts.evidence
   const people = new Map(acts.flatMap(({ by }) => (by === undefined ? [] : [[by.publicKey, by] as const])))
   const rows = [...people].map(
-    ([key, { name, office }]) =>
-      html`<tr><th scope="row">${foreign(name)}</th><td>${office}</td><td><code>${key}</code></td></tr>`,
+    ([key, by]) =>
+      html`<tr><th scope="row">${foreign(by.name)}</th><td>${officeText(by, words)}</td><td><code>${key}</code></td></tr>`,
   )
-  return html`<table class="people"><caption>Keys that signed the acts (Ed25519)</caption>
-    <thead><tr><th scope="col">Name</th><th scope="col">Office</th><th scope="col">Public key</th></tr></thead>
+  return html`<table class="people"><caption>${t.keys}</caption>
+    <thead><tr><th scope="col">${t.name}</th><th scope="col">${t.office}</th><th scope="col">${t.publicKey}</th></tr></thead>
     <tbody>${rows}</tbody></table>`
 }
 
-function blocks({ blocks: all }: ElectionRecords): Html {
+function blocks({ blocks: all }: ElectionRecords, { texts }: Words): Html {
   const rows = all.map(
     ({ height, time, blockId, signers }) =>
       html`<tr><th scope="row">${height}</th><td class="short">${clockTime(time)}</td>
         <td><code>${blockId}</code><br>${listed(signers)}</td></tr>`,
   )
-  return html`<table><caption>Blocks that have the acts, each certified by a quorum of the institutions that kept the record then</caption>
-    <thead><tr><th scope="col">Block</th><th scope="col">Time (${machineTimeZone()})</th><th scope="col">Fingerprint, and who signed it</th></tr></thead>
+  return html`<table><caption>${texts.evidence.blocks}</caption>
+    <thead><tr><th scope="col">${texts.course.block}</th><th scope="col">${texts.course.time({ zone: machineTimeZone() })}</th><th scope="col">${texts.evidence.signers}</th></tr></thead>
     <tbody>${rows}</tbody></table>`
 }
 
@@ -89,7 +94,7 @@ function blocks({ blocks: all }: ElectionRecords): Html {
  * Shows the complete certificate of the last block, which covers the state of the election after all reported
  * acts.
  */
-function lastCertificate({ blocks: all }: ElectionRecords): Html | undefined {
+function lastCertificate({ blocks: all }: ElectionRecords, t: Texts): Html | undefined {
   const last = all.at(-1)
   const certificate = last && decodeCertificate(last.head.certificate)
   if (last === undefined || !certificate?.ok) return undefined
@@ -98,10 +103,9 @@ function lastCertificate({ blocks: all }: ElectionRecords): Html | undefined {
     ({ signature }, i) =>
       html`<tr><th scope="row">${foreign(last.signers[i] ?? '')}</th><td><code>${toHex(signature)}</code></td></tr>`,
   )
-  return html`<h3>The certificate of block ${last.height}</h3>
-    <p>This block covers all those before it and the state of the election, its result included. What is signed, byte by byte, is written down in
-    the documents of psephos. Its header, agreed on in round ${round}:</p>
+  return html`<h3>${t.certificate({ height: last.height })}</h3>
+    <p>${t.covers({ round })}</p>
     <p><code>${toHex(last.head.header)}</code></p>
-    <table class="people"><caption>Signatures (Ed25519)</caption>
-    <thead><tr><th scope="col">Institution</th><th scope="col">Signature</th></tr></thead><tbody>${rows}</tbody></table>`
+    <table class="people"><caption>${t.signatures}</caption>
+    <thead><tr><th scope="col">${t.institution}</th><th scope="col">${t.signature}</th></tr></thead><tbody>${rows}</tbody></table>`
 }

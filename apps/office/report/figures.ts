@@ -10,6 +10,7 @@ import {
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { type Html, html } from '../html.ts'
 import type { ArchiveFacts } from './archive.ts'
+import type { Words } from './words.ts'
 
 export interface ReportContent {
   /** The network's records with every act, if a network was asked. */
@@ -21,13 +22,13 @@ export interface ReportContent {
 }
 
 /** Takes the figures that the validators certified, or else those of the archive. */
-export function figuresOf({ chain, board }: ReportContent): Figures {
+export function figuresOf({ chain, board }: ReportContent, { texts }: Words): Figures {
   if (chain !== undefined) return recordFigures(chain.records.read.record)
   const { audit, facts } = board ?? {}
   const questions = audit?.outcomes.map(({ question }) => question) ?? []
   return {
     uuid: audit?.election ?? '',
-    name: audit?.name || 'A record that cannot be read',
+    name: audit?.name || texts.unreadable,
     description: facts?.election?.description ?? '',
     questions,
     ...splitVotes(questions, audit && claimedResult(audit)),

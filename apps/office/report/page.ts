@@ -6,43 +6,47 @@
 import { type Figures, resultModel } from '../../../client/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { type ByteSource, isUuid } from '../../../core/election/index.ts'
+import { LANGUAGES, type Language } from '../../locales/index.ts'
 import { writeNewFile } from '../files.ts'
 import { foreign, type Html, html, pageHead } from '../html.ts'
 import { archiveFacts } from './archive.ts'
-import { checksSection, outcomeText } from './checks.ts'
+import { checksSection, outcomeText, problemHtml } from './checks.ts'
 import { courseSection, trusteesSection } from './course.ts'
 import { evidenceSection } from './evidence.ts'
 import { figuresOf, type ReportContent } from './figures.ts'
 import { questionSection, turnoutSection } from './result.ts'
-import { placeAndTime, rulesSection, standingText } from './rules.ts'
+import { placeAndTime, rulesSection, standingHtml } from './rules.ts'
 import { styleOf } from './style.ts'
+import { ENGLISH, loadWords, type Words } from './words.ts'
 
-export function reportPage(content: ReportContent): string {
+export function reportPage(content: ReportContent, words: Words = ENGLISH): string {
+  const { texts } = words
   const { chain, board } = content
-  const figures = figuresOf(content)
+  const figures = figuresOf(content, words)
   const result = resultModel(figures, chain === undefined ? 'archive' : 'network')
   const paper = chain === undefined ? 'unknown' : figures.paper
   const isReadable = figures.uuid !== ''
   const sections: readonly (readonly [string, Html | undefined])[] = [
-    [questionTitle(content, figures), isReadable ? questionSection(result) : undefined],
-    ['Turnout', isReadable ? turnoutSection(result.turnout, paper) : undefined],
-    ['Verification', board && checksSection(board.audit)],
-    ['Rules of the election', isReadable ? rulesSection(content, figures) : undefined],
-    ['Who held the key', chain && trusteesSection(chain.records)],
-    ['Course of events', chain && courseSection(chain.records)],
-    ['Evidence', evidenceSection(content)],
+    [texts.result[questionTitle(content, figures)], isReadable ? questionSection(result, words) : undefined],
+    [texts.turnout.title, isReadable ? turnoutSection(result.turnout, paper, words) : undefined],
+    [texts.checks.title, board && checksSection(board.audit, words)],
+    [texts.rules.title, isReadable ? rulesSection(content, figures, words) : undefined],
+    [texts.key.title, chain && trusteesSection(chain.records, words)],
+    [texts.course.title, chain && courseSection(chain.records, words)],
+    [texts.evidence.title, evidenceSection(content, words)],
   ]
   const body = sections.map(([title, part]) => part && html`<section><h2>${title}</h2>${part}</section>`)
   return reportFile(
     {
-      kind: 'Report of an election',
-      title: `Report of the election: ${figures.name}`,
+      kind: texts.kind,
+      title: texts.title({ name: figures.name }),
       id: isUuid(figures.uuid) ? figures.uuid : '',
       figures,
       chain,
-      verdict: verdict(content, figures),
+      verdict: verdict(content, figures, words),
     },
     body,
+    words,
   )
 }
 
@@ -57,16 +61,18 @@ interface Cover {
   readonly verdict: Html
 }
 
-export function reportFile(cover: Cover, sections: readonly (Html | undefined)[]): string {
+export function reportFile(cover: Cover, sections: readonly (Html | undefined)[], words: Words): string {
+  const { texts } = words
+  const { direction } = LANGUAGES[texts.tag]
   const { kind, title, id, figures, chain, verdict } = cover
   const { name, description } = figures
   const described = description === '' ? undefined : html`<p class="description">${foreign(description)}</p>`
-  const page = html`${pageHead({ language: 'en', direction: 'ltr', title, style: styleOf(id) })}
+  const page = html`${pageHead({ language: texts.tag, direction, title, style: styleOf(id, texts) })}
 <body>
 <main>
 <header><p class="kind">${kind}</p><h1>${foreign(name)}</h1>
 ${described}
-${chain && placeAndTime(chain)}
+${chain && placeAndTime(chain, words)}
 <p class="verdict">${verdict}</p></header>
 ${sections}
 </main>
@@ -77,21 +83,29 @@ ${sections}
   return page.text.replace(/[ \t]+$/gm, '')
 }
 
-function questionTitle({ board, problem }: ReportContent, { result }: Figures): string {
-  if (result === undefined) return 'Questions'
-  return problem === undefined && board?.audit.ok !== false ? 'Result' : 'Result, as it is claimed'
+function questionTitle(
+  { board, problem }: ReportContent,
+  { result }: Figures,
+): 'questions' | 'title' | 'claimed' {
+  if (result === undefined) return 'questions'
+  return problem === undefined && board?.audit.ok !== false ? 'title' : 'claimed'
 }
 
 /** Summarises the outcome in two sentences, or in one if something is wrong. */
-function verdict({ chain, board, problem }: ReportContent, { result }: Figures): Html {
-  if (board !== undefined && !board.audit.ok) return html`<strong>${outcomeText(board.audit)}</strong>`
-  if (problem !== undefined) return html`<strong>This record is NOT SOUND: ${problem}.</strong>`
-  const alone =
-    result === undefined ? 'There is no result yet.' : 'The voting is over, and there is a result.'
-  const standing = chain === undefined ? alone : standingText(chain.records.read.record)
-  return html`<strong>${standing}</strong> ${board && outcomeText(board.audit)}`
+function verdict({ chain, board, problem }: ReportContent, { result }: Figures, words: Words): Html {
+  if (board !== undefined && !board.audit.ok) return html`<strong>${outcomeText(board.audit, words)}</strong>`
+  if (problem !== undefined) return problemHtml(problem, words)
+  const alone = result === undefined ? words.texts.noResult : words.texts.hasResult
+  const standing = chain === undefined ? alone : standingHtml(chain.records.read.record, words)
+  return html`<strong>${standing}</strong> ${board && outcomeText(board.audit, words)}`
 }
 
-export async function writeReport(file: string, archive: ByteSource, audit: AuditReport): Promise<void> {
-  await writeNewFile(file, reportPage({ board: { facts: archiveFacts(archive), audit } }), 0o644)
+export async function writeReport(
+  file: string,
+  archive: ByteSource,
+  audit: AuditReport,
+  language?: Language,
+): Promise<void> {
+  const words = await loadWords(language)
+  await writeNewFile(file, reportPage({ board: { facts: archiveFacts(archive), audit } }, words), 0o644)
 }

@@ -5,13 +5,14 @@
 
 import { addFigures, custodyOf, type Figures, lacksPaperTotals, resultModel } from '../../../client/index.ts'
 import { assert } from '../../../core/base/index.ts'
-import { foreign, type Html, html, listed } from '../html.ts'
-import { outcomeText } from './checks.ts'
-import { custodyHtml } from './custody.ts'
+import { foreign, type Html, html } from '../html.ts'
+import { outcomeText, problemHtml } from './checks.ts'
+import { custodyHtml, lineHtml } from './custody.ts'
 import { figuresOf, pair, type ReportContent } from './figures.ts'
 import { reportFile } from './page.ts'
 import { questionSection, turnoutSection } from './result.ts'
-import { standingText } from './rules.ts'
+import { standingHtml } from './rules.ts'
+import { isolated, type Words } from './words.ts'
 
 export interface PollContent {
   readonly id: string
@@ -19,12 +20,20 @@ export interface PollContent {
   /** The names of the electorates; `contents` has the same order. */
   readonly names: readonly string[]
   readonly contents: readonly ReportContent[]
-  /** Says that the descriptions differ. Then each electorate is shown with its own. */
-  readonly warnings: readonly string[]
+  /** The electorates whose description differs from the first. Then each one is shown with its own. */
+  readonly otherDescriptions: readonly string[]
 }
 
-export function pollPage({ id, name, names, contents, warnings }: PollContent): string {
-  const all = contents.map(figuresOf)
+export function pollPage(
+  { id, name, names, contents, otherDescriptions }: PollContent,
+  words: Words,
+): string {
+  const { texts, format } = words
+  const t = texts.poll
+  const naming = (message: typeof t.without, some: readonly string[]): Html =>
+    lineHtml(message({ names: format.names(some.map(isolated)) }))
+  const isVaried = otherDescriptions.length > 0
+  const all = contents.map((content) => figuresOf(content, words))
   const [first] = all
   assert(first !== undefined && names.length === all.length, 'a poll has electorates, each with a name')
   const [counted, ...others] = all.filter(({ result }) => result !== undefined)
@@ -33,62 +42,56 @@ export function pollPage({ id, name, names, contents, warnings }: PollContent): 
   const problems = names.filter((_, i) => contents[i]?.problem !== undefined)
   const unfinished = names.filter((_, i) => all[i]?.result !== undefined && lacksPaperTotals(all[i]))
   const lacking =
-    unfinished.length === 0
-      ? undefined
-      : html`<p><strong>This sum lacks the votes on paper of: ${listed(unfinished)}.</strong></p>`
+    unfinished.length === 0 ? undefined : html`<p><strong>${naming(t.lacksPaper, unfinished)}</strong></p>`
   const chain = contents[0]?.chain
   const electorates = contents.map((content, i) => {
     const own = all[i] ?? first
-    const description = warnings.length > 0 ? html`<p>${foreign(own.description)}</p>` : undefined
+    const description = isVaried ? html`<p>${foreign(own.description)}</p>` : undefined
     return html`<section><h2>${foreign(names[i] ?? '')}</h2>
-${description}${electorateSection(content, own)}</section>`
+${description}${electorateSection(content, own, words)}</section>`
   })
-  const without = missing.length > 0 && sum ? html` Without a result: ${listed(missing)}.` : undefined
-  const unsound =
-    problems.length > 0 ? html` <strong>The record is NOT SOUND in: ${listed(problems)}.</strong>` : undefined
-  const verdict = html`<strong>${standing(names.length - missing.length, names.length)}</strong>${without}\n${unsound}`
-  const heading =
-    missing.length + unfinished.length === 0
-      ? 'Result of all electorates'
-      : 'Sum of the results that there are'
-  const figures = { name, description: warnings.length > 0 ? '' : first.description }
-  const kind = `Report of a poll over ${names.length} electorates`
-  return reportFile({ kind, title: `Report of the poll: ${name}`, id, figures, chain, verdict }, [
-    ...warnings.map((line) => html`<p class="panel"><strong>${line}</strong></p>`),
-    sum && html`<section><h2>${heading}</h2>${lacking}${figuresHtml(sum)}</section>`,
-    ...electorates,
-    html`<section><h2>How to verify this report again</h2>
-<p>Each electorate is an election of its own, with its own roll, key and public record. That they are one poll shows in their identifiers: they begin
-with a fingerprint of the questions, the times, the administrator and the names of all electorates. A report proves nothing by itself; these commands repeat
-all of it, and write a full report of one electorate, with every act and every check:</p>
+  const without = missing.length > 0 && sum ? html` ${naming(t.without, missing)}` : undefined
+  const unsound = problems.length > 0 ? html` <strong>${naming(t.notSound, problems)}</strong>` : undefined
+  const verdict = html`<strong>${standing(names.length - missing.length, names.length, words)}</strong>${without}\n${unsound}`
+  const heading = missing.length + unfinished.length === 0 ? t.result : t.sum
+  const figures = { name, description: isVaried ? '' : first.description }
+  const kind = t.kind({ count: names.length })
+  return reportFile(
+    { kind, title: t.title({ name }), id, figures, chain, verdict },
+    [
+      isVaried
+        ? html`<p class="panel"><strong>${naming(t.otherDescriptions, otherDescriptions)}</strong></p>`
+        : undefined,
+      sum && html`<section><h2>${heading}</h2>${lacking}${figuresHtml(sum, words)}</section>`,
+      ...electorates,
+      html`<section><h2>${texts.evidence.how}</h2>
+<p>${t.story}</p>
 <pre><code>psephos election result ${id} --genesis genesis.json --peer ADDRESS
 psephos export ${id} --out archives --genesis genesis.json --peer ADDRESS
 psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDRESS</code></pre></section>`,
-  ])
+    ],
+    words,
+  )
 }
 
 /** Draws the result, if there is one, and the turnout. */
-function figuresHtml(figures: Figures): Html {
+function figuresHtml(figures: Figures, words: Words): Html {
   const result = resultModel(figures)
-  return html`${result.isTallied ? questionSection(result) : undefined}${turnoutSection(result.turnout, figures.paper)}`
+  return html`${result.isTallied ? questionSection(result, words) : undefined}${turnoutSection(result.turnout, figures.paper, words)}`
 }
 
-function standing(counted: number, electorates: number): string {
-  if (counted === 0) return 'There is no result yet.'
-  return counted === electorates
-    ? 'The poll is over, and there is a result of every electorate.'
-    : `There are results of ${counted} of ${electorates} electorates.`
+function standing(counted: number, electorates: number, { texts }: Words): string {
+  if (counted === 0) return texts.noResult
+  return counted === electorates ? texts.poll.complete : texts.poll.partial({ counted, all: electorates })
 }
 
-function electorateSection({ chain, board, problem }: ReportContent, figures: Figures): Html {
+function electorateSection({ chain, board, problem }: ReportContent, figures: Figures, words: Words): Html {
   const hash = board?.facts.hash
   const outcome =
-    problem === undefined
-      ? board && outcomeText(board.audit)
-      : html`<strong>This record is NOT SOUND: ${problem}.</strong>`
-  return html`<p><strong>${chain && standingText(chain.records.read.record)}</strong> ${outcome}</p>
-    ${figuresHtml(figures)}
-    ${chain && custodyHtml(custodyOf(chain.records.read, chain.records.genesis))}
-    <table class="pairs hashes"><tbody>${pair('Identifier', html`<code>${figures.uuid}</code>`)}
-    ${hash && pair('Public record (.bel file)', html`<code>${hash}</code>`)}</tbody></table>`
+    problem === undefined ? board && outcomeText(board.audit, words) : problemHtml(problem, words)
+  return html`<p><strong>${chain && standingHtml(chain.records.read.record, words)}</strong> ${outcome}</p>
+    ${figuresHtml(figures, words)}
+    ${chain && custodyHtml(custodyOf(chain.records.read, chain.records.genesis), words.custody)}
+    <table class="pairs hashes"><tbody>${pair(words.texts.rules.identifier, html`<code>${figures.uuid}</code>`)}
+    ${hash && pair(words.texts.evidence.record, html`<code>${hash}</code>`)}</tbody></table>`
 }

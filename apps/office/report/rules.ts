@@ -1,73 +1,103 @@
 /** The rules that were fixed before the first ballot, who fixed them, and the state of the election. */
-import { type Figures, lacksPaperVotes, recordFigures, thresholdText } from '../../../client/index.ts'
+
+import { holderText } from '../../../client/custody/index.ts'
+import {
+  type ElectionRecords,
+  type Figures,
+  keyHolder,
+  lacksPaperVotes,
+  recordFigures,
+  thresholdText,
+} from '../../../client/index.ts'
 import type { TrusteeKind } from '../../../core/election/index.ts'
 import type { ElectionRecord, Office } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html, listed, type Part } from '../html.ts'
-import { localTime } from '../local-time.ts'
 import { namesOf } from '../names.ts'
+import { lineHtml } from './custody.ts'
 import { pair, type ReportContent } from './figures.ts'
+import { ENGLISH, inEnglish, isolated, timeText, type Words } from './words.ts'
 
-export function rulesSection({ chain, board }: ReportContent, { uuid }: Figures): Html {
-  const rows = chain === undefined ? archiveRows(board?.facts ?? {}) : chainRows(chain)
-  return html`<p>Everything here was fixed before the first ballot, and nobody could change it afterwards.</p>
-    <table class="pairs"><tbody>${pair('Identifier', html`<code>${uuid}</code>`)}${rows}</tbody></table>`
+export function rulesSection({ chain, board }: ReportContent, { uuid }: Figures, words: Words): Html {
+  const t = words.texts.rules
+  const rows = chain === undefined ? archiveRows(board?.facts ?? {}, words) : chainRows(chain, words)
+  return html`<p>${t.story}</p>
+    <table class="pairs"><tbody>${pair(t.identifier, html`<code>${uuid}</code>`)}${rows}</tbody></table>`
 }
 
-function chainRows({ records, trust }: NonNullable<ReportContent['chain']>): readonly Part[] {
+function chainRows({ records, trust }: NonNullable<ReportContent['chain']>, words: Words): readonly Part[] {
+  const t = words.texts.rules
   const { read, genesis } = records
   const { draft, administrator, roll } = read.record
   const { validators } = genesis.at(read.height)
   const named = (office: Office, keys: readonly Uint8Array[]): Html => listed(namesOf(genesis, office, keys))
   return [
-    pair('Network', foreign(trust.genesis.network)),
-    pair('Drafted by', named('administrator', [administrator])),
-    pair('Voting', `from ${localTime(draft.opensAt)} to ${localTime(draft.closesAt)}`),
-    pair('Registrars, who keep the roll', named('registrar', draft.registrars)),
-    pair('Registrars who must sign it', `${draft.registrarThreshold} of ${draft.registrars.length}`),
-    roll && pair('Registrars who signed it', named('registrar', roll.signers)),
-    pair('Trustees needed to decrypt', foreign(thresholdText(read, genesis))),
-    pair('Institutions that keep the record', listed(validators.map(({ name }) => name))),
-    pair('Certified by a quorum of them', `at height ${read.height}, ${localTime(read.time)}`),
+    pair(t.network, foreign(trust.genesis.network)),
+    pair(t.draftedBy, named('administrator', [administrator])),
+    pair(t.voting, t.period({ from: timeText(words, draft.opensAt), to: timeText(words, draft.closesAt) })),
+    pair(t.registrars, named('registrar', draft.registrars)),
+    pair(t.mustSign, t.someOf({ needed: draft.registrarThreshold, all: draft.registrars.length })),
+    roll && pair(t.signed, named('registrar', roll.signers)),
+    pair(t.needed, foreign(neededText(records, words))),
+    pair(t.institutions, listed(validators.map(({ name }) => name))),
+    pair(t.certified, t.atHeight({ height: read.height, time: timeText(words, read.time) })),
   ]
 }
 
-function archiveRows(facts: Partial<NonNullable<ReportContent['board']>['facts']>): readonly Part[] {
+/** Says which trustees it takes to decrypt. In English, it is the sentence that the commands print. */
+function neededText({ read, genesis }: ElectionRecords, words: Words): string {
+  if (words === ENGLISH) return thresholdText(read, genesis)
+  const t = words.texts.rules
+  const { mandatoryTrustees, trustees, trusteeThreshold } = read.record.draft
+  const plain = { ...words.custody, name: (name: string) => name }
+  const first = plain.all(mandatoryTrustees.map((party) => holderText(keyHolder(party, genesis), plain)))
+  if (trustees.length === 0) return first
+  const second = t.any({ needed: trusteeThreshold, all: read.ceremony.members.length })
+  return mandatoryTrustees.length === 0 ? second : t.both({ first, second })
+}
+
+function archiveRows(
+  facts: Partial<NonNullable<ReportContent['board']>['facts']>,
+  words: Words,
+): readonly Part[] {
+  const t = words.texts.rules
   const { election, trustees } = facts
   const { administrator, credentialAuthority } = election ?? {}
+  const [first = '', ...others] = trustees?.map((trustee) => kindText(trustee, words)) ?? []
   return [
-    administrator && pair('Administrator (an unconfirmed name)', foreign(administrator)),
-    credentialAuthority && pair('Credential authority (an unconfirmed name)', foreign(credentialAuthority)),
-    trustees && pair('Trustees who must decrypt', trustees.map(kindText).join('; and ')),
+    administrator && pair(t.administrator, foreign(administrator)),
+    credentialAuthority && pair(t.authority, foreign(credentialAuthority)),
+    trustees &&
+      pair(
+        t.mustDecrypt,
+        others.reduce((first, second) => t.both({ first, second }), first),
+      ),
   ]
 }
 
-function kindText(trustee: TrusteeKind): string {
-  if (trustee.kind === 'single') return 'one that is always needed'
-  if (trustee.parameters.verificationKeys.length === 1) return 'one that is always needed'
-  return `any ${trustee.parameters.threshold} of ${trustee.parameters.verificationKeys.length}`
+function kindText(trustee: TrusteeKind, { texts }: Words): string {
+  if (trustee.kind === 'single') return texts.rules.single
+  const { threshold, verificationKeys } = trustee.parameters
+  const all = verificationKeys.length
+  return all === 1 ? texts.rules.single : texts.rules.any({ needed: threshold, all })
 }
 
 /** States the time and the network of the election, which readers look for first. */
-export function placeAndTime({ records, trust }: NonNullable<ReportContent['chain']>): Html {
+export function placeAndTime({ records, trust }: NonNullable<ReportContent['chain']>, words: Words): Html {
   const { opensAt, closesAt } = records.read.record.draft
-  return html`<p>Voting from ${localTime(opensAt)} to ${localTime(closesAt)}, in the network ${foreign(trust.genesis.network)}.</p>`
+  const [from, to] = [timeText(words, opensAt), timeText(words, closesAt)]
+  const network = isolated(trust.genesis.network)
+  return html`<p>${lineHtml(words.texts.placeAndTime({ from, to, network }))}</p>`
 }
 
 /** Describes the state of an election in one sentence. */
-export function standingText(record: ElectionRecord): string {
+export function standingHtml(record: ElectionRecord, words: Words): Part {
+  const t = words.texts.standing
   const { phase, reason, draft } = record
+  if (phase === 'frozen') return t.frozen({ time: timeText(words, draft.opensAt) })
+  if (phase === 'open') return t.open({ time: timeText(words, draft.closesAt) })
+  if (phase === 'abandoned')
+    return html`${t.abandoned} ${reason === undefined ? t.noReason : inEnglish(words, reason)}.`
   const figures = recordFigures(record)
-  const lacking = figures.paper?.totals === undefined ? 'votes' : 'the rankings and grades'
-  const texts: Readonly<Record<ElectionRecord['phase'], string>> = {
-    draft: 'The election is being prepared.',
-    frozen: `The voting begins on ${localTime(draft.opensAt)}.`,
-    open: `The voting goes on until ${localTime(draft.closesAt)}; there is no result before then.`,
-    sorting: 'The voting is over; the ballots of voters who voted on paper are being taken out.',
-    decrypting: 'The voting is over; the trustees have yet to decrypt the votes.',
-    tallied: lacksPaperVotes(figures)
-      ? `The election is over, but this result lacks ${lacking} on paper.`
-      : 'The election is over, and its result is final.',
-    abandoned: `The election was abandoned: ${reason ?? 'no reason is given'}.`,
-  }
-  return texts[phase]
+  if (phase !== 'tallied' || !lacksPaperVotes(figures)) return t[phase]
+  return figures.paper?.totals === undefined ? t.withoutPaper : t.withoutPaperRankings
 }

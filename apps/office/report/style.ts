@@ -2,10 +2,7 @@
  * The style of reports, made for paper: dark text on white, and lines instead of colours, so that a
  * black-and-white printer loses nothing.
  */
-import { createFormat, type Format } from '../../../client/format/index.ts'
-
-/** Reports are in English. */
-export const FORMAT: Format = createFormat('en')
+import type { Texts } from '../../locales/compiled/report.ts'
 
 /** The common style of everything that is printed. */
 export const BASE_STYLE = `* { box-sizing: border-box }
@@ -17,10 +14,14 @@ body { margin: 0 }
  * Returns the style sheet. Each page shows the uuid of the election at its foot; a uuid has only letters and
  * digits, so it needs no escaping.
  */
-export function styleOf(uuid: string): string {
+export function styleOf(uuid: string, texts: Texts): string {
+  const pages = quoted(texts.page({ page: '{page}', pages: '{pages}' })).replace(
+    /\{(\w+)\}/g,
+    '" counter($1) "',
+  )
   return `
-@page { margin: 18mm 16mm 20mm; @bottom-left { content: "Report of election ${uuid}"; font: 8pt sans-serif; color: #333 }
-  @bottom-right { content: "Page " counter(page) " of " counter(pages); font: 8pt sans-serif; color: #333 } }
+@page { margin: 18mm 16mm 20mm; @bottom-left { content: ${quoted(texts.foot({ id: uuid }))}; font: 8pt sans-serif; color: #333 }
+  @bottom-right { content: ${pages}; font: 8pt sans-serif; color: #333 } }
 ${BASE_STYLE}main { max-width: 46rem; margin: 0 auto; padding: 2rem 1.25rem 4rem; counter-reset: section }
 h1 { font-size: 20pt; line-height: 1.2; margin: .1em 0 .4em }
 h2 { font-size: 13.5pt; margin: 2.2em 0 .6em; padding-top: .5em; border-top: 1.5pt solid #111; counter-increment: section }
@@ -34,9 +35,9 @@ p { margin: .6em 0 }
 .verdict { border: 1.5pt solid #111; padding: .7em .9em; margin: 1.2em 0 0 }
 .note, small { font-size: 9pt; color: #333 }
 table { width: 100%; border-collapse: collapse; margin: .8em 0 1.4em }
-caption { text-align: left; font-weight: bold; padding: .2em 0 .4em }
+caption { text-align: start; font-weight: bold; padding: .2em 0 .4em }
 caption small { font-weight: normal }
-th, td { text-align: left; vertical-align: top; padding: .32em .7em .32em 0; border-bottom: .5pt solid #999 }
+th, td { text-align: start; vertical-align: top; padding: .32em 0; padding-inline-end: .7em; border-bottom: .5pt solid #999 }
 thead th { border-bottom: 1pt solid #111; vertical-align: bottom; overflow-wrap: normal }
 thead td { border-bottom: 1pt solid #111 }
 tbody th { font-weight: normal }
@@ -46,18 +47,25 @@ tbody tr:first-child { break-before: avoid }
 .pairs th { width: 45% }
 .hashes th { width: 30% }
 .hashes th, .people th { min-width: 7em }
-.number { text-align: right; white-space: nowrap; font-variant-numeric: tabular-nums }
-.bar { width: 35%; padding-right: 0 }
+.number { text-align: end; white-space: nowrap; font-variant-numeric: tabular-nums }
+.bar { width: 35%; padding-inline-end: 0 }
 svg { display: block; margin-top: .35em; border-left: 1pt solid #111 }
 rect { fill: #444 }
-.count td, .count th { padding-right: .9em }
+.count td, .count th { padding-inline-end: .9em }
 .count .bar { width: 60% }
 .grades text { font-size: 8pt; text-anchor: middle }
 .grades line { stroke: #111; stroke-width: 2 }
 .short { white-space: nowrap; font-variant-numeric: tabular-nums }
 code { font: 8pt/1.4 "Liberation Mono", Consolas, monospace; overflow-wrap: anywhere }
+pre, svg { direction: ltr }
+[dir=rtl] .short { unicode-bidi: plaintext }
 pre { margin: .2em 0; white-space: pre-wrap }
 li { margin: .7em 0; break-inside: avoid }
 @media print { main { max-width: none; padding: 0 } h2 { margin-top: 1.8em } }
 `
+}
+
+/** Writes a CSS string that cannot end the style sheet. */
+function quoted(text: string): string {
+  return `"${text.replace(/["\\<\n]/g, ' ')}"`
 }

@@ -4,9 +4,9 @@
 
 import { holderText } from '../../../client/custody/index.ts'
 import { type Act, actsForPeople, custodyOf, type ElectionRecords } from '../../../client/index.ts'
+import { actText } from '../../locales/act-text.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
-import { actText } from './act-text.ts'
 import { section, table, type Words, ways } from './words.ts'
 
 /** Draws the acts of an election. */

@@ -1,9 +1,12 @@
 /** The report of an election: what it says, and that no name in it can do more than be read. */
 import { strict as assert } from 'node:assert'
+import { LANGUAGES, type Language } from '../../../../apps/locales/index.ts'
 import { foundersOf } from '../../../../apps/office/names.ts'
 import { archiveFacts } from '../../../../apps/office/report/archive.ts'
 import type { ReportContent } from '../../../../apps/office/report/figures.ts'
 import { reportPage } from '../../../../apps/office/report/page.ts'
+import { pollPage } from '../../../../apps/office/report/poll-page.ts'
+import { loadWords } from '../../../../apps/office/report/words.ts'
 import { actsForPeople, PLAIN_WORDS } from '../../../../client/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { AUDIT_CHECKS } from '../../../../core/election/audit/findings.ts'
@@ -103,6 +106,37 @@ describe('the report of an election', () => {
     assert.doesNotMatch(page, /[^\P{C}\n]/u)
     assert.deepEqual(await htmlFaults(page), [])
   })
+
+  it('is in German if that is asked for, except for the details of a fault', async () => {
+    const page = reportPage(content, await loadWords('de'))
+    assert.match(page, /<html lang="de" dir="ltr">/)
+    assert.match(page, /Die Stimmabgabe ist beendet, und das Ergebnis steht fest\..*Alle 18 Prüfungen sind/)
+    assert.match(page, /content: "Seite " counter\(page\) " von " counter\(pages\)/)
+    assert.match(page, /<td>hat entschlüsselt<\/td>/)
+    const text = page.replace(
+      /<(style|code|bdi lang="en")>.*?<\/(?:style|code|bdi)>|\(trustee 2 [^<]*|<[^>]*>/gs,
+      ' ',
+    )
+    assert.doesNotMatch(text, /\b(?:the|of|has|and|ballots?|registrar|awaited|needed)\b/)
+  })
+
+  it('runs from right to left in Arabic', async () => {
+    assert.match(reportPage(content, await loadWords('ar')), /<html lang="ar" dir="rtl">/)
+  })
+
+  for (const language of Object.keys(LANGUAGES) as Language[])
+    it(`shows hostile texts as texts in ${language}, also for a poll`, async () => {
+      const words = await loadWords(language)
+      const pagesOf = (one: Whole, name: string): string => {
+        const poll = { id: 'id', name, names: [name], contents: [one], otherDescriptions: [name] }
+        return reportPage(one, words) + pollPage(poll, words)
+      }
+      const plain = pagesOf(content, 'North')
+      const page = pagesOf(withHostileNames(withHostileTexts(content)), `North\u2069${HOSTILE}`)
+      assert.doesNotMatch(plain, /\ufffd/)
+      assert.deepEqual(tagsOf(page), tagsOf(plain))
+      assert.doesNotMatch(page, /[^\P{C}\n]/u)
+    })
 
   it('has electronic votes, paper votes and their sum, and says where paper ballots and strikes differ', async () => {
     const { chain, board } = content

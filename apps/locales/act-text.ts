@@ -1,6 +1,13 @@
-/** Says what an act was, in the language of the page. */
-import type { Act } from '../../../client/index.ts'
-import type { Texts } from '../../locales/compiled/results.ts'
+/** Says what an act of an election was, for the observers' pages and for reports. */
+import type { Texts } from './compiled/results.ts'
+
+/** The parts of the client's `Act` that its sentence needs. */
+interface Act {
+  readonly kind: keyof Texts['records']['acts']
+  readonly text: string
+  readonly roll?: { readonly voters?: number }
+  readonly struck?: readonly string[]
+}
 
 /** Kinds whose English sentence names people or reasons, and so follows the translation in brackets. */
 const DETAILED: ReadonlySet<Act['kind']> = new Set([

@@ -1,0 +1,58 @@
+/** The texts and formats of a report in one language. */
+import { type CountWords, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
+import { type CustodyWords, ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
+import { createFormat, type Format } from '../../../client/format/index.ts'
+import { loadTexts as loadCounting } from '../../locales/compiled/counting.ts'
+import { loadTexts as loadCustody } from '../../locales/compiled/custody.ts'
+import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/report.ts'
+import { loadTexts as loadResults, TEXTS as RESULTS } from '../../locales/compiled/results.ts'
+import { type Language, localeOf } from '../../locales/index.ts'
+import { type Html, html, visible } from '../html.ts'
+import { localTimeText, machineTimeZone } from '../local-time.ts'
+
+export interface Words {
+  readonly texts: Texts
+  /** The texts that a report shares with the observers' pages. */
+  readonly results: typeof RESULTS
+  readonly format: Format
+  readonly counting: CountWords
+  readonly custody: CustodyWords
+}
+
+const format = createFormat('en')
+
+export const ENGLISH: Words = {
+  texts: TEXTS,
+  results: RESULTS,
+  format,
+  counting: { ...PLAIN_ENGLISH, number: format.number },
+  custody: ENGLISH_CUSTODY,
+}
+
+export async function loadWords(language: Language = 'en'): Promise<Words> {
+  if (language === 'en') return ENGLISH
+  const format = createFormat(language)
+  const { number, names: all } = format
+  return {
+    texts: await loadTexts(language),
+    results: await loadResults(language),
+    format,
+    counting: { texts: await loadCounting(language), number, name: (name) => name, all },
+    custody: { texts: await loadCustody(language), number: String, name: isolated, all },
+  }
+}
+
+/** Marks a name in a message, so that `lineHtml` isolates its direction of writing. */
+export function isolated(name: string): string {
+  return `\u2068${visible(name)}\u2069`
+}
+
+/** Writes a time in words, in this machine's time zone. */
+export function timeText({ texts }: Words, ms: number): string {
+  return localTimeText(ms, machineTimeZone(), `${localeOf(texts.tag, [])}-u-nu-latn`)
+}
+
+/** Writes a technical text that exists only in English. */
+export function inEnglish({ texts }: Words, text: string): Html {
+  return texts.tag === 'en' ? html`${text}` : html`<bdi lang="en">${text}</bdi>`
+}

@@ -143,7 +143,7 @@ async function take(visit: Visit, election: ElectionVisit): Promise<Answer> {
     // This desk may have had no part in the election.
     await makePrivateDirectory(folder.path)
     const { chain, board, problem } = await withNetwork(network!.options, prompter, (connection) =>
-      keepRecord(uuid, recordFiles(folder), connection, prompter),
+      keepRecord(uuid, recordFiles(folder), connection, prompter, visit.texts.tag),
     )
     const record = { state: stateOf(chain.records.read.record), ballots: board?.audit.ballots ?? 0, problem }
     await afterwardsFile(folder).change((after) => ({ ...after, record }))

@@ -270,7 +270,7 @@ describe('psephos audit', () => {
       assert.equal(good.exitCode, 0, good.stderr)
       assert.match(
         readFileSync(report, 'utf8'),
-        /All 18 checks passed\..*Votes \(by weight\).*Weight of all voters/s,
+        /All 18 checks passed\..*Votes by weight.*Weight of all voters/s,
       )
       assert.match((await runCommand(['audit', VECTOR, '--html', report])).stderr, /^error: file-exists: /)
       writeFileSync(

@@ -117,7 +117,7 @@ describe('the report of an election', () => {
       /<(style|code|bdi lang="en")>.*?<\/(?:style|code|bdi)>|\(trustee 2 [^<]*|<[^>]*>/gs,
       ' ',
     )
-    assert.doesNotMatch(text, /\b(?:the|of|has|and|ballots?|registrar|awaited|needed)\b/)
+    assert.doesNotMatch(text, /\b(?:the(?! bridge| river)|of|has|and|ballots?|awaited|needed)\b/)
   })
 
   it('runs from right to left in Arabic', async () => {

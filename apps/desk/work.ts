@@ -4,8 +4,12 @@
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import { normalisePassphrase } from '../../node/keys/keystore.ts'
+import type { Message } from '../office/message.ts'
 import type { Prompter } from '../office/prompter.ts'
 import { QUICK_WORK_MS } from './limits.ts'
+
+/** A string is a warning that exists only in English. */
+type Warning = Message | string
 
 /** The state of a page's work. */
 export interface Standing {
@@ -16,7 +20,7 @@ export interface Standing {
   /** The part that is done, from 0 to 1, if it is known. */
   readonly share?: number
   /** Warnings of the work, for the clerk. */
-  readonly warnings: readonly string[]
+  readonly warnings: readonly Warning[]
 }
 
 export class Work {
@@ -27,7 +31,7 @@ export class Work {
   /** Starts the work of the page at `place`, unless it is running already. Waits briefly for it to end. */
   async begin(place: string, run: (prompter: Prompter) => Promise<unknown>, passphrase = ''): Promise<void> {
     if (this.at(place)?.state === 'running') return
-    const warnings: string[] = []
+    const warnings: Warning[] = []
     const set = (standing: Omit<Standing, 'since' | 'warnings'>): void => {
       this.#standings.set(place, { ...standing, since: Date.now(), warnings })
     }
@@ -66,10 +70,10 @@ export class Work {
   }
 
   /** Returns a prompter that agrees to all questions, because the page has already asked them. */
-  #prompterOf(passphrase: string, warnings: string[]): Prompter {
+  #prompterOf(passphrase: string, warnings: Warning[]): Prompter {
     return {
       progress: () => {},
-      warn: (line) => void warnings.push(line),
+      warn: (line, message) => void warnings.push(message ?? line),
       agrees: async () => true,
       confirms: async () => true,
       passphrase: () => async () => normalisePassphrase(passphrase),

@@ -11,12 +11,12 @@ import { MAX_MIXED } from '../../core/ledger/index.ts'
 import { exists } from '../../node/home/home.ts'
 import { OfficeError, usageError } from '../office/error.ts'
 import { registerIn } from '../office/mail/recipients.ts'
+import { warn } from '../office/message.ts'
 import type { Prompter } from '../office/prompter.ts'
 import { finderOf, labelOf } from '../office/voters/compare.ts'
 import { Directory } from '../office/voters/directory.ts'
 import { readRegisterFile } from '../office/voters/register.ts'
 import { readRoll } from '../office/voters/roll.ts'
-import { unprovenText } from '../office/voters/seal.ts'
 import type { Enrollee } from './merge.ts'
 import type { Listed, People } from './people.ts'
 
@@ -49,8 +49,8 @@ export async function readLetters(
   const holdersIn = async (election: string, register: string): Promise<readonly Enrollee[]> => {
     const read = await readRegisterFile(election, register)
     const sealed = read.proven()
-    if (sealed === undefined) prompter?.warn(unprovenText(register))
-    else if (sealed.uuid !== election)
+    if (sealed === undefined && prompter !== undefined) warn(prompter, (t) => t.unsealed({ file: register }))
+    if (sealed !== undefined && sealed.uuid !== election)
       throw new OfficeError(
         'letters-invalid',
         `${register} was made for ${sealed.uuid}, so its codes cannot vote in ${election}; ` +

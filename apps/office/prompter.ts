@@ -2,11 +2,13 @@
 
 import { PROGRESS_INTERVAL_MS } from '../../node/chain/limits.ts'
 import type { AskPassphrase } from '../../node/keys/keys.ts'
+import type { Message } from './message.ts'
 
 export interface Prompter {
   /** Says how far the work is. `share` is the part that is done, from 0 to 1, if it is known. */
   progress(line: string, share?: number): void
-  warn(line: string): void
+  /** `line` is in English. `message` is the same warning in any language, if it has translations. */
+  warn(line: string, message?: Message): void
   /** Shows an action that cannot be undone, and returns whether the person agrees to it. */
   agrees(what: string): Promise<boolean>
   /**

@@ -31,7 +31,7 @@ const CLIENT_TARGET = 'client/compiled'
 const CLIENT_PARTS = ['counting', 'custody']
 
 /** Parts whose users cannot wait for an import. They export all languages as `ALL_TEXTS`. */
-const EAGER_PARTS = ['letters']
+const EAGER_PARTS = ['letters', 'warnings']
 
 const HEAD = '// Compiled from apps/locales/ by `npm run build:locales`. Do not edit.\n// @ts-nocheck\n'
 

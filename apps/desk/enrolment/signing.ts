@@ -5,6 +5,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
+import { warn } from '../../office/message.ts'
 import { withNetwork } from '../../office/network.ts'
 import type { Prompter } from '../../office/prompter.ts'
 import { readRoll } from '../../office/voters/roll.ts'
@@ -96,11 +97,7 @@ export async function signOnce(visit: Visit, uuid: string, file: string, prompte
     orFail(await client.election(uuid)),
   )
   if (record.roll !== undefined && toHex(record.roll.hash) !== toHex(hash))
-    prompter.warn(
-      `NOT COMPARED: the list that was accepted for ${uuid} is not the one of this desk, ` +
-        'so a person could be on it and on another list. ' +
-        'Ask for the registers of all lists, and compare them at once with psephos roll check.',
-    )
+    warn(prompter, (t) => t.otherListAccepted({ election: uuid }))
   if (record.roll !== undefined || record.phase === 'abandoned') return
   const isThere = record.rolls.some((one) => toHex(one.hash) === toHex(hash) && one.received === one.chunks)
   // signAll has left out the reserves that are not needed.

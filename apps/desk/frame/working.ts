@@ -1,6 +1,7 @@
 /** Shows running and failed work. */
 
 import { type Html, html } from '../../office/html.ts'
+import { textOf } from '../../office/message.ts'
 import { formatOf } from '../format.ts'
 import type { Screen, Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
@@ -32,6 +33,10 @@ export function workReport({ texts, work, now }: Visit, place: string): Html | u
     ])
   if (standing === undefined || standing.warnings.length === 0) return undefined
   // Two steps of one piece of work can warn of the same thing.
-  const warnings = [...new Set(standing.warnings)].map((warning) => paragraph(warning))
-  return largePanel(warnings, { lang: 'en' })
+  const lines = new Map<string, Html>()
+  for (const warning of standing.warnings) {
+    const line = typeof warning === 'string' ? warning : textOf(warning, texts.tag)
+    lines.set(line, paragraph(line, typeof warning === 'string' ? { lang: 'en', dir: 'ltr' } : {}))
+  }
+  return largePanel([...lines.values()])
 }

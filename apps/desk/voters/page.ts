@@ -7,6 +7,7 @@ import { utf8 } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import { weightsWithoutExchange } from '../../office/exchange/weights.ts'
 import { foreign, type Html, html, type Part } from '../../office/html.ts'
+import { textOf } from '../../office/message.ts'
 import { optionOf } from '../../office/reading/unclear.ts'
 import { mayFixRegister } from '../../office/voters/fixed-registers.ts'
 import type { VoterList } from '../../office/voters/voter-list.ts'
@@ -190,7 +191,7 @@ function understood(
     ]),
     firstRows(visit, list),
     foreignNames.length > 0 && panel(t.spelling({ names: formatOf(texts).names(foreignNames) })),
-    warning !== undefined && panel(html`${warning}.`, { lang: 'en' }),
+    warning !== undefined && panel(textOf(warning, texts.tag)),
     left.length > 0 && panel(texts.enrolment.noExchange({ votes: left.join(', ') })),
     electionForm('voters', election.uuid, [
       hidden('seen', versionOf(election.journal.offered)),

@@ -7,6 +7,7 @@ import { type ElectionRecord, exchangeFault } from '../../../core/ledger/index.t
 import { OfficeError, orFail } from '../error.ts'
 import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { localTime } from '../local-time.ts'
+import { warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
 import { count } from '../text.ts'
 import { heldExchanges } from '../voters/fixed-registers.ts'
@@ -92,10 +93,7 @@ export async function confirmReserve(
   const election = orFail(await client.election(stated.election))
   const first = orFail(await client.exchanges(election)).find((one) => isReserveOf(stated, one))
   if (first?.read.record.phase === 'abandoned') return
-  prompter.warn(
-    `exchange ${draft.uuid} is a reserve that is not needed so far. With a roll it is decrypted ` +
-      'in any case, and the two results show the credentials of voters who are in only one',
-  )
+  warn(prompter, (t) => t.reserveNotNeeded({ exchange: draft.uuid }))
   if (!refuses && (await prompter.confirms(['You are about to sign its roll all the same.']))) return
   throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')
 }
@@ -107,9 +105,8 @@ function showExchanges({ exchanges }: ExchangedRoll, prompter: Prompter): void {
       `exchange ${uuid}, weight ${weight}: ${count(tickets, 'ticket')}, ${count(ballots, 'ballot')}`,
     )
     if (ballots < tickets)
-      prompter.warn(
-        `${tickets - ballots} of ${count(tickets, 'voter')} of weight ${weight} ` +
-          `have no ballot in exchange ${uuid}, so they cannot vote electronically`,
+      warn(prompter, (t) =>
+        t.notExchanged({ missing: tickets - ballots, tickets, weight: String(weight), exchange: uuid }),
       )
   }
 }
@@ -141,12 +138,7 @@ async function requireSoundExchange(
   }
   requireOwnTickets(record, { file, entries })
   if (stated.groups > 1 && entries.length < EXCHANGE_VOTERS_MIN)
-    prompter.warn(
-      `exchange ${uuid} has only ${count(entries.length, 'ticket')}, ` +
-        `because the administrator split the voters into ${stated.groups} groups. ` +
-        'Voters hide only within their group, so registrars can tell or guess whose credential is whose. ' +
-        'Fewer groups would do: ask the administrator for a new draft.',
-    )
+    warn(prompter, (t) => t.smallGroup({ exchange: uuid, tickets: entries.length, groups: stated.groups }))
 }
 
 /** Fails if the roll is for an exchange, and has a ticket of another group. */

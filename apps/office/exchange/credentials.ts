@@ -15,9 +15,10 @@ import { isReserveOf } from '../../../core/election/internal.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../audit/verify.ts'
 import { OfficeError } from '../error.ts'
 import { localTime } from '../local-time.ts'
+import { type Message, textOf, warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
 import { count, toInteger } from '../text.ts'
-import { abandonedTexts, type Listed, uncountedTexts } from './lost.ts'
+import { abandonedMessages, type Listed, uncountedMessages } from './lost.ts'
 import { type ExchangeView, exchangeView } from './view.ts'
 
 export interface ExchangeOptions extends VerifyOptions {
@@ -62,9 +63,10 @@ export async function exchangedRoll(
 ): Promise<ExchangedRoll> {
   const held: HeldExchange[] = []
   const claims = new Map<string, RollEntry & { readonly closesAt: number }>()
-  for (const text of uncountedTexts(all, options.listed)) prompter.warn(text)
+  for (const message of uncountedMessages(all, options.listed)) warn(prompter, message)
   const wanted = heldAmong(uuid, all, options)
-  for (const text of abandonedTexts(all, options.listed)) prompter.warn(`${text}. Its voters cannot vote`)
+  for (const message of abandonedMessages(all, options.listed))
+    warn(prompter, (t) => t.cannotVote({ abandoned: message(t) }))
   for (const [i, exchange] of wanted.entries()) {
     const { draft, roll } = exchange.read.record
     const position = wanted.length === 1 ? '' : ` (${i + 1} of ${wanted.length})`
@@ -101,20 +103,24 @@ export async function exchangedRoll(
  * Fails if an exchange has tickets but no ballots. Like an abandoned exchange, it keeps all its voters out.
  */
 function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions, prompter: Prompter): void {
-  const texts = held
+  const messages = held
     .filter(({ tickets, ballots }) => tickets > 0 && ballots === 0)
     .map(
-      ({ uuid, weight, tickets }) =>
-        `exchange ${uuid}, for weight ${weight}, has ${count(tickets, 'ticket')} but no ballot, ` +
-        'so none of its voters can vote',
+      ({ uuid, weight, tickets }): Message =>
+        (t) =>
+          t.noBallot({ exchange: uuid, weight: String(weight), tickets }),
     )
-  if (texts.length > 0 && options.withoutAbandoned !== true)
+  if (messages.length > 0 && options.withoutAbandoned !== true)
     throw new OfficeError(
       'exchange-abandoned',
-      `${texts.join('; ')}. If they had no fair chance, the election needs a new draft; ` +
+      `${inOneLine(messages)}. If they had no fair chance, the election needs a new draft; ` +
         'otherwise go on with --without-abandoned',
     )
-  for (const text of texts) prompter.warn(text)
+  for (const message of messages) warn(prompter, message)
+}
+
+function inOneLine(messages: readonly Message[]): string {
+  return messages.map((message) => textOf(message)).join('; ')
 }
 
 /** Returns the Belenios credentials hash of a roll. */
@@ -155,7 +161,7 @@ function heldAmong(
       if (withoutAbandoned) return []
       throw new OfficeError(
         'exchange-abandoned',
-        `${abandonedTexts(all, listed).join('; ')}. If none of these voters logged in, go on with ` +
+        `${inOneLine(abandonedMessages(all, listed))}. If none of these voters logged in, go on with ` +
           '--without-abandoned; otherwise they cannot vote, and the election needs a new draft',
       )
     })

@@ -20,6 +20,7 @@ import { exists } from '../../../node/home/home.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { makePrivateDirectory, readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
+import { warn } from '../message.ts'
 import type { SigningKey } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
 import { comparePeople, finderOf, labelOf, quotedNames } from '../voters/compare.ts'
@@ -229,13 +230,7 @@ export async function requireOneGroupEach(
   const compared = whole.map(({ uuid, hash }) => rollName(uuid, hash))
   const unknown = rivals.filter((one) => !isAmong(one, compared)).map(({ read }) => read.record.draft.uuid)
   if (unknown.length > 0)
-    prompter.warn(
-      'NOT COMPARED: ' +
-        `whether these people have second tickets in ${unknown.length} other exchanges of the election: ` +
-        `${quotedNames(unknown)}. A roll that is only published can still be replaced. ` +
-        'When their rolls are accepted, ' +
-        'run psephos roll sign for this roll with the registers of all exchanges after --register.',
-    )
+    warn(prompter, (t) => t.otherExchanges({ count: unknown.length, exchanges: quotedNames(unknown) }))
   return twice === undefined ? compared : []
 }
 
@@ -252,11 +247,7 @@ export async function warnOfUncomparedGroups(
   const lines = await comparedLines(key)
   if (lines.some((line) => held.every((one) => isAmong(one, line.split(' '))))) return
   const uuids = held.map(({ read }) => read.record.draft.uuid)
-  prompter.warn(
-    `NOT COMPARED: whether a person had tickets in more than one of the exchanges ${quotedNames(uuids)}, ` +
-      `and so can vote twice. To compare, run psephos roll sign ${uuids[0]} ROLL --voters FILE ` +
-      '--register FILE... with the roll of that exchange and the registers of all of them.',
-  )
+  warn(prompter, (t) => t.uncomparedGroups({ exchanges: quotedNames(uuids), first: uuids[0] ?? '' }))
 }
 
 /** Names the people who have tickets in two groups; undefined if there are none. */

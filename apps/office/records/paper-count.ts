@@ -13,6 +13,7 @@ import {
 import { OfficeError, orFail } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { PAPER_COUNT_BYTES_MAX } from '../limits.ts'
+import { warn } from '../message.ts'
 import { nameOf } from '../names.ts'
 import { type OfficeOptions, withOffice } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
@@ -61,10 +62,6 @@ export async function statePaperCount(
   return statePaperTotals(uuid, totals, options, prompter)
 }
 
-const REVEALING =
-  'These totals will be public, and they show how the people on paper voted: ' +
-  'there is only one paper ballot, or all have the same answer.'
-
 /** States totals, unless this registrar's last statement is the same and was not overruled. */
 export function statePaperTotals(
   uuid: string,
@@ -102,7 +99,7 @@ export function statePaperTotals(
               ...countLines(record, agreed),
             ]),
       ]
-      if (revealsVotes(totals)) prompter.warn(REVEALING)
+      if (revealsVotes(totals)) warn(prompter, (t) => t.revealingTotals)
       if (!(await prompter.confirms(understood)))
         throw new OfficeError(
           'not-confirmed',

@@ -10,6 +10,7 @@ import type { ElectionDraft, ElectionSummary, PaperTotals } from '../../../core/
 import { electorateUuid, isIdTaken, isPollId, pollIdIn } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { localTime } from '../local-time.ts'
+import { type Message, textOf, warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
 import { oneLine, pairs, table, toIntegers } from '../text.ts'
 import { electionJson, turnout, whyNoResult } from './election-text.ts'
@@ -50,14 +51,13 @@ export function pollsAmong(
 }
 
 /** Warns if the electorates have different descriptions, which the id of a poll does not cover. */
-export function descriptionWarnings({
-  otherDescriptions,
-}: Pick<CertifiedPoll, 'otherDescriptions'>): readonly string[] {
+function descriptionMessages({ otherDescriptions }: CertifiedPoll): readonly Message[] {
   if (otherDescriptions === undefined) return []
-  return [
-    'The same answer may not mean the same in every electorate. These have another ' +
-      `description or translation than the first: ${oneLine(otherDescriptions.join(', '))}.`,
-  ]
+  return [(t) => t.otherDescriptions({ names: oneLine(otherDescriptions.join(', ')) })]
+}
+
+function descriptionWarnings(poll: CertifiedPoll): readonly string[] {
+  return descriptionMessages(poll).map((message) => textOf(message))
 }
 
 /** Warns a registrar if this election is part of a poll with different descriptions. */
@@ -65,7 +65,7 @@ export async function warnOfDescriptions(client: Client, uuid: string, prompter:
   const id = pollIdIn(uuid)
   const poll = id === undefined ? undefined : await client.poll(id)
   if (poll?.ok && poll.value.electorates.some(({ read }) => read.record.draft.uuid === uuid))
-    for (const line of descriptionWarnings(poll.value)) prompter.warn(line)
+    for (const message of descriptionMessages(poll.value)) warn(prompter, message)
 }
 
 export function pollText(poll: CertifiedPoll): string {

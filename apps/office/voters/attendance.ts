@@ -6,6 +6,7 @@
 
 import { orFail } from '../error.ts'
 import { requireFree } from '../files.ts'
+import { warn } from '../message.ts'
 import type { NetworkOptions } from '../network.ts'
 import { withOffice } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
@@ -74,11 +75,7 @@ export async function checkAttendanceRegister(
         return doubts.length === 0
       },
     ))
-  if (!isChecked)
-    prompter.warn(
-      'NOT CHECKED: whether this is the register from the time when the roll was signed. With a newer one, ' +
-        'its maker chooses who is listed. If you signed with --register, add --key.',
-    )
+  if (!isChecked) warn(prompter, (t) => t.registerUnchecked)
 }
 
 /** Writes the people who have voted so far into a new file that only its owner can read. */

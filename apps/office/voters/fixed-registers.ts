@@ -16,6 +16,7 @@ import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../error.ts'
 import { readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
+import { warn } from '../message.ts'
 import type { SigningKey } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
 import { personKey } from './directory.ts'
@@ -78,14 +79,9 @@ export async function fixRegisters(
       'you have already compared this roll with another register, and the first one stays. Give that one. ' +
         'A later register could give one voter the credential of another, so ask its maker why it differs',
     )
-  const warn = (reason: string): void =>
-    prompter.warn(
-      `the register is not noted, because ${reason}. ` +
-        'So psephos roll strike cannot check that it gets the same one; ' +
-        'keep it where no other registrar can change it.',
-    )
-  if (!mayFixRegister(record)) warn('the voting has begun')
-  else if (!(await canNote(key))) warn(`${key}.registers cannot be written`)
+  const isLate = !mayFixRegister(record)
+  if (isLate || !(await canNote(key)))
+    warn(prompter, (t) => t.registerNotNoted({ isLate, file: `${key}.registers` }))
   else await replaceFile(`${key}.registers`, `${[...notes, ...added].join('\n')}\n`, 0o600)
 }
 

@@ -13,6 +13,7 @@ import {
   type Signer,
   splitRegisters,
 } from '../exchange/groups.ts'
+import { warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
 import {
   type ComparedPeople,
@@ -23,7 +24,7 @@ import {
 } from './compare.ts'
 import { canBeExchanged, fingerprintOf, fixRegisters, heldExchanges } from './fixed-registers.ts'
 import { type Registered, type RegisterFile, readRegisterFile } from './register.ts'
-import { type SealedFor, unprovenText } from './seal.ts'
+import type { SealedFor } from './seal.ts'
 import type { VoterList, VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
 
@@ -179,10 +180,7 @@ async function judgeParts(
   const sealed = proofs.filter((proof) => proof?.roll !== undefined)
   const unproven = proofs.filter((proof) => proof === undefined)
   if (sealed.length === 0 || sealed.length + unproven.length === 1) return
-  prompter.warn(
-    'NOT CHECKED: a sealed register covers only a part of this roll, so its codes may be outdated. ' +
-      'Ask the registrar who made them whether it will send them for this roll.',
-  )
+  warn(prompter, (t) => t.partlySealed)
   if (signs && !(await prompter.confirms(['You are about to sign a roll that was put together from parts.'])))
     throw new OfficeError('not-confirmed', 'nothing was signed. Ask the registrar who made the codes')
 }
@@ -196,7 +194,7 @@ async function judgeUnproven(
 ): Promise<void> {
   if (files.length === 0) return
   if (unproven === 'refuse') throw new OfficeError('register-unproven', 'the register has no valid seal')
-  for (const file of files) prompter.warn(unprovenText(file))
+  for (const file of files) warn(prompter, (t) => t.unsealed({ file }))
   if (signs && !(await prompter.confirms(['You are about to rely on a register without a valid seal.'])))
     throw new OfficeError(
       'not-confirmed',
@@ -230,20 +228,12 @@ async function requireConsent({ withoutTicket, omitted }: ComparedPeople, prompt
 /** Warns of voters who lack a ticket or a credential, and of numbers and addresses that the list lacks. */
 function warnOfGaps({ withoutTicket, omitted, aliased }: ComparedPeople, prompter: Prompter): void {
   if (withoutTicket.length > 0)
-    prompter.warn(
-      `${withoutTicket.length} voters of this weight have no ticket for this exchange: ` +
-        `${quotedNames(withoutTicket)}. Make sure that they are in another group, or did not enrol.`,
-    )
+    warn(prompter, (t) => t.withoutTicket({ count: withoutTicket.length, names: quotedNames(withoutTicket) }))
   // Name them all, so that the maker of the roll cannot hide one among the others.
   if (omitted.length > 0)
-    prompter.warn(
-      `${omitted.length} voters of your list are not on the roll: ` +
-        `${omitted.map((name) => `"${name}"`).join(', ')}. Make sure that none of them has enrolled. ` +
-        'Give --voters to psephos roll strike, too, because the register does not have them.',
+    warn(prompter, (t) =>
+      t.omitted({ count: omitted.length, names: omitted.map((name) => `"${name}"`).join(', ') }),
     )
   if (aliased.length > 0)
-    prompter.warn(
-      `NOT COMPARED: the register gives ${aliased.length} voters a number or an address that your list ` +
-        `does not have for them: ${quotedNames(aliased)}. Do not strike off a voter by these alone.`,
-    )
+    warn(prompter, (t) => t.aliased({ count: aliased.length, names: quotedNames(aliased) }))
 }

@@ -11,6 +11,7 @@ import { type ElectionRecord, MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core
 import { OfficeError, ofFile } from '../error.ts'
 import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
+import { warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
 import { isRollOf } from './roll-forms.ts'
 import { type WeightReport, weightReport, weightWarning } from './weight-report.ts'
@@ -51,6 +52,6 @@ export function warnOfWeights(
 ): WeightReport {
   const report = weightReport(voters.map(({ weight }) => weight))
   const warning = weightWarning(report)
-  if (warning !== undefined) prompter.warn(`${warning}.`)
+  if (warning !== undefined) warn(prompter, warning)
   return report
 }

@@ -44,12 +44,3 @@ export function openSeal(lines: readonly SealedLine[], cell: string): SealedFor 
   const seal = fromBase64(proof)
   return seal !== undefined && verifySeal({ ...sealedFor, lines }, seal) ? sealedFor : undefined
 }
-
-/** Says that nothing shows who wrote a register, and what to do. */
-export function unprovenText(file: string): string {
-  return (
-    `NOT CHECKED: who wrote ${file}. It has no valid seal, so any registrar could have invented it, ` +
-    'also the one that published the roll. Use it only if you made it yourself. Otherwise ask every other ' +
-    'registrar who made the codes, and use it only if all name the one that gave it to you.'
-  )
-}

@@ -3,6 +3,7 @@
  * commands and pages that make rolls.
  */
 import { coarserWeights, isTooReadable, readableVotes, weightGroups } from '../../../core/election/index.ts'
+import type { Message } from '../message.ts'
 
 /** Maximum number of weights in the list of changes. */
 const CHANGES_NAMED = 100
@@ -73,27 +74,30 @@ export function weightWarning({
   distinctWeights,
   readableVotes,
   coarser,
-}: WeightReport): string | undefined {
+}: WeightReport): Message | undefined {
   if (!isTooReadable(readableVotes)) return undefined
-  if (distinctWeights < 2)
-    return `with ${voters} voters, the result may well be unanimous, and then it shows how each of them voted`
-  const about = Math.max(1, Math.round(readableVotes))
-  const found =
-    `the result is likely to show how about ${about} of ${voters} voters voted, ` +
-    `because their weights differ so much (${distinctWeights} different weights)`
-  if (coarser === undefined) return `${found}; rounding the weights does not help`
-  const [most] = coarser.changes
-  const rest =
-    coarser.distinctWeights === 1
-      ? 'all weights are equal'
-      : `${coarser.distinctWeights} different weights remain`
-  const share =
-    most === undefined
-      ? ''
-      : `; the largest change is that of weight ${most.weight}, ` +
-        `whose voters then have ${most.roundedPercent}% of all votes instead of ${most.percent}%`
-  return (
-    `${found}. Rounded to multiples of ${coarser.step}, ${rest}, ` +
-    `and the result shows about ${Math.round(coarser.readableVotes)} votes${share}`
-  )
+  const text: Message = ({ weights: t }) => {
+    if (distinctWeights < 2) return t.unanimous({ voters })
+    const found = t.found({
+      about: Math.max(1, Math.round(readableVotes)),
+      voters,
+      distinct: distinctWeights,
+    })
+    if (coarser === undefined) return t.noRemedy({ found })
+    const {
+      step,
+      distinctWeights: distinct,
+      changes: [most],
+    } = coarser
+    const readable = Math.round(coarser.readableVotes)
+    const rounded = t.rounded({ found, step: String(step), isEqual: distinct === 1, distinct, readable })
+    if (most === undefined) return rounded
+    return t.largestChange({
+      rounded,
+      weight: String(most.weight),
+      after: most.roundedPercent,
+      before: most.percent,
+    })
+  }
+  return (t) => t.weights.sentence({ text: text(t) })
 }

@@ -120,6 +120,8 @@ describe('the list of voters at the desk', () => {
         ['Name;Stimmen\nAda;1\nM??ller;2\n', /Zeile 3: Bei „M\?\?ller“ kann eine Zelle nicht stimmen/],
       ] as const
       for (const [list, expected] of faults) assert.match((await bring(browser, list)).text, expected)
+      const uneven = await bring(browser, 'Name;Stimmen\nAda;1\nBen;2\nCy;4\n')
+      assert.match(uneven.text, /Das Ergebnis zeigt wahrscheinlich für etwa \d von 3 Wählern/)
     }))
 
   it('is compared with an earlier one by name and number', () => {
@@ -221,6 +223,13 @@ describe('voting codes at the desk', () => {
         await takeOver(browser, LIST)
         assert.match((await browser.send('compare', sign)).text, /You have signed the list/)
         assert.equal(recordOf(chain, election).roll?.signers.length, 2)
+
+        // The warning about the register without a seal follows the clerk's language.
+        const place = `compare?election=${election}`
+        assert.match((await browser.open(place)).text, /NOT CHECKED: who wrote .* It has no valid seal/)
+        const german = (await browser.send('language', { language: 'de', place })).text
+        assert.match(german, /NICHT GEPRÜFT: wer .* geschrieben hat\. Das Register hat kein gültiges Siegel/)
+        assert.doesNotMatch(german, /NOT CHECKED/)
       },
       { registrar: 'registrar 2' },
     ))

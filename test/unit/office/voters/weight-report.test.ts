@@ -1,7 +1,11 @@
 import { strict as assert } from 'node:assert'
+import { textOf } from '../../../../apps/office/message.ts'
 import { weightReport, weightWarning } from '../../../../apps/office/voters/weight-report.ts'
 
-const warningFor = (...weights: readonly bigint[]): string | undefined => weightWarning(weightReport(weights))
+function warningFor(...weights: readonly bigint[]): string | undefined {
+  const warning = weightWarning(weightReport(weights))
+  return warning && textOf(warning)
+}
 
 describe('the warning about weights', () => {
   it('says how many votes the result shows, and which weights hide them', () => {

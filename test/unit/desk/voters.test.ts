@@ -200,6 +200,18 @@ describe('voting codes at the desk', () => {
       await checkLetters(await restart(), codes)
     }))
 
+  it('come with the warnings of the office, in the language that the clerk has chosen', () =>
+    atADesk(async (scene) => {
+      publish(scene)
+      const { browser } = scene
+      await takeOver(browser, 'Name;Votes\nAda;1\nBen;2\nCy;4\n')
+      const english = await browser.send('codes', { election, passphrase: PASSPHRASE })
+      assert.match(english.text, /the result is likely to show how about \d of 3 voters voted/)
+      const german = await browser.send('language', { language: 'de', place: `codes?election=${election}` })
+      assert.match(german.text, /Das Ergebnis zeigt wahrscheinlich für etwa \d von 3 Wählern/)
+      assert.doesNotMatch(german.text, /is likely to show|<p lang="en"/)
+    }))
+
   it('of another registrar are compared with an own list, and signed if both agree', () =>
     atADesk(
       async (scene) => {
@@ -223,13 +235,6 @@ describe('voting codes at the desk', () => {
         await takeOver(browser, LIST)
         assert.match((await browser.send('compare', sign)).text, /You have signed the list/)
         assert.equal(recordOf(chain, election).roll?.signers.length, 2)
-
-        // The warning about the register without a seal follows the clerk's language.
-        const place = `compare?election=${election}`
-        assert.match((await browser.open(place)).text, /NOT CHECKED: who wrote .* It has no valid seal/)
-        const german = (await browser.send('language', { language: 'de', place })).text
-        assert.match(german, /NICHT GEPRÜFT: wer .* geschrieben hat\. Das Register hat kein gültiges Siegel/)
-        assert.doesNotMatch(german, /NOT CHECKED/)
       },
       { registrar: 'registrar 2' },
     ))

@@ -100,7 +100,7 @@ export async function settle(
     await clerk.click('My keys')
     await clerk.click(`Get a key as ${office}`)
     await clerk.page.getByText('I have a key already').click()
-    await clerk.page.getByLabel('Key file').setInputFiles(file)
+    await clerk.page.getByLabel('Key file', { exact: true }).setInputFiles(file)
     await clerk.type('Passphrase of the key file', PASSPHRASE)
     await clerk.click('Import this key')
     const saving = clerk.page.waitForEvent('download')

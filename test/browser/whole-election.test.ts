@@ -9,7 +9,8 @@ import type { Page } from 'playwright-core'
 import { letterLink } from '../../client/index.ts'
 import { requireBuild } from '../e2e/processes.ts'
 import { anOpenElection, DRAFT } from '../e2e/town.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 import { aLiar, type Liar } from './liar.ts'
 import { aTownWithPages } from './town.ts'
@@ -20,20 +21,17 @@ const QUESTION = { question: 'Which tree?', answers: ANSWERS, blank: false, min:
 /** How pages and ballots write a choice. */
 const CHOICE = /\[[01],[01]\]|"answers":|"choices":/
 
-/** Long enough to vote twice on a busy machine. */
-const OPEN_S = 60
 const LIAR = 1
 const DYING = 2
 
-describe('a whole election in the pages', function () {
-  this.timeout(300_000)
+describe('a whole election in the pages', () => {
   before(function () {
     requireChromium(this)
     requireBuild()
   })
 
   it('gets every vote counted although one node lies and one dies, and gives nothing away', () =>
-    inTemporaryDirectory(async (directory) => {
+    withDirectoryAndClock(async (directory, skipTo) => {
       const liars: Liar[] = []
       const town = await aTownWithPages(join(directory, 'town'), 4, async (page, place) => {
         if (place !== LIAR) return page
@@ -42,14 +40,13 @@ describe('a whole election in the pages', function () {
       })
       const browser = await startChromium()
       try {
-        const { uuid, credentials } = await anOpenElection(
-          town,
-          3,
-          { ...DRAFT, questions: [QUESTION] },
-          OPEN_S,
-        )
+        const { uuid, credentials, closesAt } = await anOpenElection(town, 3, {
+          ...DRAFT,
+          questions: [QUESTION],
+        })
         const [code = ''] = credentials
         const page = await browser.newPage({ viewport: { width: 390, height: 844 }, locale: 'en-GB' })
+        page.setDefaultTimeout(MAX_WAIT_MS)
         // Functions that run in the page come from tsx, which names them with this.
         await page.addInitScript('globalThis.__name = (it) => it')
         const sent = watch(page)
@@ -69,14 +66,14 @@ describe('a whole election in the pages', function () {
         const kept = await storedBy(page)
         assert.ok(kept.includes(uuid), 'the watch sees what is stored')
 
+        skipTo(closesAt)
+        await page.clock.setSystemTime(closesAt)
         await page.goto(`${town.pages[0]}results.html#${uuid}`)
-        await page.getByRole('heading', { name: 'Result', exact: true }).waitFor({ timeout: 120_000 })
+        await page.getByRole('heading', { name: 'Result', exact: true }).waitFor()
         assert.match(await page.locator('main').innerText(), /Quince\s+0\s+0\.0%\s+Medlar\s+1\s+100\.0%/)
         await page.getByRole('link', { name: 'Recount here' }).click()
         await page.getByRole('button', { name: 'Recount here' }).click()
-        await page
-          .getByRole('heading', { name: 'The recount gives the certified result.' })
-          .waitFor({ timeout: 60_000 })
+        await page.getByRole('heading', { name: 'The recount gives the certified result.' }).waitFor()
 
         assert.ok(liars[0]!.lies() > 0, 'the liar was asked')
         const hosts = new Set([...town.pages, liars[0]!.address].map((address) => new URL(address).origin))
@@ -113,7 +110,7 @@ async function choose(page: Page, answer: string): Promise<void> {
 
 async function cast(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Cast my ballot' }).click()
-  await page.getByRole('heading', { name: 'You have voted' }).waitFor({ timeout: 60_000 })
+  await page.getByRole('heading', { name: 'You have voted' }).waitFor()
 }
 
 async function saveReceipt(page: Page): Promise<string> {
@@ -140,7 +137,7 @@ async function checkReceipt(page: Page, receipt: string): Promise<void> {
     buffer: readFileSync(receipt),
   })
   await page.getByRole('button', { name: 'Check', exact: true }).first().click()
-  await page.getByRole('heading', { name: 'Your ballot counts' }).waitFor({ timeout: 60_000 })
+  await page.getByRole('heading', { name: 'Your ballot counts' }).waitFor()
 }
 
 /** Records where the page sends something, and what. */

@@ -8,47 +8,28 @@ import { join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { startDesk } from '../../apps/desk/index.ts'
 import { toHex, unwrap } from '../../core/base/index.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { aBrowser, type Browser, PASSPHRASE } from '../support/desk/desk.ts'
 import { psephosJson, requireBuild } from './processes.ts'
-import { anOpenElection, aTown, DRAFT, type Prepared, type Town } from './town.ts'
-
-/** Seconds for a vote and two lists of voters on paper, tried one after the other. */
-const OPEN_FOR: readonly number[] = [30, 120]
+import { anOpenElection, aTown, type Prepared, type Town } from './town.ts'
 
 /**
  * Two of three voters vote at home. The second one then votes on paper, so that the electronic ballot does
  * not count.
  */
-async function hold(town: Town): Promise<Prepared> {
-  for (const seconds of OPEN_FOR) {
-    const election = await anOpenElection(town, 3, DRAFT, seconds)
-    const { uuid, credentials } = election
-    const votes = [
-      await town.client.vote(uuid, credentials[0]!, [[1, 0]], 60_000),
-      await town.client.vote(uuid, credentials[1]!, [[1, 0]], 60_000),
-    ]
-    const list = join(town.directory, 'paper.csv')
-    writeFileSync(list, 'voter 2\n')
-    const register = join(town.directory, `letters-${uuid}`, 'register.csv')
-    const strike = (key: string): Promise<unknown> =>
-      psephosJson([
-        'roll',
-        'strike',
-        uuid,
-        list,
-        '--register',
-        register,
-        '--yes',
-        '--key',
-        key,
-        '--home',
-        town.homes[0]!,
-      ])
-    const struck = await Promise.all(town.registrarKeys.map(strike)).catch(() => undefined)
-    if (struck !== undefined && votes.every(({ ok }) => ok)) return election
-  }
-  return assert.fail('this machine is too busy for an election')
+async function hold(town: Town, skipTo: SkipTo): Promise<Prepared> {
+  const election = await anOpenElection(town, 3)
+  const { uuid, credentials } = election
+  for (const credential of credentials.slice(0, 2))
+    unwrap(await town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS))
+  const list = join(town.directory, 'paper.csv')
+  writeFileSync(list, 'voter 2\n')
+  const register = join(town.directory, `letters-${uuid}`, 'register.csv')
+  const strike = ['roll', 'strike', uuid, list, '--register', register, '--yes', '--home', town.homes[0]!]
+  await Promise.all(town.registrarKeys.map((key) => psephosJson([...strike, '--key', key])))
+  skipTo(election.closesAt)
+  return election
 }
 
 /** Types the totals of the paper ballots as one person. */
@@ -59,12 +40,11 @@ async function type(browser: Browser, election: string): Promise<string> {
   return (await browser.send('totals', { election, seen, does: 'type', ...numbers })).text
 }
 
-describe("a registrar's desk after the vote @long", function () {
-  this.timeout(900_000)
+describe("a registrar's desk after the vote @long", () => {
   before(requireBuild)
 
   it('leads from the paper ballots to an archive that everybody can recount', () =>
-    inTemporaryDirectory(async (directory) => {
+    withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTown(join(directory, 'town'), 1)
       const folder = join(directory, 'desk')
       const desk = await startDesk({ folder })
@@ -76,10 +56,10 @@ describe("a registrar's desk after the vote @long", function () {
         })
         const file = readFileSync(town.registrarKeys[0])
         await browser.send('key', { office: 'registrar', does: 'take', file, 'file-passphrase': PASSPHRASE })
-        const { uuid: election } = await hold(town)
+        const { uuid: election } = await hold(town, skipTo)
         const own = join(folder, 'elections', election)
         cpSync(join(town.directory, `letters-${election}`), join(own, 'credentials'), { recursive: true })
-        unwrap(await town.client.waitFor(election, ({ phase }) => phase === 'tallied', 300_000))
+        unwrap(await town.client.waitFor(election, ({ phase }) => phase === 'tallied', MAX_WAIT_MS))
 
         await type(browser, election)
         const both = await type(browser, election)

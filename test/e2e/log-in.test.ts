@@ -8,10 +8,11 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Entry } from '../../client/index.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { unwrap } from '../../core/base/index.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import type { LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
-import { inTime } from './in-time.ts'
 import {
   aLogInOffice,
   checkArchives,
@@ -29,36 +30,25 @@ import {
 } from './log-in-office.ts'
 import { reservePorts } from './ports.ts'
 import { type CommandRun, psephos, psephosJson, requireBuild } from './processes.ts'
-import { aTown } from './town.ts'
+import { aTown, untilFrozen } from './town.ts'
 
 const VOTERS: readonly string[] = ['ada', 'ben', 'cleo', 'dora']
-/**
- * How much longer everything takes than on a quiet machine, tried one after the other: if the roll is late,
- * an election is abandoned.
- */
-const PATIENCE: readonly number[] = [1, 3, 9]
+const TIMES: LogInTimes = { enrolled: 3600, exchange: [7200, 10_800], vote: [14_400, 18_000] }
 
-const timesFor = (patience: number): LogInTimes => ({
-  enrolled: 36 * patience,
-  exchange: [50 * patience, 64 * patience],
-  vote: [88 * patience, 98 * patience],
-})
-
-describe('an election whose voters log in @long', function () {
-  this.timeout(900_000)
+describe('an election whose voters log in @long', () => {
   before(function () {
     requireBuild()
     requireBeleniosTool(this)
   })
 
   it('gets a roll that nobody can link to names, although a desk dies, and counts the votes', () =>
-    inTemporaryDirectory(async (directory) => {
+    withDirectoryAndClock(async (directory, skipTo) => {
       const path = (name: string): string => join(directory, name)
       const town = await aTown(directory, 2, ['--registrars', '3'])
       const people = { voters: VOTERS, others: ['stranger'], twins: ['twin'] }
       const office = await aLogInOffice(town, { ...people, port: await reservePorts(3), pages: [], path })
       try {
-        await inTime(PATIENCE, (patience) => isHeld(office, timesFor(patience)))
+        await holdElection(office, skipTo)
       } finally {
         await office.provider.stop()
         await town.close()
@@ -66,33 +56,34 @@ describe('an election whose voters log in @long', function () {
     }))
 })
 
-/** Holds the election. Returns false if this machine was too slow for its times. */
-async function isHeld(office: LogInOffice, times: LogInTimes): Promise<boolean> {
-  const election = await draftExchanged(office, times)
+async function holdElection(office: LogInOffice, skipTo: SkipTo): Promise<void> {
+  const { town } = office
+  const election = await draftExchanged(office, TIMES)
   const { uuid, exchange, startedAt } = election
+  const skipToSecond = (second: number): void => skipTo(startedAt + second * 1000)
   const desks = await openDesks(office, election)
   try {
-    // Key ceremonies and desks took too long: voters could not enrol in time.
-    if (Date.now() - startedAt > times.enrolled * 700) return false
-    const files = await enrolAll(office, election, desks).catch((error: unknown) => {
-      if (Date.now() - startedAt < times.enrolled * 1000) throw error
-      return undefined
-    })
-    // Enrolment ended before all voters had logged in.
-    if (files === undefined) return false
+    const files = await enrolAll(office, election, desks)
+    skipToSecond(TIMES.enrolled)
     await signRoll(office, exchange, await rollOfTickets(office, election, desks.slice(0, 2)))
-    if ((await settled(office, exchange, 'tallied')) !== 'tallied') return false
+    await untilFrozen(town, exchange)
+    skipToSecond(TIMES.exchange[0])
+    unwrap(await town.client.waitFor(exchange, ({ voted }) => voted === VOTERS.length, MAX_WAIT_MS))
+    skipToSecond(TIMES.exchange[1])
+    assert.equal(await settled(office, exchange, 'tallied'), 'tallied')
     const out = office.path(`roll-${uuid}`)
     await psephosJson(['roll', 'exchange', uuid, '--out', out, ...office.home])
     await signRoll(office, uuid, join(out, 'roll.json'))
     await checkRoll(office, uuid, files)
-    if ((await settled(office, uuid, 'open')) !== 'open') return false
-    if (!(await voteAll(office, uuid, files))) return false
+    await untilFrozen(town, uuid)
+    skipToSecond(TIMES.vote[0])
+    assert.equal(await settled(office, uuid, 'open'), 'open')
+    await voteAll(office, uuid, files)
+    skipToSecond(TIMES.vote[1])
     assert.equal(await settled(office, uuid, 'tallied'), 'tallied')
     const credentials = files.map((file) => readFileSync(file, 'utf8').trim())
     await checkArchives(office, election, credentials)
     checkLogs(office, desks, files.map(loggedVoter))
-    return true
   } finally {
     await Promise.all(desks.map((desk) => desk.process.stop()))
   }
@@ -135,20 +126,15 @@ async function checkRoll({ home, path }: LogInOffice, uuid: string, files: reado
   for (const run of await Promise.all(files.map(check))) assert.equal(run.exitCode, 0, run.stderr)
 }
 
-/**
- * Everybody votes: the first half yes, the others no. Returns false if the vote was over before, because this
- * machine is too busy.
- */
-async function voteAll({ home }: LogInOffice, uuid: string, files: readonly string[]): Promise<boolean> {
+/** Has the first half of the voters vote yes, and the others no. */
+async function voteAll({ home }: LogInOffice, uuid: string, files: readonly string[]): Promise<void> {
   const runs = await Promise.all(
     files.map((file, i) => {
       const answers = ['--answers', i < files.length / 2 ? '[[1,0]]' : '[[0,1]]']
       return psephos(['vote', uuid, '--credential', file, ...answers, '--keep', `${file}.kept`, ...home])
     }),
   )
-  const failed = runs.filter((run) => run.exitCode !== 0)
-  for (const run of failed) assert.match(run.stderr, /^error: not-open: /m)
-  return failed.length === 0
+  for (const run of runs) assert.equal(run.exitCode, 0, run.stderr)
 }
 
 /** What must be in no log of a voter who has enrolled by the command. */

@@ -1,13 +1,13 @@
 /** The commands of docs/voting.md, as they stand there, on real daemons. */
 import { strict as assert } from 'node:assert'
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { unwrap } from '../../core/base/index.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { type CommandRun, psephos, psephosJson, requireBuild } from './processes.ts'
-import { aTown, DRAFT, draft, publish, type Town } from './town.ts'
+import { aTown, DRAFT, draft, publish, type Town, untilFrozen } from './town.ts'
 
 /**
  * Ways to get a credential that need an enrolment desk or an exchange: `log-in.test.ts` and
@@ -15,23 +15,11 @@ import { aTown, DRAFT, draft, publish, type Town } from './town.ts'
  */
 const OTHER_WAYS = / --log-in | credentials exchange /
 
-describe('a voter who follows the document @long', function () {
-  this.timeout(180_000)
+describe('a voter who follows the document @long', () => {
   let directory: string
   let town: Town
   let uuid: string
-
-  before(async () => {
-    requireBuild()
-    directory = await mkdtemp(join(tmpdir(), 'psephos-test-'))
-    town = await aTown(join(directory, 'town'), 2)
-    uuid = await draft(town, { ...DRAFT, opensAt: '+30s' })
-    copyFileSync(town.genesis, join(directory, 'genesis.json'))
-  })
-  after(async () => {
-    await town?.close()
-    await rm(directory, { recursive: true, force: true })
-  })
+  before(requireBuild)
 
   /** Runs a command of the document in the test's directory. */
   const run = (line: string, commitment: string): Promise<CommandRun> => {
@@ -46,7 +34,7 @@ describe('a voter who follows the document @long', function () {
   }
 
   /** A registrar takes in what the voter made, beside a letter for somebody else, and the roll is signed. */
-  const enrol = async (entry: string): Promise<void> => {
+  const enrol = async (entry: string, skipTo: SkipTo): Promise<void> => {
     const path = (name: string): string => join(directory, name)
     writeFileSync(path('voters.csv'), 'Ada\nBen\n')
     writeFileSync(path('entries.csv'), entry)
@@ -63,10 +51,12 @@ describe('a voter who follows the document @long', function () {
     const collect = ['credentials', 'collect', path('entries.csv'), ...args]
     const { roll } = await psephosJson<{ roll: string }>(collect)
     await publish(town, uuid, roll)
-    unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', 60_000))
+    await untilFrozen(town, uuid)
+    skipTo(unwrap(await town.client.election(uuid)).record.draft.opensAt)
+    unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS))
   }
 
-  it('makes a credential, votes, checks, challenges, verifies and compares with every command that it gives (T27, T39)', async () => {
+  const followDocument = async (skipTo: SkipTo): Promise<void> => {
     const lines = readFileSync(join(ROOT, 'docs/voting.md'), 'utf8')
       .split('\n')
       .filter((line) => line.startsWith('    npx psephos ') && !OTHER_WAYS.test(line))
@@ -76,7 +66,7 @@ describe('a voter who follows the document @long', function () {
     const made = await run(first, '')
     assert.equal(made.exitCode, 0, made.stderr)
     copyFileSync(join(directory, 'credential.txt'), join(directory, 'letter.txt'))
-    await enrol(made.stdout.trim().split('\n').at(-1) ?? '')
+    await enrol(made.stdout.trim().split('\n').at(-1) ?? '', skipTo)
     const early = await run(
       'npx psephos export UUID --out yesterday.bel --genesis genesis.json --peer PEER',
       '',
@@ -100,5 +90,18 @@ describe('a voter who follows the document @long', function () {
     assert.match(opened ?? '', /the device told the truth.*Shall it be built\?\n {4}Yes/s)
     assert.match(verify ?? '', /All checks passed: 1 ballot, 1 counted.*a quorum of the 2 validators/s)
     assert.match(compare ?? '', /today\.bel extends yesterday\.bel/)
-  })
+  }
+
+  it('makes a credential, votes, checks, challenges, verifies and compares with every command that it gives (T27, T39)', () =>
+    withDirectoryAndClock(async (temporary, skipTo) => {
+      directory = temporary
+      town = await aTown(join(directory, 'town'), 2)
+      try {
+        uuid = await draft(town, { ...DRAFT, opensAt: '+1h', closesAt: '+2h' })
+        copyFileSync(town.genesis, join(directory, 'genesis.json'))
+        await followDocument(skipTo)
+      } finally {
+        await town.close()
+      }
+    }))
 })

@@ -7,15 +7,17 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { unwrap } from '../../core/base/index.ts'
 import { MAIN, psephosJson, requireBuild } from '../e2e/processes.ts'
-import { anOpenElection, aStartedTown, DRAFT, type Prepared, someOffices, type Town } from '../e2e/town.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import {
+  anOpenElection,
+  aStartedTown,
+  type OpenElection,
+  type Prepared,
+  someOffices,
+  type Town,
+} from '../e2e/town.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { requireReleased } from '../support/releases/released.ts'
-
-/**
- * An election is open so long, in seconds: for a few ballots, each from a process that takes a second or two
- * to start.
- */
-const OPEN_FOR = 30
 
 /** A client's program, and the only peers that it asks. */
 interface Caller {
@@ -23,8 +25,7 @@ interface Caller {
   readonly peers: readonly string[]
 }
 
-describe('the released version and this one @long', function () {
-  this.timeout(240_000)
+describe('the released version and this one @long', () => {
   let released: string
   before(function () {
     requireBuild()
@@ -32,19 +33,20 @@ describe('the released version and this one @long', function () {
   })
 
   it("hold an election in one network, from its draft to its result, and serve each other's clients", () =>
-    inTemporaryDirectory(async (directory) => {
+    withDirectoryAndClock(async (directory, skipTo) => {
       const offices = await someOffices(join(directory, 'town'), 2, [], { program: released })
       const town = await aStartedTown(offices, [released, MAIN])
       const old: Caller = { program: released, peers: town.addresses.slice(1) }
       const young: Caller = { program: MAIN, peers: town.addresses.slice(0, 1) }
       try {
-        const election = await anOpenElection(town, 2, DRAFT, OPEN_FOR)
+        const election = await anOpenElection(town, 2)
         const receipts = await Promise.all([vote(town, election, 0, old), vote(town, election, 1, young)])
         const verify = ['receipt', 'verify', '--genesis', town.genesis]
         await Promise.all([
           psephosJson([...verify, receipts[0]], young),
           psephosJson([...verify, receipts[1]], old),
         ])
+        skipTo(election.closesAt)
         await assertTallied(town, election)
         const archives = await Promise.all([archive(town, election, old), archive(town, election, young)])
         assert.deepEqual(readFileSync(archives[0]), readFileSync(archives[1]))
@@ -58,12 +60,12 @@ describe('the released version and this one @long', function () {
     }))
 
   it('take over from each other in a home whose election is open, which has its result in the end', () =>
-    inTemporaryDirectory(async (directory) => {
+    withDirectoryAndClock(async (directory, skipTo) => {
       const offices = await someOffices(join(directory, 'town'), 1, [], { program: released })
       const before = await aStartedTown(offices, [released])
-      let election: Prepared
+      let election: OpenElection
       try {
-        election = await anOpenElection(before, 2, DRAFT, OPEN_FOR)
+        election = await anOpenElection(before, 2)
         await vote(before, election, 0, { program: released, peers: before.addresses })
       } finally {
         assert.equal(await before.nodes.get(0)?.stop(), 0)
@@ -71,6 +73,7 @@ describe('the released version and this one @long', function () {
       const town = await aStartedTown(offices)
       try {
         await vote(town, election, 1, { program: MAIN, peers: town.addresses })
+        skipTo(election.closesAt)
         await assertTallied(town, election)
       } finally {
         await town.close()
@@ -94,7 +97,7 @@ async function vote(
 }
 
 async function assertTallied({ client }: Town, { uuid }: Prepared): Promise<void> {
-  const { record } = unwrap(await client.waitFor(uuid, ({ phase }) => phase === 'tallied', 60_000))
+  const { record } = unwrap(await client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS))
   assert.deepEqual(record.result, [[2n, 0n]])
 }
 

@@ -66,7 +66,7 @@ describe("a registrar's desk after the vote @long", () => {
         assert.match(both, /Sign the totals of 1 paper ballot</)
         const seen = /name="seen" value="(\w+)"/.exec(both)?.[1] ?? ''
         const signed = await browser.send('totals', { election, seen, does: 'sign', passphrase: PASSPHRASE })
-        assert.match(signed.text, /Awaited: registrar-2/)
+        assert.match(signed.text, /Waiting for registrar-2/)
         const count = join(directory, 'count.json')
         writeFileSync(count, '{"ballots": 1, "result": [[0, 1]]}')
         const second = ['--key', town.registrarKeys[1], '--home', town.homes[0]!]

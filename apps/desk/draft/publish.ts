@@ -9,7 +9,7 @@ import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import type { DraftSurroundings } from '../../office/drafts/draft-file.ts'
-import type { ExchangePlan } from '../../office/drafts/exchange-plan.ts'
+import type { ExchangePlan, PlanRefusal } from '../../office/drafts/exchange-plan.ts'
 import { foreign, html, listed } from '../../office/html.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { custodySection } from '../elections/custody.ts'
@@ -30,6 +30,7 @@ import {
   withLink,
 } from '../frame/components.ts'
 import { button, electionForm, field, passphraseField } from '../frame/fields.ts'
+import { reasonHtml } from '../frame/reason.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { risksHtml } from '../network/risks.ts'
@@ -74,7 +75,11 @@ async function checking(
       title: t.title,
       body: [
         paragraph(t.refused),
-        paragraph(read.error.detail, { lang: 'en', class: 'exact' }),
+        reasonHtml(
+          texts,
+          paragraph(texts.reasons.draft[read.error.obstacle ?? 'other']),
+          paragraph(read.error.detail, { lang: 'en', dir: 'ltr', class: 'exact' }),
+        ),
         paragraph(linkButton(address, t.change)),
       ],
     }
@@ -156,7 +161,7 @@ function planned(
   content: DraftContent,
   surroundings: DraftSurroundings,
   listed: readonly bigint[] | undefined,
-): Result<Planned, Refusal> {
+): Result<Planned, Refusal & Pick<PlanRefusal, 'obstacle'>> {
   const read = readFirst(content, surroundings)
   if (!read.ok) return read
   const { now, genesis } = surroundings

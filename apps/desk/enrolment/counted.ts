@@ -63,6 +63,17 @@ export interface Counted {
   readonly hasMissing: boolean
   /** The differences between the desks, with the names of people. */
   readonly faults: readonly string[]
+  /** The same faults as values, for translation. Earlier releases did not store them. */
+  readonly faultValues?: readonly FaultValues[]
+}
+
+export interface FaultValues {
+  readonly code: string
+  /** The name of the registrar; empty if the fault does not concern one enrolment server. */
+  readonly registrar: string
+  /** The first names, and the number of further ones. */
+  readonly people: readonly string[]
+  readonly more: number
 }
 
 export const COUNTED: z.ZodType<Counted> = z.object({
@@ -89,6 +100,9 @@ export const COUNTED: z.ZodType<Counted> = z.object({
   rolls: z.array(z.object({ election: z.string(), voters: z.int() })).default([]),
   hasMissing: z.boolean().default(false),
   faults: z.array(z.string()).default([]),
+  faultValues: z
+    .array(z.object({ code: z.string(), registrar: z.string(), people: z.array(z.string()), more: z.int() }))
+    .exactOptional(),
 })
 
 // Earlier releases stored faults of any length.

@@ -21,12 +21,23 @@ import type { Prompter } from '../../office/prompter.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { versionOf } from '../folder/json-file.ts'
 import { codeOf } from '../problem.ts'
-import { COUNTED, type Counted, countedIn, evidencePath, fileOf, folderOf, matchingRolls } from './counted.ts'
+import {
+  COUNTED,
+  type Counted,
+  countedIn,
+  evidencePath,
+  type FaultValues,
+  fileOf,
+  folderOf,
+  matchingRolls,
+} from './counted.ts'
 import { keepRegisters } from './registers.ts'
 import { standingOf } from './standing.ts'
 
 /** Maximum number of people that a stored fault names. */
 const NAMES_MAX = 1_000
+/** Maximum names in the translation of a fault. The exact text below it has the others. */
+const TRANSLATED_NAMES_MAX = 20
 
 /** The values that the desks' evidence must match. */
 export interface Expected {
@@ -297,6 +308,7 @@ async function count(
       rolls: made.rolls.map(({ election, voters }) => ({ election, voters })),
       hasMissing: made.missing !== undefined,
       faults: made.faults.map(faultText),
+      faultValues: made.faults.map(faultValues),
     }),
   }
 }
@@ -306,6 +318,11 @@ function faultText({ desk = '', detail, people }: MergeFault): string {
   if (people.length > NAMES_MAX)
     names.push(`and ${people.length - NAMES_MAX} more (psephos enrolment roll names all)`)
   return [desk, detail, names.join(', ')].filter((part) => part !== '').join(': ')
+}
+
+function faultValues({ code, desk = '', people }: MergeFault): FaultValues {
+  const more = Math.max(0, people.length - TRANSLATED_NAMES_MAX)
+  return { code, registrar: desk, people: people.slice(0, TRANSLATED_NAMES_MAX), more }
 }
 
 async function keepCount(folder: ElectionFolder, counted: Counted): Promise<Counted> {

@@ -6,8 +6,10 @@
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
 import { finalFrom } from '../../enrolment/completeness.ts'
 import { LATE_ENTRY_MS } from '../../enrolment/limits.ts'
+import type { MergeFault } from '../../enrolment/merge.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { OfficeError } from '../../office/error.ts'
-import { type Html, html } from '../../office/html.ts'
+import { foreign, type Html, html, listed } from '../../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import type { Prompter } from '../../office/prompter.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
@@ -37,6 +39,7 @@ import {
   passphraseField,
   readyText,
 } from '../frame/fields.ts'
+import { reasonHtml } from '../frame/reason.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -150,12 +153,23 @@ function countedHtml(
     hasMissing &&
       isOpen &&
       details(t.remind, readyText(texts, 'reminder', t.remind, t.reminder({ election: name, until }))),
-    faults.length > 0 && largePanel([heading(t.faults), faultList(faults)]),
+    faults.length > 0 && largePanel([heading(t.faults), faultList(texts, counted)]),
   ])
 }
 
-function faultList(faults: readonly string[]): Html {
-  return list(faults, 'bullets', { lang: 'en', dir: 'ltr' })
+function faultList(texts: Texts, { faults, faultValues }: Counted): Html {
+  const exact = list(faults, 'bullets', { lang: 'en', dir: 'ltr' })
+  if (faultValues === undefined) return exact
+  const sentences: Readonly<Record<string, string>> = texts.reasons.enrolment satisfies Record<
+    MergeFault['code'],
+    string
+  >
+  const items = faultValues.map(({ code, registrar, people, more }) => {
+    const server = registrar === '' ? undefined : html`${foreign(registrar)}: `
+    const others = more === 0 ? undefined : ` ${texts.reasons.more({ count: more })}`
+    return html`${server}${sentences[code] ?? code} ${listed(people)}${others}`
+  })
+  return reasonHtml(texts, list(items), exact)
 }
 
 function expectedOf({ reading, situation }: ElectionVisit, voters: StoredList): Expected {

@@ -3,8 +3,10 @@
  * and uses the list only after the clerk agrees.
  */
 
+import type { Refusal } from '../../../core/base/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { weightsWithoutExchange } from '../../office/exchange/weights.ts'
 import { foreign, type Html, html, type Part } from '../../office/html.ts'
 import { textOf } from '../../office/message.ts'
@@ -31,6 +33,7 @@ import {
   table,
 } from '../frame/components.ts'
 import { button, electionFileForm, electionForm, field, hidden, passphraseField } from '../frame/fields.ts'
+import { reasonHtml } from '../frame/reason.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -132,13 +135,27 @@ export function refused({ texts }: Visit, { list }: ListView): Html {
   const { wrong, faults } = texts.voters
   const exact = paragraph(html`${list.error.detail}.`, { lang: 'en', dir: 'ltr' })
   const fault = 'fault' in list.error ? list.error.fault : undefined
-  if (fault === undefined) return largePanel([paragraph(wrong), exact])
+  if (fault === undefined)
+    return largePanel([paragraph(wrong), reasonHtml(texts, paragraph(reasonOf(texts, list.error)), exact)])
   const lines = fault.lines.join(', ')
   return largePanel([
     paragraph(wrong),
     paragraph(faults[fault.kind]({ line: lines, lines, name: fault.name })),
     details(texts.details, exact),
   ])
+}
+
+const REASONS: Readonly<Record<string, keyof Texts['reasons']['list']>> = {
+  'file-unreadable': 'unreadable',
+  'file-too-large': 'tooLarge',
+  'csv-malformed': 'malformed',
+}
+
+/** Says what kind of fault a list has, and in which line if the refusal begins with one. */
+function reasonOf(texts: Texts, { code, detail }: Refusal): string {
+  const reason = texts.reasons.list[REASONS[code] ?? 'other']
+  const [, number] = /^line (\d+)\b/.exec(detail) ?? []
+  return number === undefined ? reason : `${texts.voters.line({ number })} ${reason}`
 }
 
 /** Maximum rows and names that the page shows. */

@@ -51,7 +51,14 @@ export interface ElectionWithExchange {
   readonly exchange: ExchangeFields
 }
 
-type PlanRefusal = Refusal<'draft-invalid'>
+/** What the administrator must change. The desk says it in the clerk's language. */
+type Obstacle = 'weights' | 'size' | 'times'
+
+export type PlanRefusal = Refusal<'draft-invalid'> & { readonly obstacle?: Obstacle }
+
+function refusePlan(obstacle: Obstacle, detail: string): Result<never, PlanRefusal> {
+  return { ok: false, error: { code: 'draft-invalid', detail, obstacle } }
+}
 
 /** The context that is needed to plan exchanges. */
 export interface ExchangeSurroundings {
@@ -112,15 +119,15 @@ function checkedSizes(
   const rounds = roundsOf(fields)
   const weightsMax = MAX_TICKETS / rounds
   if (sizes.value.length > weightsMax)
-    return refuse(
-      'draft-invalid',
+    return refusePlan(
+      'weights',
       `"exchange": ${sizes.value.length} different weights, at most ${weightsMax}, ` +
         'because each needs an exchange of its own; round the weights, or leave out the exchange',
     )
   const exchanges = rounds * sizes.value.reduce((sum, { groups }) => sum + groups, 0)
   if (exchanges > EXCHANGES_MAX || sizes.value.some(({ groups }) => groups > MAX_EXCHANGE_GROUPS))
-    return refuse(
-      'draft-invalid',
+    return refusePlan(
+      'size',
       `"exchange": so many voters need ${exchanges} exchanges, at most ${EXCHANGES_MAX}; ` +
         'say reserve: false, or leave out the exchange',
     )
@@ -144,7 +151,7 @@ function planTimes(
   const first = drafted === undefined ? timesOf('exchange', exchange, preset, surroundings) : ok(drafted)
   if (!first.ok) return first
   const room = roomFault('the exchange', first.value, election, sizes, parameters)
-  if (room !== undefined) return refuse('draft-invalid', room)
+  if (room !== undefined) return refusePlan('times', room)
   if (wanted === false) return ok({ sizes, first: first.value })
   const second = defaultReserve(first.value, election, closesBy)
   const written = wanted === true ? {} : wanted
@@ -157,7 +164,7 @@ function planTimes(
     roomFault('the exchange in reserve', reserve.value, election, sizes, parameters)
   return fault === undefined
     ? ok({ sizes, first: first.value, reserve: reserve.value })
-    : refuse('draft-invalid', `"exchange": ${fault}; choose other times, or say reserve: false`)
+    : refusePlan('times', `"exchange": ${fault}; choose other times, or say reserve: false`)
 }
 
 /** The units for default times, so that these are round numbers. */
@@ -264,8 +271,7 @@ function timesOf(
     ? readTime(`${field}.closesAt`, written.closesAt, now, timeZone)
     : ok(opens + preset.closesAt - preset.opensAt)
   if (!closesAt.ok) return closesAt
-  if (opens <= now)
-    return refuse('draft-invalid', `"${field}": it would open in the past; voters log in before`)
+  if (opens <= now) return refusePlan('times', `"${field}": it would open in the past; voters log in before`)
   return closesAt.value > opens
     ? ok({ opensAt: opens, closesAt: closesAt.value })
     : refuse('draft-invalid', `"${field}": closesAt must be after opensAt`)

@@ -48,6 +48,30 @@ describe('an election whose voters log in, at the desk', () => {
       assert.match(few.text, /others can guess who has voted\. Sizes of these groups: 3\./)
     }))
 
+  it('says in German why its draft would be refused', () =>
+    atADesk(async ({ browser }) => {
+      const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
+      const lines = Array.from({ length: 80 }, (_, i) => `Voter ${i};v${i}@x.example;${i + 1}`)
+      const list = Buffer.from(['Name;Email;Votes', ...lines].join('\n'))
+      const brought = await browser.send('voters', { election, does: 'bring', list })
+      const seen = /name="seen" value="(\w+)"/.exec(brought.text)?.[1] ?? ''
+      await browser.send('voters', { election, does: 'take', seen })
+      const page = await browser.send('language', { language: 'de', place: `publish?election=${election}` })
+      assert.match(page.text, /zu viele verschiedene Stimmenzahlen.*<details>.*80 different weights/s)
+    }))
+
+  it('says in German that a server has an invalid entry @long', () =>
+    atADesk(async ({ browser, chain }) => {
+      const election = await aDraftAtTheDesk(browser, { access: 'log-in' })
+      const place = { network: toHex(chain.networkId), election }
+      await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+      await bringVoters(browser, election)
+      const evidence = await someEvidence(place, ['ada', 'stranger'], Date.now() - 3_600_000)
+      await browser.send('enrolment', { election, does: 'bring', evidence })
+      const page = await browser.send('language', { language: 'de', place: `enrolment?election=${election}` })
+      assert.match(page.text, /registrar 1<\/bdi>: Einige Einträge.*<details>.*one entry does not count/s)
+    }))
+
   it('can have several groups, each with its own exchange, list and desks', () =>
     atADesk(
       async ({ browser, chain }) => {

@@ -19,7 +19,7 @@ describe("an administrator that copies another one's draft under a new id", () =
         }
         const browser = await restart()
         const { text } = await browser.open('elections')
-        assert.match(text, new RegExp(`${copy.uuid}[^\\n]*?Administrator: <bdi>administrator 2<`))
+        assert.match(text, new RegExp(`${copy.uuid}(?:(?!</li>)[^])*Administrator: <bdi>administrator 2<`))
         const election = copy.uuid
         const offered = await browser.send('voters', {
           election,

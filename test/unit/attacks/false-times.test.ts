@@ -84,7 +84,7 @@ describe('an election whose times differ from those in the file of its administr
       offices: async () => ({ value: { ...chain.genesis, next: chain.genesis, nameOf: () => '' } }),
     }
     const record = recordOf(chain, uuid)
-    const { text } = await custodySection({ texts: TEXTS, town } as never, { record } as never)
+    const { text } = await custodySection({ texts: TEXTS, network } as never, { record } as never)
     assert.match(text, /transferable vote.*3/i)
   })
 

@@ -29,7 +29,7 @@ import {
 import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 import { aTalliedPoll } from '../../support/ledger/polls.ts'
 
-const WARNING = /may not mean the same in every electorate.*: South\./
+const WARNING = /may not mean the same in every electorate.*: (?:<bdi>)?South(?:<\/bdi>)?\./
 
 /** Drafts a poll in which South has another description and needs only one registrar. */
 function anUnlikePoll(chain: TestChain, first = 'North'): ReturnType<typeof pollDrafts> {

@@ -263,6 +263,16 @@ describe('psephos audit', () => {
       )
     }))
 
+  it('writes the report in another language, and refuses one that it does not have', () =>
+    inTemporaryDirectory(async (directory) => {
+      const report = join(directory, 'report.html')
+      const audit = (language: string) =>
+        runCommand(['audit', VECTOR, '--html', report, '--language', language])
+      assert.equal((await audit('xx')).exitCode, 2)
+      assert.equal((await audit('de')).exitCode, 0)
+      assert.match(readFileSync(report, 'utf8'), /<html lang="de".*Alle 18 Prüfungen sind bestanden/s)
+    }))
+
   it('writes a report for the files, of a good archive and of one that fails', () =>
     inTemporaryDirectory(async (directory) => {
       const [bad, report] = [join(directory, 'bad.bel'), join(directory, 'report.html')]

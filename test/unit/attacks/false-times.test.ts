@@ -80,7 +80,7 @@ describe('an election whose times differ from those in the file of its administr
     const draft = aDraft({ questions: [{ type: 'NonHomomorphic', question: 'Council', answers, extra }] })
     const chain = aNewestChain({ trustees: draft.mandatoryTrustees })
     extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
-    const town = {
+    const network = {
       offices: async () => ({ value: { ...chain.genesis, next: chain.genesis, nameOf: () => '' } }),
     }
     const record = recordOf(chain, uuid)

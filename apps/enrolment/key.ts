@@ -21,7 +21,7 @@ import { nameOf } from '../office/names.ts'
 import { type OfficeOptions, withOffice } from '../office/offices.ts'
 import type { Prompter } from '../office/prompter.ts'
 import { readTime } from '../office/reading/times.ts'
-import type { EnrolmentSigner } from './enrolment-server.ts'
+import type { EnrolmentSigner } from './serving/enrolment-server.ts'
 
 const HEX = (bytes: number): z.ZodString => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
 const FILE = z.object({

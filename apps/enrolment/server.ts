@@ -18,8 +18,6 @@ import {
   watchCertificate,
 } from '../../node/web/index.ts'
 import { OfficeError } from '../office/error.ts'
-import type { DayCount } from './day-count.ts'
-import type { EnrolmentServer } from './enrolment-server.ts'
 import { RefusedEntry, STATUS } from './error.ts'
 import {
   CONNECTIONS_MAX,
@@ -30,6 +28,8 @@ import {
   SMALL_REQUEST_BYTES,
   UNFINISHED_BYTES_MAX,
 } from './limits.ts'
+import type { DayCount } from './serving/day-count.ts'
+import type { EnrolmentServer } from './serving/enrolment-server.ts'
 
 export interface ServerOptions {
   readonly listen: HttpAddress

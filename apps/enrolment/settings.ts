@@ -15,8 +15,8 @@ import type { VoterOptions } from '../office/index.ts'
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../office/mail/limits.ts'
 import { isThisMachine } from '../office/mail/server.ts'
 import { readTime } from '../office/reading/times.ts'
+import type { PersonRule } from './entries/people.ts'
 import { SETTINGS_BYTES_MAX } from './limits.ts'
-import type { PersonRule } from './people.ts'
 
 const TEXT = z.string().trim().min(1).max(300)
 const ADDRESS = TEXT.refine(

@@ -3,7 +3,7 @@
  * controls it by messages.
  */
 import { once } from 'node:events'
-import { writeEvidence } from '../../apps/enrolment/evidence.ts'
+import { writeEvidence } from '../../apps/enrolment/evidence/file.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
 import { aDeskKey, anEnrolmentDesk } from '../support/enrolment/enrolment-desk.ts'
 import { privateKeyOf } from '../support/ledger/ledger-builders.ts'

@@ -1,8 +1,8 @@
 /** `psephos enrolment export`, `roll` and `forget`. */
 import { listText } from '../../../core/base/index.ts'
-import type { MergeFault } from '../../enrolment/merge.ts'
-import { exportEvidence, forgetEntries } from '../../enrolment/records.ts'
-import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../enrolment/roll.ts'
+import { exportEvidence, forgetEntries } from '../../enrolment/entries/records.ts'
+import type { MergeFault } from '../../enrolment/evidence/merge.ts'
+import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../enrolment/rolls/roll.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import type { Context } from '../context.ts'
 

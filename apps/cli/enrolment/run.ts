@@ -1,8 +1,8 @@
 /** `psephos enrolment run` and `status`. */
 import { once } from 'node:events'
 import { createLogger, type LogLevel, logStream } from '../../../node/log.ts'
+import { readStatus, type StatusOptions } from '../../enrolment/entries/records.ts'
 import { openEnrolmentServer } from '../../enrolment/open.ts'
-import { readStatus, type StatusOptions } from '../../enrolment/records.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import type { Context } from '../context.ts'
 

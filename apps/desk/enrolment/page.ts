@@ -4,9 +4,9 @@
  */
 
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
-import { finalFrom } from '../../enrolment/completeness.ts'
+import { finalFrom } from '../../enrolment/evidence/completeness.ts'
+import type { MergeFault } from '../../enrolment/evidence/merge.ts'
 import { LATE_ENTRY_MS } from '../../enrolment/limits.ts'
-import type { MergeFault } from '../../enrolment/merge.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { OfficeError } from '../../office/error.ts'
 import { foreign, type Html, html, listed } from '../../office/html.ts'

@@ -3,8 +3,9 @@
  * desk: only the files say how many desks there are. So the clerk confirms it, unless each registrar has a
  * current file.
  */
-import { finalFrom } from '../../enrolment/completeness.ts'
-import type { Terms } from '../../enrolment/terms.ts'
+
+import type { Terms } from '../../enrolment/entries/terms.ts'
+import { finalFrom } from '../../enrolment/evidence/completeness.ts'
 
 /**
  * `differing`: no terms have a majority of the files. `few`: the files of most desks are needed. `doubtful`:

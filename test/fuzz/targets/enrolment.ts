@@ -3,8 +3,8 @@
  * desks.
  */
 
-import { readEntry } from '../../../apps/enrolment/entry.ts'
-import { parseHead } from '../../../apps/enrolment/evidence.ts'
+import { readEntry } from '../../../apps/enrolment/entries/entry.ts'
+import { parseHead } from '../../../apps/enrolment/evidence/file.ts'
 import { parseEnrolmentKey } from '../../../apps/enrolment/key.ts'
 import { parseSettings } from '../../../apps/enrolment/settings.ts'
 import { OfficeError } from '../../../apps/office/error.ts'
@@ -55,7 +55,7 @@ export function enrolmentDesks(): readonly Target[] {
   }
   return [
     ofJson(
-      { name: 'entry of a log-in', covers: 'apps/enrolment/entry.ts readEntry', samples: [entry] },
+      { name: 'entry of a log-in', covers: 'apps/enrolment/entries/entry.ts readEntry', samples: [entry] },
       readEntry,
     ),
     ofText(
@@ -79,7 +79,7 @@ export function enrolmentDesks(): readonly Target[] {
     ofText(
       {
         name: 'evidence of an enrolment desk',
-        covers: 'apps/enrolment/evidence.ts parseHead',
+        covers: 'apps/enrolment/evidence/file.ts parseHead',
         samples: [JSON.stringify({ ...evidence, key, providerKeys: [{ kty: 'RSA', n: 'AQ', e: 'AQAB' }] })],
       },
       (text) => declared(OfficeError, () => parseHead('desk.evidence', text)),

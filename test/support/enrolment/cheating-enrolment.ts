@@ -5,21 +5,21 @@
  */
 import { join } from 'node:path'
 import { decodeJwt } from 'jose'
-import { withAcceptedRolls } from '../../../apps/enrolment/accepted.ts'
-import { Book } from '../../../apps/enrolment/book.ts'
-import { EnrolmentServer, type EnrolmentSigner } from '../../../apps/enrolment/enrolment-server.ts'
-import { EntryCheck } from '../../../apps/enrolment/entry.ts'
+import { Book } from '../../../apps/enrolment/entries/book.ts'
+import { EntryCheck } from '../../../apps/enrolment/entries/entry.ts'
+import { type Listed, People } from '../../../apps/enrolment/entries/people.ts'
+import type { Terms } from '../../../apps/enrolment/entries/terms.ts'
 import { RefusedEntry } from '../../../apps/enrolment/error.ts'
-import { writeEvidence } from '../../../apps/enrolment/evidence.ts'
+import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
 import {
   type Enrollee,
   type MergedChoices,
   type MergeFault,
   mergeChoices,
-} from '../../../apps/enrolment/merge.ts'
-import { type Listed, People } from '../../../apps/enrolment/people.ts'
-import type { Terms } from '../../../apps/enrolment/terms.ts'
-import { ProviderKeys } from '../../../apps/enrolment/token.ts'
+} from '../../../apps/enrolment/evidence/merge.ts'
+import { ProviderKeys } from '../../../apps/enrolment/log-in/token.ts'
+import { withAcceptedRolls } from '../../../apps/enrolment/rolls/accepted.ts'
+import { EnrolmentServer, type EnrolmentSigner } from '../../../apps/enrolment/serving/enrolment-server.ts'
 import { readVoterList, type VoterList } from '../../../apps/office/index.ts'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'

@@ -4,13 +4,13 @@
  */
 import { createHash } from 'node:crypto'
 import { freePorts } from '../../../apps/cli/ports.ts'
-import type { EnrolmentSigner } from '../../../apps/enrolment/enrolment-server.ts'
 import {
   type EnrolmentDependencies,
   type EnrolmentOptions,
   type RunningEnrolmentServer,
   startEnrolmentServer,
 } from '../../../apps/enrolment/index.ts'
+import type { EnrolmentSigner } from '../../../apps/enrolment/serving/enrolment-server.ts'
 import { type EnrolmentSettings, parseSettings } from '../../../apps/enrolment/settings.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { deskKeyBytes } from '../../../client/index.ts'

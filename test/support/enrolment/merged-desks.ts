@@ -4,9 +4,9 @@
 import { generateKeyPairSync } from 'node:crypto'
 import { join } from 'node:path'
 import { type JWK, SignJWT } from 'jose'
-import { Book } from '../../../apps/enrolment/book.ts'
-import { type EvidenceHead, writeEvidence } from '../../../apps/enrolment/evidence.ts'
-import { exchangesOf, type Terms } from '../../../apps/enrolment/terms.ts'
+import { Book } from '../../../apps/enrolment/entries/book.ts'
+import { exchangesOf, type Terms } from '../../../apps/enrolment/entries/terms.ts'
+import { type EvidenceHead, writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import {

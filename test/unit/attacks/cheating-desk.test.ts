@@ -1,9 +1,9 @@
 /** One enrolment desk of three cheats, or one voter does. The desks of Athens and Corinth are real. */
 import { strict as assert } from 'node:assert'
-import { Book } from '../../../apps/enrolment/book.ts'
-import { writeEvidence } from '../../../apps/enrolment/evidence.ts'
-import { type Merged, mergeEvidence } from '../../../apps/enrolment/merge.ts'
-import { exchangesOf } from '../../../apps/enrolment/terms.ts'
+import { Book } from '../../../apps/enrolment/entries/book.ts'
+import { exchangesOf } from '../../../apps/enrolment/entries/terms.ts'
+import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
+import { type Merged, mergeEvidence } from '../../../apps/enrolment/evidence/merge.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { findUnconfirmed } from '../../../apps/pages/vote/enrolment/enrolment.ts'
 import { openKeys } from '../../../apps/pages/vote/enrolment/keys.ts'

@@ -1,7 +1,7 @@
 /** A desk makes a voter's first entry count, and gives the latest key to a helper. */
 import { strict as assert } from 'node:assert'
-import { withFewKeyNotes } from '../../../apps/enrolment/notes.ts'
-import { type Found, standingEntries } from '../../../apps/enrolment/standing.ts'
+import { type Found, standingEntries } from '../../../apps/enrolment/evidence/standing.ts'
+import { withFewKeyNotes } from '../../../apps/enrolment/rolls/notes.ts'
 
 const NAMES = ['Ada', 'Max', 'Eve']
 const PEOPLE = NAMES.map((name, place) => ({ name, place, weight: 1n }) as Found['person'])

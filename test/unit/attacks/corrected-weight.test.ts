@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type MakeRollOptions, makeRolls } from '../../../apps/enrolment/roll.ts'
+import { type MakeRollOptions, makeRolls } from '../../../apps/enrolment/rolls/roll.ts'
 import type { Prompter } from '../../../apps/office/prompter.ts'
 import type { Entry } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'

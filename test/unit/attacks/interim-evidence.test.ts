@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { EvidenceHead } from '../../../apps/enrolment/evidence.ts'
+import type { EvidenceHead } from '../../../apps/enrolment/evidence/file.ts'
 import { LATE_ENTRY_MS } from '../../../apps/enrolment/limits.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { keyOf } from '../../support/basics/parties.ts'

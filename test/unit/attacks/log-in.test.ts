@@ -1,7 +1,7 @@
 /** What the next person at a shared device, or one enrolment desk, tries with a voter's log-in. */
 import { strict as assert } from 'node:assert'
 import { PERSON_BURST, REFERENCE_MS, REFERENCES_MAX } from '../../../apps/enrolment/limits.ts'
-import { References } from '../../../apps/enrolment/references.ts'
+import { References } from '../../../apps/enrolment/log-in/references.ts'
 import { chooseDesk } from '../../../apps/pages/vote/enrolment/log-in.ts'
 import { type DeskNotice, logInAddress, takeToken } from '../../../client/index.ts'
 import { anEnrolmentDesk, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'

@@ -1,14 +1,14 @@
 /** One enrolment desk fills its file, so that the other registrars cannot make the roll in time. */
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
-import { fingerprintOf, readHead } from '../../../apps/enrolment/evidence.ts'
+import { fingerprintOf, readHead } from '../../../apps/enrolment/evidence/file.ts'
+import { mergeEvidence, verifyEvidence } from '../../../apps/enrolment/evidence/merge.ts'
 import {
   LONE_FILE_TRIES_MAX,
   MALFORMED_LINES_MAX,
   PERSON_ENTRIES_MAX,
   STRANGERS_MAX,
 } from '../../../apps/enrolment/limits.ts'
-import { mergeEvidence, verifyEvidence } from '../../../apps/enrolment/merge.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import type { Entry } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'

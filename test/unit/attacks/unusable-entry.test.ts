@@ -1,7 +1,7 @@
 /** Ada's number of votes is corrected, so her entry is unusable. Max helps the third desk, which cheats. */
 import { strict as assert } from 'node:assert'
-import type { Listed } from '../../../apps/enrolment/people.ts'
-import { type Found, standingEntries } from '../../../apps/enrolment/standing.ts'
+import type { Listed } from '../../../apps/enrolment/entries/people.ts'
+import { type Found, standingEntries } from '../../../apps/enrolment/evidence/standing.ts'
 
 const ADA = { name: 'Ada', place: 0, weight: 1n } as Listed
 const MAX = { name: 'Max', place: 1, weight: 5n } as Listed

@@ -1,7 +1,7 @@
 /** Finding the person of a log-in on the list of voters. */
 import { strict as assert } from 'node:assert'
+import { type Listed, People } from '../../../apps/enrolment/entries/people.ts'
 import { CLAIM_LENGTH_MAX } from '../../../apps/enrolment/limits.ts'
-import { type Listed, People } from '../../../apps/enrolment/people.ts'
 import { readVoterList } from '../../../apps/office/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 

@@ -1,6 +1,6 @@
 /** Derived secrets, commitments and identifiers. */
 
-import { LogInStates } from '../../../apps/enrolment/log-in-state.ts'
+import { LogInStates } from '../../../apps/enrolment/log-in/log-in-state.ts'
 import { uuidOfContents } from '../../../apps/office/drafts/exchange-drafts.ts'
 import type { SigningKey } from '../../../apps/office/offices.ts'
 import { fingerprintOf } from '../../../apps/office/voters/fixed-registers.ts'

@@ -5,8 +5,8 @@
  * must log in again. A key is sent with only one log-in.
  *
  * If two people use the same nonce, the person with the earlier token gets on the roll
- * (`apps/enrolment/standing.ts`). So each log-in uses a new key, and the other desks learn its nonce only
- * after the second in which the token was made.
+ * (`apps/enrolment/evidence/standing.ts`). So each log-in uses a new key, and the other desks learn its nonce
+ * only after the second in which the token was made.
  */
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../../client/pages.ts'
 import type { Key, Keys } from './keys.ts'

@@ -103,7 +103,7 @@ export function keyOf({ keys, election }: Pick<State, 'keys' | 'election'>): Key
 export function usableKey(state: State): Key | undefined {
   const key = keyOf(state)
   // A desk that has seen the entry could hand it in ahead of the voter, and then replace it
-  // (`apps/enrolment/book.ts`).
+  // (`apps/enrolment/entries/book.ts`).
   const isSpent = (key?.isSpent ?? key?.contested !== undefined) && key?.receipts.length === 0
   return state.isVoid === true || isSpent ? undefined : key
 }

@@ -69,7 +69,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: 'an entry replaces or cancels another only if most desks hold it',
     edits: [
       {
-        file: 'apps/enrolment/standing.ts',
+        file: 'apps/enrolment/evidence/standing.ts',
         find: 'isCommon = reached !== undefined',
         replace: 'isCommon = true',
       },
@@ -83,7 +83,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: 'a copy of a ticket gives way to the ticket with a proof',
     edits: [
       {
-        file: 'apps/enrolment/standing.ts',
+        file: 'apps/enrolment/evidence/standing.ts',
         find: 'return tied === undefined ? [best.person] : [best.person, tied.person]',
         replace: 'return claims.map(({ person }) => person)',
       },
@@ -96,7 +96,11 @@ export const SIGNATURES: readonly PlantedBug[] = [
     name: 'one-voter-in-two-groups',
     rule: 'a ticket in reserve belongs to the group of the first ticket',
     edits: [
-      { file: 'apps/enrolment/entry.ts', find: '?.groups}`)).size > 1)', replace: '?.groups}`)).size > 2)' },
+      {
+        file: 'apps/enrolment/entries/entry.ts',
+        find: '?.groups}`)).size > 1)',
+        replace: '?.groups}`)).size > 2)',
+      },
     ],
     convictedBy: ['result'],
     profile: 'two-groups',
@@ -107,7 +111,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: 'letters without a register add no voter',
     edits: [
       {
-        file: 'apps/enrolment/letters.ts',
+        file: 'apps/enrolment/rolls/letters.ts',
         find: 'if (exchanges.get(election)?.isReserve !== true)',
         replace: 'if (false)',
       },
@@ -121,7 +125,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: 'an e-mail address counts only if the provider has verified it',
     edits: [
       {
-        file: 'apps/enrolment/people.ts',
+        file: 'apps/enrolment/entries/people.ts',
         find: "return verified !== true && verified !== 'true'",
         replace: 'return verified === false',
       },

@@ -1,0 +1,355 @@
+/**
+ * Stores the entries of an enrolment server in its database. A person has one entry, from the latest log-in.
+ * The stored entry also says whether it replaced an earlier one.
+ *
+ * While a person logs in at a server, that server can get further log-ins for its own tickets, also through
+ * other servers. So a log-in replaces an entry only if the log-in was made after that entry had arrived here.
+ * If the provider's clock is ahead, two entries from one log-in can pass this rule. They cancel each other,
+ * and both are kept as evidence.
+ *
+ * Any server can be the first to bring a copy of an entry: without its proofs, or with another person's
+ * log-in for the same nonce. So a copy with proofs replaces a copy without, and is never refused because of
+ * an earlier copy. `standing.ts` decides between two people.
+ *
+ * A promise resolves when the entry is on the disk. Entries that arrive together are written together.
+ */
+import type { JWK } from 'jose'
+import type { Entry, HandedTicket } from '../../../client/index.ts'
+import { concat, fromHex, fromJson, toHex, utf8 } from '../../../core/base/index.ts'
+import { sha256Hex } from '../../../core/crypto/index.ts'
+import type { Database, Operation } from '../../../storage/index.ts'
+import { keyId } from '../log-in/token.ts'
+
+/** The state of the e-mail that tells a person about an entry. */
+export type Notice = 'waiting' | 'sent' | 'refused'
+
+/** An entry as it is stored. Only the tickets that count have their proof or ballot. */
+export interface Kept {
+  readonly entry: Entry
+  /** When the person logged in, in seconds since 1970. */
+  readonly at: number
+  /** When the entry arrived here, in seconds since 1970. Missing in entries of older releases. */
+  readonly arrivedAt?: number
+  /** Whether this enrolment server has held an entry of the person with another nonce. */
+  readonly hasReplaced?: boolean
+}
+
+/** An entry that was checked, with the nonce of its log-in and the person's place in the list of voters. */
+export interface NewEntry extends Kept {
+  readonly nonce: string
+  readonly place: number
+  /** Whether the person gets an e-mail about the entry. */
+  readonly isTold: boolean
+}
+
+/** The result of storing an entry: it is new, it was there before, or the reason why it is refused. */
+export type Entered = 'new' | 'same' | 'newer-entry' | 'log-in-used' | 'log-in-early' | 'ticket-taken'
+
+/** The entries of one person. If there are two, they come from one log-in and cancel each other. */
+interface Standing {
+  readonly at: number
+  readonly arrivedAt: number
+  readonly hasReplaced: boolean
+  readonly isProven: boolean
+  readonly ids: readonly string[]
+  readonly credentials: readonly string[]
+}
+
+/** The person who has handed in a ticket. */
+interface Owner {
+  readonly place: number
+  /** The nonce to which a proof binds the ticket; undefined without a proof. */
+  readonly provenFor: string | undefined
+}
+
+interface Waiting {
+  readonly entry: NewEntry
+  readonly done: (entered: Entered) => void
+  readonly failed: (error: unknown) => void
+}
+
+const ENTRIES = 1
+const KEYS = 2
+const NOTICES = 3
+const NONCE_DIGITS = 64
+
+export class Book {
+  readonly #database: Database
+  readonly #people = new Map<number, Standing>()
+  /** The owners of tickets, by their public credentials. */
+  readonly #owners = new Map<string, Owner>()
+  #waiting: Waiting[] = []
+  #isWriting = false
+  #written: Promise<void> = Promise.resolve()
+
+  private constructor(database: Database) {
+    this.#database = database
+  }
+
+  /**
+   * Opens the book. `placeOf` finds the person of an entry; the list of voters may have changed since the
+   * entry was made.
+   */
+  static async open(
+    database: Database,
+    placeOf: (entry: Entry) => number | undefined,
+  ): Promise<{ readonly book: Book; readonly strangers: number }> {
+    const book = new Book(database)
+    let strangers = 0
+    for await (const [id, kept] of book.entries()) {
+      const place = placeOf(kept.entry)
+      if (place === undefined) strangers++
+      else book.#place(place, id, kept)
+    }
+    return { book, strangers }
+  }
+
+  /** The number of people with an entry that counts. */
+  get enrolled(): number {
+    return this.#people.size - this.cancelled
+  }
+
+  /** The number of people whose entries cancel each other. */
+  get cancelled(): number {
+    let count = 0
+    for (const { ids } of this.#people.values()) if (ids.length > 1) count++
+    return count
+  }
+
+  /** Returns the nonce of the entry that counts for a person; undefined if no entry counts. */
+  standing(place: number): string | undefined {
+    const { ids } = this.#people.get(place) ?? { ids: [] }
+    return ids.length === 1 ? nonceIn(ids[0]!) : undefined
+  }
+
+  /** Whether the person already has this entry, with its proofs and with this log-in or a later one. */
+  has(place: number, nonce: string, at: number): boolean {
+    const known = this.#people.get(place)
+    return this.standing(place) === nonce && known!.isProven && known!.at >= at
+  }
+
+  /** Stores an entry, or says why it is refused. */
+  enter(entry: NewEntry): Promise<Entered> {
+    return new Promise((done, failed) => {
+      this.#waiting.push({ entry, done, failed })
+      if (!this.#isWriting) this.#written = this.#writeAll()
+    })
+  }
+
+  async *entries(): AsyncIterable<readonly [id: string, kept: Kept]> {
+    for await (const [key, value] of this.#database.entries(rangeOf(ENTRIES)))
+      yield [toHex(key.subarray(1)), fromJson(value) as Kept]
+  }
+
+  async get(id: string): Promise<Kept | undefined> {
+    const value = await this.#database.get(keyIn(ENTRIES, id))
+    return value && (fromJson(value) as Kept)
+  }
+
+  /** Saves the state of the e-mail about an entry. */
+  async note(id: string, notice: Notice): Promise<void> {
+    await this.#database.write([put(NOTICES, id, notice)])
+  }
+
+  /** Returns the states of the e-mails, by the ids of their entries. */
+  async notices(): Promise<ReadonlyMap<string, Notice>> {
+    const notices = new Map<string, Notice>()
+    for await (const [key, value] of this.#database.entries(rangeOf(NOTICES)))
+      notices.set(toHex(key.subarray(1)), fromJson(value) as Notice)
+    return notices
+  }
+
+  /** Returns the keys of the provider that this enrolment server has seen. */
+  async keys(): Promise<readonly JWK[]> {
+    const keys: JWK[] = []
+    for await (const [, value] of this.#database.entries(rangeOf(KEYS))) keys.push(fromJson(value) as JWK)
+    return keys
+  }
+
+  async keepKeys(keys: readonly JWK[]): Promise<void> {
+    await this.#database.write(keys.map((key) => put(KEYS, keyId(key), key)))
+  }
+
+  /** Waits for pending writes, and closes the database. */
+  async close(): Promise<void> {
+    await this.#written
+    await this.#database.close()
+  }
+
+  async #writeAll(): Promise<void> {
+    this.#isWriting = true
+    while (this.#waiting.length > 0) {
+      const batch = this.#nextBatch()
+      const judged = batch.map((one) => {
+        const id = this.#idOf(one.entry)
+        const entry = this.#withHistory(one.entry)
+        return { ...one, entry, id, ...this.#judge(entry, id) }
+      })
+      const operations = judged.flatMap(({ changes }) => changes)
+      try {
+        if (operations.length > 0) await this.#database.write(operations)
+        for (const { entry, id, result, changes, done } of judged) {
+          if (changes.length > 0) this.#place(entry.place, id, entry)
+          done(result)
+        }
+      } catch (error) {
+        for (const { failed } of batch) failed(error)
+      }
+    }
+    // Reset the flag here, because a caller that waited for the last entry may add another one at once.
+    this.#isWriting = false
+  }
+
+  /** Takes entries that do not depend on each other: at most one of each person and of each ticket. */
+  #nextBatch(): readonly Waiting[] {
+    const busy = new Set<number | string>()
+    const [batch, later]: [Waiting[], Waiting[]] = [[], []]
+    for (const one of this.#waiting) {
+      const marks = [one.entry.place, ...credentialsIn(one.entry.entry)]
+      if (marks.some((mark) => busy.has(mark))) later.push(one)
+      else batch.push(one)
+      for (const mark of marks) busy.add(mark)
+    }
+    this.#waiting = later
+    return batch
+  }
+
+  /**
+   * Returns an entry's id. An entry that counts keeps its id if it comes again with proofs or a later log-in.
+   */
+  #idOf({ place, nonce, entry }: NewEntry): string {
+    return this.standing(place) === nonce ? this.#people.get(place)!.ids[0]! : entryId(nonce, entry)
+  }
+
+  /**
+   * Adds whether the person has had an entry with another nonce. An entry that is sent again, for example
+   * with its proofs, keeps its first time of arrival.
+   */
+  #withHistory(entry: NewEntry): NewEntry {
+    const { place, nonce, at } = entry
+    const known = this.#people.get(place)
+    if (known === undefined) return { ...entry, hasReplaced: false }
+    const hasReplaced = known.hasReplaced || known.ids.some((id) => nonceIn(id) !== nonce)
+    const isAgain = this.standing(place) === nonce && at <= known.at
+    return { ...entry, hasReplaced, ...(isAgain && { arrivedAt: known.arrivedAt }) }
+  }
+
+  #judge(
+    { place, nonce, at, arrivedAt, entry, isTold, hasReplaced }: NewEntry,
+    id: string,
+  ): {
+    readonly result: Entered
+    readonly changes: readonly Operation[]
+  } {
+    const refuse = (result: Entered): { result: Entered; changes: readonly Operation[] } => ({
+      result,
+      changes: [],
+    })
+    const known = this.#people.get(place)
+    const isAgain = this.standing(place) === nonce
+    if (isAgain) {
+      const isBetter = isProven(entry) === known!.isProven ? at > known!.at : isProven(entry)
+      if (!isBetter) return refuse('same')
+    } else if (known !== undefined) {
+      if (at < known.at) return refuse('newer-entry')
+      // A cancelled entry counts again only with a later log-in.
+      if (at === known.at && known.ids.map(nonceIn).includes(nonce)) return refuse('log-in-used')
+    }
+    if (countingIn(entry).some((ticket) => this.#isTaken(ticket, place, nonce))) return refuse('ticket-taken')
+    const kept: Kept = {
+      entry,
+      at,
+      ...(arrivedAt !== undefined && { arrivedAt }),
+      ...(hasReplaced && { hasReplaced }),
+    }
+    if (isAgain) return { result: 'same', changes: [put(ENTRIES, id, kept)] }
+    if (known !== undefined && at <= known.arrivedAt) return refuse('log-in-early')
+    const isSecond = at === known?.at
+    if (isSecond && known!.ids.length > 1) return refuse('log-in-used')
+    const old = isSecond ? [] : (known?.ids ?? [])
+    const removed = old.flatMap((one) =>
+      [ENTRIES, NOTICES].map((bucket): Operation => ({ type: 'remove', key: keyIn(bucket, one) })),
+    )
+    return {
+      result: isSecond ? 'log-in-used' : 'new',
+      changes: [
+        ...removed,
+        put(ENTRIES, id, kept),
+        ...(isTold && !isSecond ? [put(NOTICES, id, 'waiting' satisfies Notice)] : []),
+      ],
+    }
+  }
+
+  /**
+   * Whether another person keeps the ticket. The new entry can take it only with a proof, and only if the
+   * present owner has no proof or has a proof for the same nonce.
+   */
+  #isTaken({ credential, proof }: HandedTicket, place: number, nonce: string): boolean {
+    const owner = this.#owners.get(credential)
+    if (owner === undefined || owner.place === place) return false
+    return proof === undefined || (owner.provenFor ?? nonce) !== nonce
+  }
+
+  /** Adds a stored entry to the indexes in memory. */
+  #place(place: number, id: string, { entry, at, arrivedAt = at, hasReplaced = false }: Kept): void {
+    const known = this.#people.get(place)
+    const isRival = known !== undefined && !known.ids.includes(id)
+    if (isRival && known.at > at) return
+    const isSecond = isRival && known.at === at
+    const credentials = credentialsIn(entry)
+    for (const one of isSecond ? [] : (known?.credentials ?? []))
+      if (this.#owners.get(one)?.place === place) this.#owners.delete(one)
+    const provenFor = isProven(entry) ? nonceIn(id) : undefined
+    for (const one of credentials) {
+      const owner = this.#owners.get(one)
+      if (owner === undefined || (owner.provenFor === undefined && provenFor !== undefined))
+        this.#owners.set(one, { place, provenFor })
+    }
+    this.#people.set(place, {
+      at,
+      arrivedAt,
+      hasReplaced,
+      isProven: provenFor !== undefined,
+      ids: isSecond ? [...known!.ids, id] : [id],
+      credentials: isSecond ? [...known!.credentials, ...credentials] : credentials,
+    })
+  }
+}
+
+/**
+ * Returns the id under which a new entry and its notice are stored. Two people can log in with one nonce, so
+ * the id also has the hash of the token, which names the person. In older releases the id was the nonce
+ * alone.
+ */
+export function entryId(nonce: string, { token }: Entry): string {
+  return nonce + sha256Hex(token)
+}
+
+function nonceIn(id: string): string {
+  return id.slice(0, NONCE_DIGITS)
+}
+
+/** Returns the tickets that count: those with a proof or a ballot. */
+function countingIn({ tickets }: Entry): readonly HandedTicket[] {
+  return tickets.filter(({ proof, ballot }) => (proof ?? ballot) !== undefined)
+}
+
+function isProven(entry: Entry): boolean {
+  return countingIn(entry).every(({ proof }) => proof !== undefined)
+}
+
+function credentialsIn(entry: Entry): readonly string[] {
+  return countingIn(entry).map(({ credential }) => credential)
+}
+
+function keyIn(bucket: number, id: string): Uint8Array {
+  return concat(Uint8Array.of(bucket), fromHex(id)!)
+}
+
+function put(bucket: number, id: string, value: unknown): Operation {
+  return { type: 'put', key: keyIn(bucket, id), value: utf8(JSON.stringify(value)) }
+}
+
+function rangeOf(bucket: number): { readonly from: Uint8Array; readonly to: Uint8Array } {
+  return { from: Uint8Array.of(bucket), to: Uint8Array.of(bucket + 1) }
+}

@@ -1,0 +1,172 @@
+/**
+ * Checks an entry: a log-in and the tickets that it covers. Enrolment servers check an entry when it arrives,
+ * and registrars check it again weeks later when they make the roll. The result depends only on the
+ * arguments.
+ */
+import * as z from 'zod'
+import type { DeskRefusalCode, Entry, HandedTicket } from '../../../client/index.ts'
+import { equalBytes, fromHex, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import {
+  logInNonce,
+  MAX_TICKETS,
+  parsePublicCredentials,
+  SALT_BYTES,
+  verifyEnrolment,
+} from '../../../core/election/index.ts'
+import { anyBallotProblems, groupOf, parseAnyBallot } from '../../../core/election/internal.ts'
+import { TOKEN_LENGTH_MAX } from '../limits.ts'
+import { type ProviderKeys, verifyToken } from '../log-in/token.ts'
+import type { Listed, People } from './people.ts'
+import { exchangesOf, type KnownExchange, type Terms } from './terms.ts'
+
+export type EntryRefusal = Refusal<DeskRefusalCode>
+
+/** An entry whose log-in was checked. */
+export interface Identified {
+  readonly entry: Entry
+  readonly nonce: string
+  readonly person: Listed
+  /** When the person logged in, in seconds since 1970. */
+  readonly at: number
+  /** When the provider made the token, in seconds since 1970. The provider has known the nonce since then. */
+  readonly issuedAt: number
+  /** The client id of the enrolment server through which the person logged in. */
+  readonly client: string
+}
+
+const CREDENTIAL_BYTES = 32
+const PROOF_BYTES = 64
+const BALLOT_LENGTH_MAX = 8_192
+
+const HEX = z.string().regex(/^[0-9a-f]+$/)
+/** The form of a ticket in JSON. */
+export const TICKET: z.ZodType<HandedTicket> = z.object({
+  election: z.string().max(64),
+  credential: HEX.length(2 * CREDENTIAL_BYTES),
+  proof: HEX.length(2 * PROOF_BYTES).exactOptional(),
+  ballot: z.string().max(BALLOT_LENGTH_MAX).exactOptional(),
+})
+const ENTRY: z.ZodType<Entry> = z.object({
+  network: HEX.max(64),
+  // Check the length first, because zod would describe the fault of every element.
+  tickets: z.array(z.unknown()).min(1).max(MAX_TICKETS).pipe(z.array(TICKET)),
+  salt: HEX.length(2 * SALT_BYTES),
+  token: z.string().max(TOKEN_LENGTH_MAX),
+})
+
+/** Reads an entry from JSON, and drops unknown fields. */
+export function readEntry(value: unknown): Result<Entry, EntryRefusal> {
+  const read = ENTRY.safeParse(value)
+  if (read.success) return ok(read.data)
+  const [issue] = read.error.issues
+  return refuse(
+    'malformed',
+    `this is no entry: ${issue?.path.join('.') || 'the body'} is missing or malformed`,
+  )
+}
+
+/** Checks entries for one election and one list of voters. */
+export class EntryCheck {
+  readonly terms: Terms
+  readonly people: People
+  readonly #keys: ProviderKeys
+  readonly #exchanges: ReadonlyMap<string, KnownExchange>
+
+  constructor(terms: Terms, people: People, keys: ProviderKeys) {
+    this.terms = terms
+    this.people = people
+    this.#keys = keys
+    this.#exchanges = exchangesOf(terms)
+  }
+
+  /** Verifies the log-in of an entry, and finds the person. */
+  async identify(entry: Entry): Promise<Result<Identified, EntryRefusal>> {
+    const { terms } = this
+    const isKnown = entry.tickets.every(({ election }) =>
+      this.#exchanges.size === 0 ? election === terms.election : this.#exchanges.has(election),
+    )
+    if (entry.network !== terms.network || !isKnown)
+      return refuse('other-election', 'the entry is for another network, election or exchange')
+    const tickets = entry.tickets.map(({ election, credential }) => ({
+      election,
+      credential: fromHex(credential, CREDENTIAL_BYTES)!,
+    }))
+    const nonce = logInNonce(fromHex(terms.network, 32)!, tickets, fromHex(entry.salt, SALT_BYTES)!)
+    const logIn = await verifyToken(entry.token, nonce, this.#keys, terms)
+    if (!logIn.ok) return logIn
+    const { claims, at, client } = logIn.value
+    if (at * 1000 < terms.opensAt || at * 1000 > terms.closesAt)
+      return refuse('not-open', 'the person logged in before enrolment began or after it ended')
+    const person = this.people.find(claims)
+    if (person === undefined && this.people.isUnverified(claims))
+      return refuse('not-on-list', 'the provider does not say that it has verified the e-mail address')
+    if (person === undefined) return refuse('not-on-list', 'nobody on the list of voters fits this log-in')
+    if (person === 'several')
+      return refuse('several-on-list', 'several people on the list of voters fit this log-in')
+    return ok({ entry, nonce, person, at, issuedAt: Number(claims.iat), client })
+  }
+
+  /**
+   * Verifies the tickets that count for a person, and returns only these. Without exchanges, that is the
+   * election's ticket. With exchanges, it is one ticket for the person's number of votes, and one for the
+   * reserve.
+   *
+   * Older devices made no proofs for an exchange, so an enrolment server can strip the proofs from an entry,
+   * and older servers stored false ones. Such tickets are returned with all their proofs or with none. A copy
+   * without proofs yields to a copy that has them (`book.ts`, `standing.ts`).
+   */
+  tickets({ entry, nonce, person }: Identified): Result<readonly HandedTicket[], EntryRefusal> {
+    const own = entry.tickets.flatMap((ticket) => {
+      const exchange = this.#exchanges.get(ticket.election)
+      return exchange === undefined || exchange.weight === person.weight ? [{ ticket, exchange }] : []
+    })
+    if (own.length === 0)
+      return refuse('ticket-invalid', 'there is no ticket for the number of votes that the list has')
+    if (new Set(own.map(({ exchange }) => exchange?.isReserve)).size < own.length)
+      return refuse('ticket-invalid', 'a voter has one ticket, and one in reserve')
+    // Both tickets must be of one group. Otherwise the first exchange of one group and the reserve of another
+    // could both be held, and the person would get two credentials.
+    if (new Set(own.map(({ exchange }) => `${exchange?.group}/${exchange?.groups}`)).size > 1)
+      return refuse('ticket-invalid', 'the ticket in reserve belongs to another group than the first one')
+    for (const { ticket, exchange } of own) {
+      const problem =
+        (exchange === undefined ? proofProblem(ticket, nonce) : ballotProblem(ticket, exchange)) ??
+        rollProblem(ticket)
+      if (problem !== undefined) return refuse('ticket-invalid', problem)
+    }
+    const tickets = own.map(({ ticket }) => ticket)
+    if (this.#exchanges.size === 0) return ok(tickets.map(({ ballot: _, ...ticket }) => ticket))
+    const isProven = tickets.every((ticket) => proofProblem(ticket, nonce) === undefined)
+    return ok(isProven ? tickets : tickets.map(({ proof: _, ...ticket }) => ticket))
+  }
+}
+
+/** Applies the rules for a line of a roll, because the network refuses a whole roll for one bad line. */
+function rollProblem({ credential }: HandedTicket): string | undefined {
+  const roll = parsePublicCredentials(JSON.stringify([credential]))
+  return roll.ok ? undefined : `no roll can have this ticket (${roll.error.detail})`
+}
+
+function proofProblem({ election, credential, proof }: HandedTicket, nonce: string): string | undefined {
+  if (proof === undefined) return 'the ticket has no proof'
+  const enrolment = {
+    name: nonce,
+    credential: fromHex(credential, CREDENTIAL_BYTES)!,
+    proof: fromHex(proof, PROOF_BYTES)!,
+  }
+  const verified = verifyEnrolment(election, enrolment)
+  return verified.ok ? undefined : verified.error.detail
+}
+
+function ballotProblem(
+  { credential, ballot: json }: HandedTicket,
+  { belenios, groups, group }: KnownExchange,
+): string | undefined {
+  if (json === undefined) return 'the ticket has no ballot'
+  const own = fromHex(credential, CREDENTIAL_BYTES)!
+  if (groupOf(own, groups) !== group) return 'the ticket belongs to another exchange'
+  const ballot = parseAnyBallot(json)
+  if (!ballot.ok) return ballot.error.detail
+  if (!equalBytes(ballot.value.credential, own)) return 'the ballot belongs to another ticket'
+  return anyBallotProblems(belenios, [ballot.value])[0]?.[0]?.detail
+}

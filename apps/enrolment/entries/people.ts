@@ -1,0 +1,135 @@
+/**
+ * Finds the person on the list of voters to whom a log-in belongs. Every claim that the settings name must
+ * equal the cell in its column, except for capitals and blanks. If no person or several people match, a human
+ * decides: there is no closest match.
+ */
+import type { Voter, VoterList } from '../../office/index.ts'
+import { headingKey } from '../../office/reading/headings.ts'
+import { cleanName } from '../../office/voters/names.ts'
+import { CLAIM_LENGTH_MAX } from '../limits.ts'
+
+/** The provider's statements about a person. */
+export type Claims = Readonly<Record<string, unknown>>
+
+/** Maps each claim to the column that it is compared with: a heading, or `name`, `id` or `email`. */
+export type PersonRule = Readonly<Record<string, string>>
+
+/** A voter with their index in the list, from 0. */
+export interface Listed extends Voter {
+  readonly place: number
+}
+
+/** People on the list whom a log-in cannot find, or cannot tell apart. */
+export interface Unfindable {
+  readonly lines: readonly number[]
+  readonly names: readonly string[]
+  readonly reason: 'same' | 'empty'
+}
+
+export class People {
+  readonly all: readonly Listed[]
+  /** The headings of the columns that are neither name, votes, number nor e-mail address. */
+  readonly headings: readonly string[]
+  readonly #claims: readonly string[]
+  readonly #assignsAddresses: boolean
+  readonly #lines: readonly number[]
+  readonly #found = new Map<string, Listed[]>()
+  readonly #empty: Listed[] = []
+
+  /**
+   * The list must have the columns that `rule` names; check that with {@link missingColumn}.
+   * `assignsAddresses` says that people cannot choose their e-mail addresses at the provider.
+   */
+  constructor(list: VoterList, rule: PersonRule, assignsAddresses = false) {
+    this.#assignsAddresses = assignsAddresses
+    this.all = list.voters.map((voter, place) => ({ ...voter, place }))
+    this.headings = list.otherColumns
+    this.#lines = list.lines
+    this.#claims = Object.keys(rule)
+    const cells = Object.values(rule).map((column) => readerOf(list, column) ?? (() => ''))
+    for (const voter of this.all) {
+      const key = keyOf(cells.map((cellOf) => cellOf(voter)))
+      const alike = key === undefined ? this.#empty : (this.#found.get(key) ?? [])
+      alike.push(voter)
+      if (key !== undefined) this.#found.set(key, alike)
+    }
+  }
+
+  /** Returns the person who matches all claims. */
+  find(claims: Claims): Listed | 'several' | undefined {
+    if (this.isUnverified(claims)) return undefined
+    const key = keyOf(this.#claims.map((claim) => claimText(claims, claim)))
+    const [person, another] = (key === undefined ? undefined : this.#found.get(key)) ?? []
+    return another === undefined ? person : 'several'
+  }
+
+  /** Whether the rule uses an e-mail address that the person may have typed in without verification. */
+  isUnverified({ email_verified: verified }: Claims): boolean {
+    if (this.#assignsAddresses || !this.#claims.includes('email')) return false
+    // Some providers write the claim as a text.
+    return verified !== true && verified !== 'true'
+  }
+
+  /** Returns the people whom no log-in can find. */
+  unfindable(): readonly Unfindable[] {
+    const tell = (voters: readonly Listed[], reason: Unfindable['reason']): Unfindable => ({
+      lines: voters.map(({ place }) => this.#lines[place]!),
+      names: voters.map(({ name }) => name),
+      reason,
+    })
+    return [
+      ...[...this.#found.values()].filter(({ length }) => length > 1).map((group) => tell(group, 'same')),
+      ...(this.#empty.length > 0 ? [tell(this.#empty, 'empty')] : []),
+    ]
+  }
+}
+
+/**
+ * Joins texts into a key for comparing. Undefined if a text is empty, because an empty cell must never match.
+ */
+function keyOf(texts: readonly string[]): string | undefined {
+  const keys = texts.map((text) => cleanName(text).toLowerCase())
+  return keys.some((key) => key === '') ? undefined : keys.join('\n')
+}
+
+/** Returns the first column of the rule that the list does not have. */
+export function missingColumn(list: VoterList, rule: PersonRule): string | undefined {
+  return Object.values(rule).find((column) => readerOf(list, column) === undefined)
+}
+
+function readerOf(
+  { layout, otherColumns }: VoterList,
+  column: string,
+): ((voter: Voter) => string) | undefined {
+  const key = headingKey(column)
+  const cells = layout.heading?.cells ?? []
+  const isKnown = (kind: 'id' | 'email'): boolean => {
+    const at = layout.columns[kind]
+    return at !== undefined && (column === kind || headingKey(cells[at] ?? '') === key)
+  }
+  if (isKnown('id')) return ({ id }) => id ?? ''
+  if (isKnown('email')) return ({ email }) => email ?? ''
+  const at = otherColumns.findIndex((heading) => headingKey(heading) === key)
+  if (at >= 0) return ({ others }) => others?.[at] ?? ''
+  const isName = column === 'name' || layout.columns.name.some((i) => headingKey(cells[i] ?? '') === key)
+  return isName ? ({ name }) => name : undefined
+}
+
+/**
+ * The claims with a person's name. Any other claim can name an account, where a look-alike is another person.
+ */
+const NAME_CLAIMS: ReadonlySet<string> = new Set(['name', 'given_name', 'middle_name', 'family_name'])
+
+/**
+ * Matches characters that make different texts compare as equal: invisible marks, which are dropped, and the
+ * signs for kelvin, angstrom and ohm, which become letters.
+ */
+const FOLDED = /[\p{Cf}\u212a\u212b\u2126]/u
+
+function claimText(claims: Claims, claim: string): string {
+  const value = claims[claim]
+  const single: unknown = Array.isArray(value) && value.length === 1 ? value[0] : value
+  const text = typeof single === 'string' || typeof single === 'number' ? String(single) : ''
+  const isLookAlike = !NAME_CLAIMS.has(claim) && FOLDED.test(text)
+  return text.length > CLAIM_LENGTH_MAX || isLookAlike ? '' : text
+}

@@ -1,0 +1,146 @@
+/**
+ * Reads the stored entries of an enrolment server, whether it runs or not. A running server locks its
+ * database, so this module reads a copy. The copy has names and log-ins, and is removed at once.
+ */
+import { randomUUID } from 'node:crypto'
+import { rm, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { toHex } from '../../../core/base/index.ts'
+import { copyLevelDatabase, openLevelDatabase, StorageError } from '../../../storage/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { requireFree } from '../../office/files.ts'
+import { readTrust } from '../../office/network.ts'
+import type { Prompter } from '../../office/prompter.ts'
+import { writeTable } from '../../office/spreadsheet.ts'
+import { writeEvidence } from '../evidence/file.ts'
+import { readEnrolmentKey } from '../key.ts'
+import { readPeople, registrarOf } from '../open.ts'
+import { type CastStates, readCastStates } from '../serving/ballot-submitter.ts'
+import { keptFacts } from '../serving/facts.ts'
+import type { EnrolmentSettings } from '../settings.ts'
+import { placeOf } from '../start.ts'
+import { Book } from './book.ts'
+import { type Listed, People } from './people.ts'
+import { termsOf } from './terms.ts'
+
+/** Calls `use` with the people of the list and the entries of an enrolment server. */
+export async function withRecords<T>(
+  settings: EnrolmentSettings,
+  use: (people: People, book: Book) => Promise<T>,
+): Promise<T> {
+  const people = new People(await readPeople(settings), settings.person, settings.provider.assignsAddresses)
+  const copy = join(settings.data, `copy-${randomUUID()}`)
+  const [from, staging] = [join(settings.data, 'entries'), `${copy}-files`]
+  try {
+    await copyLevelDatabase({ from, staging, to: copy }).catch((error: unknown) => {
+      if (!(error instanceof StorageError && error.code === 'missing')) throw error
+      throw noEntries(settings.data, error)
+    })
+    const { book } = await Book.open(await openLevelDatabase(copy), (entry) => placeOf(people, entry))
+    try {
+      return await use(people, book)
+    } finally {
+      await book.close()
+    }
+  } finally {
+    await rm(copy, { recursive: true, force: true })
+  }
+}
+
+export interface Enrolled {
+  readonly eligible: number
+  readonly enrolled: number
+  /** People whose entries cancel each other: they must log in again. */
+  readonly cancelled: number
+  /** People whom this enrolment server could not tell of their entry by e-mail. */
+  readonly untold: number
+  /** The progress of the exchanges' ballots. Empty until the first exchange opens. */
+  readonly exchanges: CastStates
+}
+
+export interface StatusOptions {
+  /** A new file for the list of people without an entry, who need reminders. */
+  readonly missing?: string
+  /** A new file for the list of people with an entry, who get letters that confirm it. */
+  readonly letters?: string
+}
+
+/** Counts the people who have enrolled, and writes the lists that the options ask for. */
+export async function readStatus(
+  settings: EnrolmentSettings,
+  { missing, letters }: StatusOptions,
+): Promise<Enrolled> {
+  return withRecords(settings, async (people, book) => {
+    const isEnrolled = ({ place }: Listed): boolean => book.standing(place) !== undefined
+    const write = (path: string, listed: readonly Listed[]): Promise<void> =>
+      writePeople(path, people, listed)
+    if (missing !== undefined)
+      await write(
+        missing,
+        people.all.filter((one) => !isEnrolled(one)),
+      )
+    if (letters !== undefined) await write(letters, people.all.filter(isEnrolled))
+    const notices = [...(await book.notices()).values()]
+    return {
+      eligible: people.all.length,
+      enrolled: book.enrolled,
+      cancelled: book.cancelled,
+      exchanges: await readCastStates(settings.data),
+      untold: notices.filter((notice) => notice === 'refused').length,
+    }
+  })
+}
+
+async function writePeople(path: string, { headings }: People, listed: readonly Listed[]): Promise<void> {
+  const rows = listed.map(({ name, id = '', email = '', others = [] }) => [name, id, email, ...others])
+  await writeTable(path, ['name', 'number', 'email', ...headings], rows, 0o600)
+}
+
+/** Writes the evidence of an enrolment server for the other registrars, and returns the number of entries. */
+export async function exportEvidence(settings: EnrolmentSettings, out: string): Promise<number> {
+  const { data, election, genesis } = settings
+  await requireFree(out)
+  const network = toHex((await readTrust(genesis)).networkId)
+  const key = await readEnrolmentKey(settings.key, { network, election })
+  const facts = await keptFacts(data, election)
+  if (facts === undefined) throw noEntries(data)
+  const { electionName, exchanges } = facts
+  const terms = termsOf(settings, { network, exchanges })
+  const registrars = facts.registrars.map(([publicKey]) => publicKey)
+  const names = Object.fromEntries(facts.registrars)
+  // Take the time before copying, so that the file has every entry that existed at that time.
+  const exportedAt = Date.now()
+  const head = { terms, electionName, registrar: registrarOf(facts, key), registrars, names, exportedAt }
+  return withRecords(settings, (_people, book) => writeEvidence(out, head, book, key))
+}
+
+/**
+ * Deletes all entries of an enrolment server, which must be stopped. Returns false if the person does not
+ * agree.
+ */
+export async function forgetEntries(
+  { data }: EnrolmentSettings,
+  prompter: Pick<Prompter, 'agrees'>,
+): Promise<boolean> {
+  const entries = join(data, 'entries')
+  if (!(await stat(entries).catch(() => undefined))?.isDirectory()) throw noEntries(data)
+  const database = await openLevelDatabase(entries).catch((error: unknown) => {
+    if (!(error instanceof StorageError && error.code === 'locked')) throw error
+    throw new OfficeError('desk-running', 'the desk is running; stop it first')
+  })
+  await database.close()
+  const isWanted = await prompter.agrees(
+    `This deletes all entries in ${data}: who enrolled, with which ticket, ` +
+      'and the log-ins that prove it. It cannot be undone. Do it after the deadline for complaints.',
+  )
+  if (isWanted) await rm(data, { recursive: true })
+  return isWanted
+}
+
+function noEntries(data: string, cause?: unknown): OfficeError {
+  return new OfficeError(
+    'no-entries',
+    `there are no entries in ${data}; start the desk with psephos enrolment run`,
+    cause,
+  )
+}

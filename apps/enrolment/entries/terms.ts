@@ -1,0 +1,114 @@
+/**
+ * The terms on which all enrolment servers of an election must agree, so that they and all registrars judge
+ * an entry alike.
+ */
+
+import type { CertifiedExchange } from '../../../client/index.ts'
+import { assert } from '../../../core/base/index.ts'
+import {
+  type AnyElection,
+  type Exchange,
+  exchangeIn,
+  parseAnyElection,
+} from '../../../core/election/internal.ts'
+import { preparedElection } from '../../../core/ledger/index.ts'
+import type { TokenRule } from '../log-in/token.ts'
+import type { EnrolmentSettings } from '../settings.ts'
+import type { PersonRule } from './people.ts'
+
+export interface Terms extends TokenRule {
+  /** The network id in hexadecimal. */
+  readonly network: string
+  /** The id (UUID) of the election whose roll is being made. */
+  readonly election: string
+  /** When voters may log in, in milliseconds since 1970. */
+  readonly opensAt: number
+  readonly closesAt: number
+  readonly person: PersonRule
+  /** Whether e-mail addresses count although the provider does not say that it has verified them. */
+  readonly assignsAddresses?: boolean
+  /** Belenios' JSON of each exchange. None if tickets are the credentials of the election itself. */
+  readonly exchanges: readonly string[]
+}
+
+/** An exchange with the key that is needed to verify its ballots. */
+export interface KnownExchange extends Exchange {
+  readonly election: string
+  readonly belenios: AnyElection
+}
+
+/** Reads the exchanges of the terms, by their ids. */
+export function exchangesOf({ exchanges }: Pick<Terms, 'exchanges'>): ReadonlyMap<string, KnownExchange> {
+  return new Map(
+    exchanges.map((json) => {
+      const known = parseExchange(json)
+      assert(known !== undefined, 'terms have exchanges that were read before')
+      return [known.belenios.uuid, known] as const
+    }),
+  )
+}
+
+/** Parses Belenios' JSON of an exchange; undefined if the JSON is no exchange. */
+export function parseExchange(json: string): KnownExchange | undefined {
+  const read = parseAnyElection(json)
+  if (!read.ok) return undefined
+  const stated = exchangeIn(read.value.questions)
+  return stated && { ...stated, belenios: read.value }
+}
+
+/**
+ * Returns the exchanges of an election as Belenios' JSON; undefined while the trustees are making a key. An
+ * exchange that was abandoned after its ceremony is included, because people's entries have tickets for it,
+ * too.
+ */
+export function preparedExchanges(exchanges: readonly CertifiedExchange[]): readonly string[] | undefined {
+  const prepared: string[] = []
+  for (const { read } of exchanges) {
+    const { record, ceremony } = read
+    // The keys are in the ceremony, whatever happened to the exchange afterwards.
+    const election = preparedElection({ ...record, phase: 'draft' }, ceremony)
+    if (election !== undefined) prepared.push(election.json)
+    else if (record.phase !== 'abandoned') return undefined
+  }
+  return prepared
+}
+
+/** Returns the terms as a canonical text, for comparing the terms of several enrolment servers. */
+export function termsText(terms: Terms): string {
+  const { person, audiences, acr, exchanges } = terms
+  return JSON.stringify({
+    network: terms.network,
+    election: terms.election,
+    opensAt: terms.opensAt,
+    closesAt: terms.closesAt,
+    issuer: terms.issuer,
+    audiences: [...audiences].sort(),
+    acr: [...acr].sort(),
+    person: Object.entries(person).sort(([a], [b]) => (a < b ? -1 : 1)),
+    assignsAddresses: terms.assignsAddresses === true,
+    exchanges: [...exchanges].sort(),
+  })
+}
+
+/** Returns the terms that the settings of an enrolment server state. */
+export function termsOf(
+  { election, opensAt, closesAt, person, provider, desks: servers }: EnrolmentSettings,
+  {
+    network,
+    exchanges = [],
+  }: { readonly network: string; readonly exchanges?: readonly string[] | undefined },
+): Terms {
+  const { issuer, clientId, acr } = provider
+  return {
+    network,
+    election,
+    opensAt,
+    closesAt,
+    acr,
+    person,
+    exchanges,
+    ...(provider.assignsAddresses === true && { assignsAddresses: true }),
+    issuer: new URL(issuer).href,
+    audiences: [clientId, ...servers.map((server) => server.clientId)],
+  }
+}

@@ -1,0 +1,98 @@
+/** Finds the election's terms and the provider's keys on which most evidence files agree. */
+import type { JWK } from 'jose'
+import { isoTime } from '../../../core/base/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { termsText } from '../entries/terms.ts'
+import { FILE_KEYS_MAX, FILE_NOTES_MAX } from '../limits.ts'
+import { keyId, ProviderKeys } from '../log-in/token.ts'
+import type { EvidenceHead } from './file.ts'
+import { quoted } from './names.ts'
+
+/** A difference between the first line of one evidence file and the first lines of most others. */
+export interface HeadFault {
+  readonly code: 'other-terms' | 'other-keys'
+  readonly desk: string
+  readonly detail: string
+  readonly people: readonly string[]
+}
+
+/** The fields of a public key. */
+const KEY_FIELDS = ['kty', 'n', 'e', 'crv', 'x', 'y'] as const
+
+/**
+ * Returns the files that share the terms of more than half of all files; none if no terms have a majority.
+ */
+export function agreeingFiles<T extends { readonly head: EvidenceHead }>(files: readonly T[]): readonly T[] {
+  const texts = files.map(({ head }) => termsText(head.terms))
+  const most = texts.find((text) => 2 * texts.filter((other) => other === text).length > texts.length)
+  return files.filter((_, i) => texts[i] === most)
+}
+
+/** Returns the error for files without a majority. */
+export function termsDiffer(heads: readonly EvidenceHead[]): OfficeError {
+  const first = heads[0]!
+  const other = heads.find(({ terms }) => termsText(terms) !== termsText(first.terms))!
+  return new OfficeError(
+    'terms-differ',
+    `the desks do not have the same settings: ${differenceText(first, other)}. ` +
+      'Ask the registrars which is right; ' +
+      'at least one desk must be corrected and export again',
+  )
+}
+
+/** Returns the note about a file whose terms differ from the majority's. */
+export function otherTerms(usual: EvidenceHead, head: EvidenceHead): HeadFault {
+  const detail = `it has other settings than most desks, so its file does not count: ${differenceText(usual, head)}`
+  return { code: 'other-terms', desk: head.registrar, people: [], detail }
+}
+
+function differenceText(one: EvidenceHead, other: EvidenceHead): string {
+  const fieldsOf = ({ terms }: EvidenceHead): Record<string, unknown> => JSON.parse(termsText(terms))
+  const [a, b] = [fieldsOf(one), fieldsOf(other)]
+  const name = Object.keys(a).find((key) => JSON.stringify(a[key]) !== JSON.stringify(b[key])) ?? ''
+  const shown = (value: unknown): string =>
+    typeof value === 'number' ? isoTime(Math.max(0, value)) : quoted(JSON.stringify(value))
+  return `${name} is ${shown(a[name])} at ${one.registrar}, and ${shown(b[name])} at ${other.registrar}`
+}
+
+/** Returns the keys of the provider that more than half of the enrolment servers have seen. */
+export function commonKeys(heads: readonly EvidenceHead[]): {
+  readonly keys: readonly JWK[]
+  readonly faults: readonly HeadFault[]
+} {
+  const own = heads.map(
+    ({ providerKeys }) => new ProviderKeys(providerKeys.slice(0, FILE_KEYS_MAX).filter(isWellFormed)).all,
+  )
+  const copies = new Map<string, JWK[]>()
+  for (const key of own.flat()) copies.set(keyId(key), [...(copies.get(keyId(key)) ?? []), key])
+  const isCommon = (same: readonly JWK[]): boolean => 2 * same.length > heads.length
+  const noteOn = ({ kid = 'without a name' }: JWK): string =>
+    `it has a key of the identity provider that most desks have never seen (${quoted(kid)}), ` +
+    'so log-ins signed with it do not count'
+  return {
+    keys: [...copies.values()].filter(isCommon).map(bareKey),
+    faults: heads.flatMap(({ registrar }, i) => {
+      const others = own[i]!.filter((key) => !isCommon(copies.get(keyId(key))!))
+      const details = others.slice(0, FILE_NOTES_MAX).map(noteOn)
+      if (others.length > details.length) details.push(`it has ${others.length} such keys in all`)
+      return details.map((detail): HeadFault => ({ code: 'other-keys', desk: registrar, people: [], detail }))
+    }),
+  }
+}
+
+function isWellFormed(key: JWK): boolean {
+  return KEY_FIELDS.every((name) => key[name] === undefined || typeof key[name] === 'string')
+}
+
+/**
+ * Keeps only the fields on which the enrolment servers agree. Otherwise one server could change a key's name
+ * or use, so that the key verifies no log-in.
+ */
+function bareKey(copies: readonly JWK[]): JWK {
+  const key = copies[0]!
+  const kept: readonly string[] = [
+    ...KEY_FIELDS,
+    ...(copies.every(({ kid }) => kid === key.kid) ? ['kid'] : []),
+  ]
+  return Object.fromEntries(Object.entries(key).filter(([name]) => kept.includes(name)))
+}

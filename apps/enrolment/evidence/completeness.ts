@@ -1,0 +1,78 @@
+/** Warns if the evidence files may lack entries. An entry counts even if only one enrolment server has it. */
+import { isoTime, listText } from '../../../core/base/index.ts'
+import type { Terms } from '../entries/terms.ts'
+import { LATE_ENTRY_MS } from '../limits.ts'
+import type { EvidenceHead } from './file.ts'
+import { quoted } from './names.ts'
+
+/** Returns the first time at which enrolment servers take no more entries, in milliseconds since 1970. */
+export function finalFrom({ closesAt }: Pick<Terms, 'closesAt'>): number {
+  return closesAt + LATE_ENTRY_MS + 1
+}
+
+/** Returns the latest time at which a file that arrived at `receivedAt` can have been exported. */
+export function exportTime({ exportedAt }: EvidenceHead, receivedAt: number): number {
+  return Math.min(exportedAt ?? receivedAt, receivedAt)
+}
+
+/**
+ * Whether a file is older than another file of the same enrolment server. Files without a time are from an
+ * older release.
+ */
+export function isOlder(one: EvidenceHead, other: EvidenceHead): boolean {
+  return (one.exportedAt ?? -1) < (other.exportedAt ?? -1)
+}
+
+/** Returns warnings about missing, early and undated files. `heads` includes files with other terms. */
+export function completenessWarnings(
+  heads: readonly EvidenceHead[],
+  terms: Terms,
+  now: number,
+): readonly string[] {
+  const namesOf = (some: readonly EvidenceHead[]): string => listText(some.map(({ registrar }) => registrar))
+  const warnings: string[] = []
+  const absent = absentRegistrars(heads)
+  const advice =
+    'An entry that only one desk has would count: get all files before you publish or sign the roll.'
+  if (absent.length > 0)
+    warnings.push(`There is no file from ${listText(absent)}. Ask whether they run a desk. ${advice}`)
+  else if (heads.length < terms.audiences.length)
+    warnings.push(
+      `The election has ${terms.audiences.length} enrolment desks, but a file is missing. ${advice}`,
+    )
+  const end = finalFrom(terms)
+  const early = heads.filter((head) => exportTime(head, now) < end)
+  if (early.length > 0)
+    warnings.push(
+      `The files of these desks were exported while entries could still come: ${namesOf(early)}. ` +
+        'The roll can lack voters, or have keys that they have replaced. ' +
+        'Before you publish or sign it, get files ' +
+        `that were exported after ${isoTime(Math.max(0, end - 1))}.`,
+    )
+  const undated = heads.filter(({ exportedAt }) => exportedAt === undefined)
+  if (undated.length > 0)
+    warnings.push(
+      'The files of these desks are from an earlier release, and have no time of export: ' +
+        `${namesOf(undated)}. ` +
+        'They count. Get each from its own registrar, and ask whether it is the last one.',
+    )
+  return warnings
+}
+
+/**
+ * Names the registrars without a file. A mention in one file is enough, so no enrolment server can conceal
+ * another.
+ */
+function absentRegistrars(heads: readonly EvidenceHead[]): readonly string[] {
+  const keys = new Set(heads.flatMap(({ registrars = [] }) => registrars))
+  for (const { key } of heads) keys.delete(key.registrar)
+  // The warning names only the first few registrars. Sort by mentions, so that invented keys come last.
+  const lists = heads.map(({ registrars }) => new Set(registrars))
+  const times = (key: string): number => lists.filter((list) => list.has(key)).length
+  return [...keys]
+    .sort((a, b) => times(b) - times(a))
+    .map((key) => {
+      const said = new Set(heads.map(({ names }) => names?.[key]).filter((name) => typeof name === 'string'))
+      return quoted(said.size === 1 ? [...said][0]! : `the registrar with the key ${key}`)
+    })
+}

@@ -1,0 +1,216 @@
+/**
+ * Writes and reads the evidence file that an enrolment server gives to the other registrars: JSON, one object
+ * a line. The first line has the terms of the election and the keys of the identity provider. The next lines
+ * have the entries, and the last line has the server's signature. The file has names and log-ins, so it is as
+ * confidential as the list of voters.
+ */
+import { createHash } from 'node:crypto'
+import { createReadStream } from 'node:fs'
+import type { JWK } from 'jose'
+import * as z from 'zod'
+import { type DeskKey, deskKeyBytes, isSigned } from '../../../client/index.ts'
+import { reasonOf, toHex, utf8 } from '../../../core/base/index.ts'
+import { sign } from '../../../core/crypto/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { unreadable, writeNewFileOf } from '../../office/files.ts'
+import { listOf, recordOf } from '../../office/long-lists.ts'
+import type { Book, Kept } from '../entries/book.ts'
+import { readEntry } from '../entries/entry.ts'
+import { parseExchange, type Terms } from '../entries/terms.ts'
+import { EVIDENCE_LINE_MAX, MALFORMED_LINES_MAX } from '../limits.ts'
+import type { EnrolmentSigner } from '../serving/enrolment-server.ts'
+
+/** The first line of a file. */
+export interface EvidenceHead {
+  readonly kind: 'psephos enrolment evidence'
+  readonly version: 1
+  readonly terms: Terms
+  readonly electionName: string
+  /** The name of the registrar, as the enrolment server itself states it. */
+  readonly registrar: string
+  /**
+   * Public keys of all registrars of the election, in hexadecimal, as the network certified them. Older files
+   * have none.
+   */
+  readonly registrars?: readonly string[]
+  /** The names of these registrars in the genesis file, by their keys. Older files have none. */
+  readonly names?: Readonly<Record<string, string>>
+  /**
+   * When the export began, by the enrolment server's clock, in milliseconds since 1970. Missing in older
+   * files.
+   */
+  readonly exportedAt?: number
+  readonly key: DeskKey
+  readonly providerKeys: readonly JWK[]
+}
+
+const HEAD: z.ZodType<EvidenceHead> = z.object({
+  kind: z.literal('psephos enrolment evidence'),
+  version: z.literal(1),
+  terms: z.object({
+    network: z.string().regex(/^[0-9a-f]{64}$/),
+    election: z.string(),
+    opensAt: z.number(),
+    closesAt: z.number(),
+    issuer: z.string(),
+    audiences: listOf(z.string()),
+    acr: listOf(z.string()),
+    person: recordOf(z.string()),
+    exchanges: listOf(z.string()),
+    assignsAddresses: z.boolean().exactOptional(),
+  }),
+  electionName: z.string(),
+  registrar: z.string(),
+  registrars: listOf(z.string()).exactOptional(),
+  names: recordOf(z.string()).exactOptional(),
+  exportedAt: z.int().min(0).exactOptional(),
+  key: z.object({
+    publicKey: z.string(),
+    registrar: z.string(),
+    until: z.number(),
+    signature: z.string(),
+  }),
+  providerKeys: listOf(z.looseObject({ kty: z.string(), kid: z.string().exactOptional() })),
+})
+const TAIL = z.object({ entries: z.int(), signature: z.string() })
+
+const END = 'psephos/enrolment-evidence/1'
+
+/** Writes the evidence of an enrolment server into a new file, and returns the number of entries. */
+export async function writeEvidence(
+  path: string,
+  head: Omit<EvidenceHead, 'kind' | 'version' | 'key' | 'providerKeys'>,
+  book: Book,
+  { privateKey, ...key }: EnrolmentSigner,
+): Promise<number> {
+  const first: EvidenceHead = {
+    kind: 'psephos enrolment evidence',
+    version: 1,
+    ...head,
+    key,
+    providerKeys: await book.keys(),
+  }
+  const hash = createHash('sha256')
+  let entries = 0
+  const line = (value: unknown): string => {
+    // Node.js 24 ends lines at these two characters, and a voter can put them into an entry.
+    const json = JSON.stringify(value).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')
+    const text = `${json}\n`
+    hash.update(text)
+    return text
+  }
+  await writeNewFileOf(
+    path,
+    (async function* () {
+      yield line(first)
+      for await (const [, kept] of book.entries()) {
+        entries++
+        yield line(kept)
+      }
+      const signature = toHex(sign(utf8(`${END}|${hash.digest('hex')}`), privateKey))
+      yield `${JSON.stringify({ entries, signature })}\n`
+    })(),
+    0o600,
+  )
+  return entries
+}
+
+/** Reads the first line of a file. */
+export async function readHead(path: string): Promise<EvidenceHead> {
+  for await (const text of linesOf(path)) return parseHead(path, text)
+  throw invalid(path, 'is empty')
+}
+
+/** Reads the entries of a file. At the end, it fails if the file is incomplete or was altered. */
+export async function* readEntries(path: string): AsyncGenerator<Kept> {
+  const hash = createHash('sha256')
+  let head: EvidenceHead | undefined
+  let waiting: string | undefined
+  let entries = 0
+  let malformed = 0
+  for await (const text of linesOf(path)) {
+    if (head === undefined) head = parseHead(path, text)
+    if (waiting !== undefined) {
+      // The last line is the signature, so a line is known to be an entry only when another line follows.
+      if (entries > 0) {
+        const kept = keptIn(path, waiting)
+        if (!readEntry(kept.entry).ok && ++malformed > MALFORMED_LINES_MAX)
+          throw invalid(path, `has more than ${MALFORMED_LINES_MAX} lines that are no entries`)
+        yield kept
+      }
+      hash.update(`${waiting}\n`)
+      entries++
+    }
+    waiting = text
+  }
+  const tail = TAIL.safeParse(waiting === undefined ? undefined : jsonOf(path, waiting))
+  const signed = utf8(`${END}|${hash.digest('hex')}`)
+  if (
+    head === undefined ||
+    tail.data?.entries !== entries - 1 ||
+    !isSigned(signed, tail.data.signature, head.key.publicKey)
+  )
+    throw invalid(path, 'is incomplete or was altered; ask for it again')
+}
+
+/**
+ * Returns 160 bits of the hash that the enrolment server has signed, in hexadecimal. It does not verify the
+ * signature.
+ */
+export async function fingerprintOf(path: string): Promise<string> {
+  const hash = createHash('sha256')
+  let waiting = ''
+  for await (const text of linesOf(path)) {
+    hash.update(waiting)
+    waiting = `${text}\n`
+  }
+  return hash.digest('hex').slice(0, 40)
+}
+
+/**
+ * Parses the first line of a file, and verifies that a registrar has signed the key of its enrolment server.
+ */
+export function parseHead(path: string, text: string): EvidenceHead {
+  const read = HEAD.safeParse(jsonOf(path, text))
+  if (!read.success) throw invalid(path, 'is no evidence of a desk; psephos enrolment export writes it')
+  const { key, terms } = read.data
+  if (!isSigned(deskKeyBytes(terms.network, terms.election, key), key.signature, key.registrar))
+    throw invalid(path, 'is from a desk whose key no registrar has signed')
+  if (terms.exchanges.some((json) => parseExchange(json) === undefined))
+    throw invalid(path, 'has an exchange that cannot be read')
+  return read.data
+}
+
+/** Yields the lines that are not empty. No signature covers empty lines, so skipping them must be cheap. */
+async function* linesOf(path: string): AsyncGenerator<string> {
+  let line = ''
+  try {
+    for await (const piece of createReadStream(path, 'utf8') as AsyncIterable<string>)
+      for (const [i, part] of piece.split(/[\r\n]+/).entries()) {
+        if (i > 0 && line !== '') yield line
+        line = i > 0 ? part : line + part
+        if (line.length > EVIDENCE_LINE_MAX) throw invalid(path, 'has a line that is too long')
+      }
+  } catch (error) {
+    throw error instanceof OfficeError ? error : unreadable(path, error)
+  }
+  if (line !== '') yield line
+}
+
+function keptIn(path: string, text: string): Kept {
+  const kept = jsonOf(path, text)
+  if (typeof kept !== 'object' || kept === null) throw invalid(path, 'has a line that is no entry')
+  return kept as Kept
+}
+
+function jsonOf(path: string, text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch (error) {
+    throw invalid(path, `has a line that is no JSON (${reasonOf(error)})`)
+  }
+}
+
+function invalid(path: string, detail: string): OfficeError {
+  return new OfficeError('evidence-invalid', `${path} ${detail}`)
+}

@@ -1,0 +1,77 @@
+/** Verifies the entries in the evidence files. An entry that is in several files is verified once. */
+import { createHash } from 'node:crypto'
+import type { Entry } from '../../../client/index.ts'
+import { type EntryCheck, type Identified, readEntry } from '../entries/entry.ts'
+import type { Listed } from '../entries/people.ts'
+import { PERSON_ENTRIES_MAX, STRANGERS_MAX } from '../limits.ts'
+import { unverifiedClaims } from '../log-in/token.ts'
+import type { Found } from './standing.ts'
+
+/** An entry with a verified log-in, or the reason why its log-in is invalid. */
+export type Verdict = Found | string
+
+const TOO_MANY = `the file has more than ${PERSON_ENTRIES_MAX} entries of one person`
+const STRANGERS = `the file has more than ${STRANGERS_MAX} entries that fit no single person on the list`
+
+export class Judge {
+  readonly #check: EntryCheck
+  /** The verdicts so far, by the hashes of the entries. */
+  readonly #known = new Map<string, Verdict>()
+
+  constructor(check: EntryCheck) {
+    this.#check = check
+  }
+
+  /** The entries with verified log-ins in all files so far. */
+  get valid(): readonly Found[] {
+    return [...this.#known.values()].filter((one) => typeof one !== 'string')
+  }
+
+  /**
+   * Returns a function that judges the entries of one file. Its verdicts do not depend on other files. The
+   * work is limited per person: each entry counts for the person named in its token, before anything is
+   * verified. A limit on false signatures would be unfair, because an honest file can use a provider's key
+   * that most enrolment servers lack.
+   */
+  forFile(): (value: unknown) => Promise<Verdict> {
+    const counts = new Map<Listed | undefined, number>()
+    return async (value) => {
+      const entry = readEntry(value)
+      if (!entry.ok) return entry.error.detail
+      const named = this.#check.people.find(unverifiedClaims(entry.value.token))
+      const person = named === 'several' ? undefined : named
+      const count = (counts.get(person) ?? 0) + 1
+      counts.set(person, count)
+      if (person === undefined && count > STRANGERS_MAX) return STRANGERS
+      if (person !== undefined && count > PERSON_ENTRIES_MAX) return TOO_MANY
+      return this.#judge(entry.value, person)
+    }
+  }
+
+  async #judge(entry: Entry, charged: Listed | undefined): Promise<Verdict> {
+    const id = createHash('sha256').update(JSON.stringify(entry)).digest('base64')
+    const verdict = this.#known.get(id) ?? (await this.#verify(entry, charged))
+    this.#known.set(id, verdict)
+    return verdict
+  }
+
+  async #verify(entry: Entry, charged: Listed | undefined): Promise<Verdict> {
+    const identified = await this.#check.identify(entry)
+    if (!identified.ok) return identified.error.detail
+    if (identified.value.person !== charged) return 'the token can be read in two ways'
+    return this.#withTickets(identified.value)
+  }
+
+  #withTickets(identified: Identified): Verdict {
+    const tickets = this.#check.tickets(identified)
+    const { entry, ...logIn } = identified
+    const listed = entry.tickets.map(({ credential }) => credential)
+    const found = { ...logIn, files: new Set<number>(), listed }
+    if (!tickets.ok) return { ...found, isProven: false, tickets: [], problem: tickets.error.detail }
+    return {
+      ...found,
+      isProven: tickets.value.every(({ proof }) => proof !== undefined),
+      tickets: tickets.value.map(({ election, credential }) => ({ election, credential })),
+    }
+  }
+}

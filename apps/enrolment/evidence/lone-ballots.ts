@@ -1,0 +1,87 @@
+/**
+ * Collects the exchange ballots that perhaps no honest enrolment server has. An entry counts even if only one
+ * server holds it, and that server could withhold its ballot. So the registrar copies these ballots from the
+ * evidence into a file for its own server (`ballot-submitter.ts`).
+ *
+ * Such an entry must count. Otherwise, if one honest server misses a voter, a cheating server could remove
+ * that voter.
+ */
+import { join } from 'node:path'
+import * as z from 'zod'
+import type { HandedTicket } from '../../../client/index.ts'
+import { fromJson } from '../../../core/base/index.ts'
+import { parseAnyBallot } from '../../../core/election/internal.ts'
+import { exists } from '../../../node/home/home.ts'
+import { OfficeError } from '../../office/error.ts'
+import { readInput, writeNewFile } from '../../office/files.ts'
+import { readEntry, TICKET } from '../entries/entry.ts'
+import { LONE_BALLOTS_BYTES_MAX } from '../limits.ts'
+import { readEntries } from './file.ts'
+import type { Judge } from './judge.ts'
+import type { Found } from './standing.ts'
+
+const FILE = z.array(TICKET.refine(({ ballot = '' }) => parseAnyBallot(ballot).ok))
+
+const fileIn = (directory: string): string => join(directory, 'ballots.json')
+
+const idOf = ({ person, nonce }: Found): string => `${person.place}/${nonce}`
+
+/**
+ * Returns the entries with usable copies in at most half of the first `servers` files, in the order of the
+ * list.
+ */
+export function loneAmong(
+  entries: readonly Found[],
+  copies: readonly Found[],
+  servers: number,
+): readonly Found[] {
+  const held = new Map(entries.map((entry) => [idOf(entry), { entry, holders: new Set<number>() }]))
+  for (const copy of copies.filter(({ problem }) => problem === undefined))
+    for (const file of copy.files) if (file < servers) held.get(idOf(copy))?.holders.add(file)
+  return [...held.values()]
+    .filter(({ holders }) => 2 * holders.size <= servers)
+    .map(({ entry }) => entry)
+    .sort((a, b) => a.person.place - b.person.place)
+}
+
+/** Returns the tickets of these entries, with their verified ballots. `judge` must have read the files. */
+export async function ballotsOf(
+  entries: readonly Found[],
+  paths: readonly string[],
+  judge: Judge,
+): Promise<readonly HandedTicket[]> {
+  const wanted = new Map(entries.map((entry) => [idOf(entry), entry]))
+  const ballots: HandedTicket[] = []
+  for (const [file, path] of paths.entries()) {
+    if (![...wanted.values()].some(({ files }) => files.has(file))) continue
+    const verdictOn = judge.forFile()
+    for await (const kept of readEntries(path)) {
+      const found = await verdictOn(kept.entry)
+      const entry = readEntry(kept.entry)
+      if (typeof found === 'string' || !entry.ok || found.problem !== undefined) continue
+      if (!wanted.delete(idOf(found))) continue
+      for (const { election, credential, ballot } of entry.value.tickets)
+        if (found.tickets.some((one) => one.election === election))
+          ballots.push({ election, credential, ballot: ballot! })
+    }
+  }
+  return ballots.sort((a, b) => (a.credential < b.credential ? -1 : 1))
+}
+
+/** Writes the ballots next to the rolls, and returns the path. */
+export async function writeLoneBallots(directory: string, ballots: readonly HandedTicket[]): Promise<string> {
+  await writeNewFile(fileIn(directory), `${JSON.stringify(ballots)}\n`, 0o600)
+  return fileIn(directory)
+}
+
+/**
+ * Reads the ballots that a registrar has put into the directory of its enrolment server; none if there is no
+ * such file.
+ */
+export async function readLoneBallots(directory: string): Promise<readonly HandedTicket[]> {
+  const path = fileIn(directory)
+  if (!(await exists(path))) return []
+  const read = FILE.safeParse(fromJson(await readInput(path, LONE_BALLOTS_BYTES_MAX)))
+  if (read.success) return read.data
+  throw new OfficeError('evidence-invalid', `${path} is damaged; copy it again`)
+}

@@ -1,0 +1,340 @@
+/**
+ * Merges the evidence of all enrolment servers. Each entry has a log-in that the identity provider has
+ * signed, so a server cannot invent or change an entry. The majority of servers decides the terms of the
+ * election, the provider's keys, and conflicts between entries (`standing.ts`). A file with other terms only
+ * causes a note. The result depends only on the files and the list of voters.
+ */
+
+import type { HandedTicket } from '../../../client/index.ts'
+import { fromHex } from '../../../core/base/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import type { VoterList } from '../../office/index.ts'
+import { EntryCheck } from '../entries/entry.ts'
+import { type Listed, missingColumn, People } from '../entries/people.ts'
+import { exchangesOf, type Terms, termsText } from '../entries/terms.ts'
+import { FILE_NOTES_MAX, LONE_FILE_TRIES_MAX } from '../limits.ts'
+import { ProviderKeys } from '../log-in/token.ts'
+import { agreeingFiles, commonKeys, otherTerms, termsDiffer } from './agreement.ts'
+import { type Count, countsOf, heldIn, type Source } from './counts.ts'
+import { type EvidenceHead, readEntries, readHead } from './file.ts'
+import { Judge } from './judge.ts'
+import { ballotsOf, loneAmong } from './lone-ballots.ts'
+import { quoted, withAgreedNames } from './names.ts'
+import { capGroups } from './overfull.ts'
+import { type Found, standingEntries } from './standing.ts'
+import { chooseFiles, type EvidenceFile as File, isFinal } from './versions.ts'
+
+/** A person on a roll, with their credential or ticket. */
+export interface Enrollee {
+  readonly person: Listed
+  readonly credential: Uint8Array
+}
+
+/** A problem or a remark, with the enrolment server or the people concerned. */
+export interface MergeFault {
+  readonly code:
+    | 'other-terms'
+    | 'other-keys'
+    | 'files-differ'
+    | 'entries-invalid'
+    | 'entries-missing'
+    | 'entries-disputed'
+    | 'entries-outvoted'
+    | 'entries-replaced'
+    | 'entries-unusable'
+    | 'log-in-used'
+    | 'ticket-shared'
+    | 'key-shared'
+    | 'other-group'
+    | 'group-full'
+    | 'ballots-needed'
+  /** The name of the registrar, if the fault concerns one enrolment server. */
+  readonly desk?: string
+  readonly detail: string
+  /** Names of people, in the order of the list. */
+  readonly people: readonly string[]
+}
+
+export interface Merged {
+  readonly terms: Terms
+  readonly electionName: string
+  /** The registrars whose files count. */
+  readonly desks: readonly string[]
+  /** The first line of each enrolment server's newest file, even if that file does not count. */
+  readonly given: readonly EvidenceHead[]
+  readonly people: People
+  /** The people on the roll of the election, or of each of its exchanges, by id (UUID). */
+  readonly rolls: ReadonlyMap<string, readonly Enrollee[]>
+  /** The number of people who have enrolled. */
+  readonly enrolled: number
+  readonly faults: readonly MergeFault[]
+}
+
+export interface MergeSteps {
+  /** Called after each entry. */
+  readonly onEntry?: (done: number) => void
+  /**
+   * Public keys of the election's registrars in hexadecimal, if the caller has read them from the network.
+   */
+  readonly registrars?: readonly string[] | undefined
+  /** Names the registrar with this key, if the caller has read the names from the network. */
+  readonly registrarName?: ((key: string) => string) | undefined
+}
+
+/** The merged files, and the results of other choices of files. */
+export interface MergedChoices {
+  readonly merged: Merged
+  /** The entries that most enrolment servers hold, whether they count or not. */
+  readonly common: readonly Found[]
+  /** The entries of all files whose log-ins are verified. */
+  readonly verified: readonly Found[]
+  /** See {@link countsOf}. */
+  counts(): Iterable<Count>
+  /**
+   * Returns the entries whose ballots are held by at most half of the enrolment servers. Looks at the entries
+   * of `merged` and at those of accepted rolls.
+   */
+  lone(accepted: readonly Found[]): readonly Found[]
+  /** Reads the ballots of entries. */
+  ballots(entries: readonly Found[]): Promise<readonly HandedTicket[]>
+}
+
+const FILES_DIFFER = 'it has signed files with different entries after the end, so none of its files counts'
+
+/** Merges files of {@link writeEvidence}. */
+export async function mergeEvidence(
+  paths: readonly string[],
+  voters: VoterList,
+  steps: MergeSteps = {},
+): Promise<Merged> {
+  return (await mergeChoices(paths, [], voters, steps)).merged
+}
+
+/** Merges the files in `paths`. `otherPaths` are further signed files, which only {@link countsOf} uses. */
+export async function mergeChoices(
+  paths: readonly string[],
+  otherPaths: readonly string[],
+  voters: VoterList,
+  { onEntry, ...known }: MergeSteps,
+): Promise<MergedChoices> {
+  const { files, given, faults: differing } = await countingFiles(paths, known)
+  const heads = files.map(({ head }) => head)
+  const { terms } = heads[0]!
+  const { keys, faults: unknownKeys } = commonKeys(heads)
+  const missing = missingColumn(voters, terms.person)
+  if (missing !== undefined)
+    throw new OfficeError(
+      'column-missing',
+      `the list of voters has no column "${quoted(missing)}", which the desks compare with log-ins`,
+    )
+  const people = new People(voters, terms.person, terms.assignsAddresses)
+  const provider = new ProviderKeys(keys, files.length === 1 ? LONE_FILE_TRIES_MAX : undefined)
+  const judge = new Judge(new EntryCheck(terms, people, provider))
+  const faults: MergeFault[] = [...differing, ...unknownKeys]
+  let done = 0
+  for (const [file, { path }] of files.entries()) {
+    const refused = new Map<string, number>()
+    const replaced = new Set<Listed>()
+    const verdictOn = judge.forFile()
+    for await (const kept of readEntries(path)) {
+      const found = await verdictOn(kept.entry)
+      const problem = typeof found === 'string' ? found : found.problem
+      if (problem !== undefined) countReason(refused, quoted(problem))
+      if (typeof found !== 'string') found.files.add(file)
+      if (typeof found !== 'string' && kept.hasReplaced === true) replaced.add(found.person)
+      onEntry?.(++done)
+    }
+    faults.push(...replacedAt(heads[file]!.registrar, replaced))
+    for (const [reason, count] of [...refused].sort(([a], [b]) => (a < b ? -1 : 1))) {
+      const entriesDo = count === 1 ? 'one entry does' : `${count} entries do`
+      faults.push({
+        code: 'entries-invalid',
+        desk: heads[file]!.registrar,
+        people: [],
+        detail: `${entriesDo} not count: ${reason}`,
+      })
+    }
+  }
+  const sources = heads.map((head) => sourceOf(head, true))
+  const sourcePaths = files.map(({ path }) => path)
+  for (const path of otherPaths) {
+    const head = await readHead(path)
+    if (termsText(head.terms) !== termsText(terms)) continue
+    const verdictOn = judge.forFile()
+    for await (const kept of readEntries(path)) {
+      const found = await verdictOn(kept.entry)
+      if (typeof found !== 'string') found.files.add(sources.length)
+    }
+    sources.push(sourceOf(head, false))
+    sourcePaths.push(path)
+  }
+  const { valid } = judge
+  const held = heldIn(valid, [...files.keys()])
+  const { standing, common, faults: conflicts } = standingEntries(held, files.length)
+  const { kept, dropped } = capGroups(standing, terms)
+  for (const conflict of conflicts) faults.push(conflict)
+  faults.push(...withoutRoom(dropped))
+  for (const [file, { registrar }] of heads.entries()) faults.push(...missingIn(file, registrar, kept))
+  const merged = {
+    terms,
+    electionName: commonName(heads),
+    desks: heads.map(({ registrar }) => registrar),
+    given,
+    people,
+    rolls: rollsOf(terms, kept),
+    enrolled: kept.length,
+    faults,
+  }
+  return {
+    merged,
+    common,
+    verified: valid,
+    counts: () => countsOf(valid, sources, (all) => capGroups(all, terms).kept),
+    lone: (accepted) =>
+      terms.exchanges.length === 0 ? [] : loneAmong([...kept, ...accepted], valid, files.length),
+    ballots: (entries) => ballotsOf(entries, sourcePaths, judge),
+  }
+}
+
+function sourceOf(head: EvidenceHead, isCounting: boolean): Source {
+  const isEarly = head.exportedAt !== undefined && !isFinal(head)
+  return { registrar: head.key.registrar, isCounting, isEarly }
+}
+
+/** Returns the files with the majority's terms, and a note about each other file. */
+async function countingFiles(
+  paths: readonly string[],
+  { registrars, registrarName }: MergeSteps,
+): Promise<Pick<Merged, 'given' | 'faults'> & { readonly files: readonly File[] }> {
+  const read = await Promise.all(paths.map(async (path) => ({ path, head: await readHead(path) })))
+  refuseDoubles(read)
+  refuseStrangers(read, registrars)
+  const { counting, leftOut } = await chooseFiles(read)
+  if (counting.length === 0)
+    throw new OfficeError('evidence-twice', `no desk is left, because for each one ${FILES_DIFFER}`)
+  const all = [...counting, ...leftOut]
+  const named = (files: readonly File[]): readonly EvidenceHead[] =>
+    withAgreedNames(files.map(({ head }) => head)).map((head) => ({
+      ...head,
+      registrar: registrarName?.(head.key.registrar) ?? head.registrar,
+    }))
+  const agreeing = agreeingFiles(counting)
+  if (agreeing.length === 0) throw termsDiffer(named(counting))
+  const heads = named(agreeing)
+  const given = named(all)
+  const faults: MergeFault[] = []
+  for (const [i, head] of given.entries()) {
+    if (agreeing.includes(all[i]!)) continue
+    // Verify the signature, or a forged first line could exclude an honest enrolment server.
+    await verifyEvidence(all[i]!.path)
+    if (i < counting.length) faults.push(otherTerms(heads[0]!, head))
+    else faults.push({ code: 'files-differ', desk: head.registrar, people: [], detail: FILES_DIFFER })
+  }
+  return { files: agreeing.map(({ path }, i) => ({ path, head: heads[i]! })), given, faults }
+}
+
+/**
+ * Reads a file to its end, where the enrolment server's signature is. Fails if it is incomplete or was
+ * altered.
+ */
+export async function verifyEvidence(path: string): Promise<void> {
+  const entries = readEntries(path)
+  while ((await entries.next()).done !== true);
+}
+
+function countReason(counts: Map<string, number>, reason: string): void {
+  const kept = counts.has(reason) || counts.size < FILE_NOTES_MAX ? reason : 'other reasons'
+  counts.set(kept, (counts.get(kept) ?? 0) + 1)
+}
+
+/** Returns the name of the election that most files give. */
+function commonName(heads: readonly EvidenceHead[]): string {
+  const names = heads.map(({ electionName }) => electionName)
+  const times = (name: string): number => names.filter((other) => other === name).length
+  return quoted(names.toSorted((one, other) => times(other) - times(one))[0]!)
+}
+
+/** Refuses two files of one enrolment server if their times cannot decide between them. */
+function refuseDoubles(files: readonly File[]): void {
+  const isDouble = (one: EvidenceHead, other: EvidenceHead): boolean =>
+    one.key.registrar === other.key.registrar &&
+    ((one.exportedAt ?? other.exportedAt) === undefined ||
+      one.terms.election !== other.terms.election ||
+      one.terms.network !== other.terms.network)
+  const double = files.find((file, i) => files.slice(0, i).some(({ head }) => isDouble(head, file.head)))
+  if (double === undefined) return
+  const { path, head } = double
+  throw new OfficeError(
+    'evidence-twice',
+    `${path} is the second file from the desk of ${quoted(head.registrar)}; give the newer one only, ` +
+      'so that each desk counts once',
+  )
+}
+
+/**
+ * Refuses files whose key no registrar of the election has signed. Any key can sign an enrolment server's
+ * key, so one registrar could otherwise bring several files and form a majority. Each file names the
+ * election's registrars, and one honest file is enough to keep out all other keys.
+ */
+function refuseStrangers(files: readonly File[], certified: readonly string[] | undefined): void {
+  for (const { path, head } of files) {
+    const lacks = (keys: readonly string[] | undefined): boolean =>
+      keys?.includes(head.key.registrar) === false
+    const witness = certified === undefined ? files.find((one) => lacks(one.head.registrars)) : undefined
+    if (witness === undefined && !lacks(certified)) continue
+    throw new OfficeError(
+      'evidence-invalid',
+      `${path} is from a desk of the key ${head.key.registrar}, ` +
+        `which is no registrar of this election according to ${witness?.path ?? 'the network'}; ` +
+        'leave out the file that is wrong, and tell the other registrars',
+    )
+  }
+}
+
+/**
+ * Lists the people whose entries an enrolment server claims to have replaced. The claim cannot be proved. So
+ * each server gets its own list, and a cheating server cannot bury another server's true names among false
+ * ones.
+ */
+function replacedAt(registrar: string, replaced: ReadonlySet<Listed>): readonly MergeFault[] {
+  if (replaced.size === 0) return []
+  const people = [...replaced].sort((a, b) => a.place - b.place).map(({ name }) => name)
+  const detail = 'it has had entries with different keys in their names. Ask them whether they enrolled again'
+  return [{ code: 'entries-replaced', desk: registrar, people, detail }]
+}
+
+function withoutRoom(dropped: readonly Found[]): readonly MergeFault[] {
+  if (dropped.length === 0) return []
+  const detail =
+    'their group of the exchange is full, so they are not on the roll. ' +
+    'A desk may have filled it on purpose. Tell the other registrars, and send these people letters'
+  return [{ code: 'group-full', detail, people: dropped.map(({ person }) => person.name) }]
+}
+
+function missingIn(file: number, registrar: string, entries: readonly Found[]): readonly MergeFault[] {
+  const missing = entries.filter(({ files }) => !files.has(file))
+  if (missing.length === 0) return []
+  return [
+    {
+      code: 'entries-missing',
+      desk: registrar,
+      people: missing.map(({ person }) => person.name),
+      detail:
+        `it lacks ${missing.length} of ${entries.length} entries that other desks have: it was away for a ` +
+        "while, the voters' devices did not hand in there, or it leaves voters out. They are on the roll",
+    },
+  ]
+}
+
+function rollsOf(
+  { election, exchanges }: Terms,
+  entries: readonly Found[],
+): ReadonlyMap<string, readonly Enrollee[]> {
+  const rolls = new Map<string, Enrollee[]>()
+  if (exchanges.length === 0) rolls.set(election, [])
+  for (const uuid of exchangesOf({ exchanges }).keys()) rolls.set(uuid, [])
+  for (const { person, tickets } of entries)
+    for (const ticket of tickets)
+      rolls.get(ticket.election)!.push({ person, credential: fromHex(ticket.credential, 32)! })
+  return rolls
+}

@@ -1,0 +1,38 @@
+/**
+ * Names the enrolment servers in a report. A server writes its own file, so it could claim another
+ * registrar's name.
+ */
+import { printable } from '../../office/text.ts'
+import { QUOTE_LENGTH_MAX } from '../limits.ts'
+import type { EvidenceHead } from './file.ts'
+
+/** Number of hexadecimal digits of a key that follow a doubtful name. */
+const KEY_DIGITS = 32
+
+/** Turns a text from an evidence file into one short line without control characters, for a report. */
+export function quoted(text: string): string {
+  const line = printable(text.slice(0, QUOTE_LENGTH_MAX)).replace(/[\n\t\u2028\u2029]/g, ' ')
+  return text.length > QUOTE_LENGTH_MAX ? `${line}...` : line
+}
+
+/**
+ * Gives each file the name that most files have for its registrar's key. If no name has a majority, or two
+ * enrolment servers have the same name, the key is added to the name.
+ */
+export function withAgreedNames(heads: readonly EvidenceHead[]): readonly EvidenceHead[] {
+  const agreed = heads.map((head) => agreedName(head, heads))
+  const names = heads.map(({ registrar }, i) => quoted(agreed[i] ?? registrar))
+  return heads.map((head, i) => {
+    const name = names[i]!
+    const isClear = agreed[i] !== undefined && names.indexOf(name) === names.lastIndexOf(name)
+    const registrar = isClear ? name : `${name} (key ${head.key.registrar.slice(0, KEY_DIGITS)})`
+    return { ...head, registrar }
+  })
+}
+
+function agreedName(own: EvidenceHead, heads: readonly EvidenceHead[]): string | undefined {
+  const said = heads
+    .map((head) => (head === own ? own.registrar : head.names?.[own.key.registrar]))
+    .filter((name) => name !== undefined)
+  return said.find((name) => 2 * said.filter((other) => other === name).length > said.length)
+}

@@ -1,0 +1,217 @@
+/**
+ * Decides which entry counts for each person, when the enrolment servers hold different entries.
+ *
+ * A server gives the nonce to the identity provider, so it can get a person's log-in for tickets of its own.
+ * It also sees the tickets of all voters. So an entry replaces or cancels another one only if most servers
+ * hold it: then an honest server has checked it (`book.ts`), and has told the person.
+ *
+ * The choice ignores whether tickets are usable. An honest server keeps only the ballots for the person's
+ * number of votes, so a corrected number would otherwise leave the choice to a server that has kept all
+ * ballots.
+ */
+import type { Listed } from '../entries/people.ts'
+
+/** An entry in the evidence whose log-in is verified. */
+export interface Found {
+  readonly nonce: string
+  readonly person: Listed
+  /** When the person logged in, in seconds since 1970. */
+  readonly at: number
+  /** When the provider made the token, in seconds since 1970. */
+  readonly issuedAt: number
+  /** The client id of the enrolment server through which the person logged in. */
+  readonly client: string
+  /** The tickets that count for the person's number of votes. */
+  readonly tickets: readonly { readonly election: string; readonly credential: string }[]
+  /** Why the tickets of this copy cannot be used. If set, `tickets` is empty. */
+  readonly problem?: string
+  /** The public credentials of all tickets, including the tickets for other numbers of votes. */
+  readonly listed: readonly string[]
+  /** Whether a proof binds each ticket to the log-in. */
+  readonly isProven: boolean
+  /** The numbers of the files that have the entry. */
+  readonly files: Set<number>
+}
+
+/** An entry with all its copies, which may differ in their tokens and proofs. */
+interface Held extends Found {
+  /** Whether more than half of the enrolment servers hold it. */
+  readonly isCommon: boolean
+}
+
+type Conflict =
+  | 'log-in-used'
+  | 'entries-disputed'
+  | 'entries-outvoted'
+  | 'entries-replaced'
+  | 'entries-unusable'
+  | 'ticket-shared'
+
+/** A conflict between entries, with the names of the people concerned. */
+export interface ConflictFault {
+  readonly code: Conflict | 'key-shared'
+  readonly detail: string
+  readonly people: readonly string[]
+}
+
+const DETAILS: Readonly<Record<Conflict, string>> = {
+  'log-in-used': 'two entries came from one log-in, so neither counts',
+  'entries-disputed':
+    'the desks have different entries in their names, and most desks have none of them, so none counts. ' +
+    'Ask them how often they logged in, and send them letters',
+  'entries-outvoted':
+    'a later entry in their names does not count, because most desks do not have it. Ask them whether they ' +
+    'enrolled again',
+  'entries-replaced':
+    'a desk has an earlier entry with another key in their names, which does not count. Ask them whether ' +
+    'they enrolled again',
+  'entries-unusable':
+    'no desk has a usable ticket of the entry that counts, so they are not on the roll. Their number of ' +
+    'votes may have changed. Ask them to enrol again, or send them letters',
+  'ticket-shared':
+    'they have handed in a ticket that another person has handed in, too, so they are not on the roll',
+}
+
+const KEY_SHARED =
+  'the first person has handed in a key that a log-in of the second lists with a better claim. Either can ' +
+  'have copied it, so ask both before you sign, or strike off one of them. Its owner needs another key or ' +
+  'a letter, unless it is on the roll in that name'
+
+interface Standing {
+  /** At most one entry for each person, in the order of the list. */
+  readonly standing: readonly Found[]
+  /** The entries that most enrolment servers hold, whether they count or not. */
+  readonly common: readonly Found[]
+  readonly faults: readonly ConflictFault[]
+}
+
+/** Decides which entries count, and names the people with conflicts. */
+export function standingEntries(entries: readonly Found[], servers: number): Standing {
+  const ofPeople = [...grouped(entries, ({ person }) => [person.place])].sort(([a], [b]) => a - b)
+  const conflicts: { readonly code: Conflict; readonly name: string }[] = []
+  const chosen: Found[] = []
+  const common: Found[] = []
+  for (const [, own] of ofPeople) {
+    const held = [...grouped(own, ({ nonce }) => [nonce]).values()].map((copies) => joined(copies, servers))
+    common.push(...held.filter(({ isCommon }) => isCommon))
+    const { entry, conflict } = choose(held)
+    const { name } = own[0]!.person
+    if (conflict !== undefined) conflicts.push({ code: conflict, name })
+    if (entry === undefined) continue
+    // One usable copy is enough, so an enrolment server gains nothing by spoiling its own copy.
+    const usable = own.filter(({ nonce, problem }) => nonce === entry.nonce && problem === undefined)
+    if (usable.length > 0) chosen.push({ ...joined(usable, servers), files: entry.files })
+    else conflicts.push({ code: 'entries-unusable', name })
+  }
+  const losers = sharedKeys(chosen, entries, servers)
+  for (const { person } of losers.keys()) conflicts.push({ code: 'ticket-shared', name: person.name })
+  const faults = (Object.keys(DETAILS) as Conflict[]).flatMap((code) => {
+    const people = conflicts.filter((one) => one.code === code).map(({ name }) => name)
+    return people.length === 0 ? [] : [{ code, people, detail: DETAILS[code] }]
+  })
+  const standing = chosen.filter((one) => !losers.has(one))
+  return { standing, common, faults: [...losers.values(), ...faults] }
+}
+
+/**
+ * Returns each holder that lists another person's key, with a note that names both people.
+ *
+ * Every entry claims all tickets that it lists, even if the entry does not count. That includes those for
+ * other numbers of votes, because all tickets of a device lead to one key. If the entry with the best claim
+ * does not count, the key gets on no roll. A holder needs the best claim to all its tickets: otherwise two
+ * exchanges could give one key, which would show whose key it is.
+ */
+export function sharedKeys(
+  holders: readonly Found[],
+  entries: readonly Found[],
+  servers: number,
+): ReadonlyMap<Found, ConflictFault> {
+  const owners = new Map<string, readonly Listed[]>()
+  for (const [ticket, copies] of grouped(entries, ({ listed }) => new Set(listed)))
+    if (copies.some(({ person }) => person !== copies[0]!.person))
+      owners.set(ticket, ownersOf(ticket, copies, servers))
+  const shared = new Map<Found, ConflictFault>()
+  for (const holder of holders) {
+    const other = holder.listed
+      .flatMap((ticket) => owners.get(ticket) ?? [])
+      .find((person) => person !== holder.person)
+    if (other === undefined) continue
+    shared.set(holder, { code: 'key-shared', detail: KEY_SHARED, people: [holder.person.name, other.name] })
+  }
+  return shared
+}
+
+/**
+ * Returns the person with the best claim to a ticket, or two people if their claims tie.
+ *
+ * A claim comes first if any copy has the ticket's proof for its nonce. Next, the earliest token wins: until
+ * a device has its token, it shows its nonce to only one enrolment server, and its tickets to none. Next, the
+ * majority of servers decides. Entries with the same nonce do not tie: the first person in the list wins.
+ */
+function ownersOf(ticket: string, copies: readonly Found[], servers: number): readonly Listed[] {
+  const proofs = copies.filter((one) => one.isProven && countingIn(one).includes(ticket))
+  const proven = new Set(proofs.map(({ nonce }) => nonce))
+  const compare = (a: Held, b: Held): number =>
+    Number(proven.has(b.nonce)) - Number(proven.has(a.nonce)) ||
+    a.issuedAt - b.issuedAt ||
+    Number(b.isCommon) - Number(a.isCommon)
+  const claims = [...grouped(copies, ({ person, nonce }) => [`${person.place} ${nonce}`]).values()]
+    .map((same) => joined(same, servers))
+    .sort((a, b) => compare(a, b) || a.person.place - b.person.place)
+  const best = claims[0]!
+  const tied = claims.find(
+    (one) => one.person !== best.person && one.nonce !== best.nonce && compare(one, best) === 0,
+  )
+  return tied === undefined ? [best.person] : [best.person, tied.person]
+}
+
+/**
+ * Joins the copies of an entry. The joined entry gets the latest log-in time that a majority of enrolment
+ * servers reach with their copies, so one server alone cannot move the time.
+ */
+function joined(copies: readonly Found[], servers: number): Held {
+  const latestFirst = copies.toSorted((a, b) => b.at - a.at)
+  const isProven = copies.some((one) => one.isProven)
+  const { issuedAt, client } = copies.toSorted(
+    (a, b) => a.issuedAt - b.issuedAt || (a.client < b.client ? -1 : 1),
+  )[0]!
+  const files = new Set<number>()
+  let reached: Found | undefined
+  for (const copy of latestFirst) {
+    for (const file of copy.files) files.add(file)
+    if (2 * files.size > servers) reached ??= copy
+  }
+  const isCommon = reached !== undefined
+  return { ...(reached ?? latestFirst[0]!), files, issuedAt, client, isProven, isCommon }
+}
+
+/** Chooses among the entries of one person. */
+function choose(held: readonly Held[]): { readonly entry?: Held; readonly conflict?: Conflict } {
+  if (held.length === 1) return { entry: held[0]! }
+  const [latest, next] = held.filter(({ isCommon }) => isCommon).sort((a, b) => b.at - a.at)
+  if (latest === undefined) {
+    // Choose none: any of the entries could come from a cheating enrolment server, which would get the
+    // person's vote.
+    const isOneLogIn = held.every(({ at }) => at === held[0]!.at)
+    return { conflict: isOneLogIn ? 'log-in-used' : 'entries-disputed' }
+  }
+  if (next?.at === latest.at) return { conflict: 'log-in-used' }
+  const isContested = held.some((one) => one !== latest && one.at >= latest.at)
+  return { entry: latest, conflict: isContested ? 'entries-outvoted' : 'entries-replaced' }
+}
+
+function countingIn({ tickets }: Found): readonly string[] {
+  return tickets.map(({ credential }) => credential)
+}
+
+/** Groups items by their keys. An item can have several. */
+function grouped<T, K>(all: readonly T[], keysOf: (one: T) => Iterable<K>): ReadonlyMap<K, readonly T[]> {
+  const groups = new Map<K, T[]>()
+  for (const one of all)
+    for (const key of keysOf(one)) {
+      const group = groups.get(key) ?? []
+      group.push(one)
+      groups.set(key, group)
+    }
+  return groups
+}

@@ -1,0 +1,80 @@
+/**
+ * Chooses among several files of one enrolment server. A server takes no entries after the end. So two final
+ * files with different entries show that it tells registrars different things, and it is left out. That gives
+ * it no new power, because it could also export an empty file. Otherwise its newest file counts.
+ */
+import { createHash } from 'node:crypto'
+import { readEntry } from '../entries/entry.ts'
+import { termsText } from '../entries/terms.ts'
+import { finalFrom } from './completeness.ts'
+import { type EvidenceHead, fingerprintOf, readEntries } from './file.ts'
+
+export interface EvidenceFile {
+  readonly path: string
+  readonly head: EvidenceHead
+}
+
+/** The newest file of each enrolment server, in the order of the registrars' keys. */
+export interface Chosen<T> {
+  readonly counting: readonly T[]
+  /** The newest files of the enrolment servers whose final files differ. */
+  readonly leftOut: readonly T[]
+}
+
+/** Whether the file says that it was exported when no more entries could come. */
+export function isFinal({ exportedAt, terms }: EvidenceHead): boolean {
+  return exportedAt !== undefined && exportedAt >= finalFrom(terms)
+}
+
+/**
+ * Chooses the file of each enrolment server. The order of `files` matters only among files without a time:
+ * the last one wins.
+ */
+export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): Promise<Chosen<T>> {
+  const counting: T[] = []
+  const leftOut: T[] = []
+  for (const key of [...new Set(files.map(({ head }) => head.key.registrar))].sort()) {
+    const own = files.filter(({ head }) => head.key.registrar === key)
+    if (own.length === 1) counting.push(own[0]!)
+    else if (await contradict(own)) leftOut.push(await newest(own))
+    else counting.push(await newest(own))
+  }
+  return { counting, leftOut }
+}
+
+async function newest<T extends EvidenceFile>(files: readonly T[]): Promise<T> {
+  const time = Math.max(...files.map(({ head }) => head.exportedAt ?? -1))
+  if (time < 0) return files.at(-1)!
+  const tied = files.filter(({ head }) => head.exportedAt === time)
+  const final = tied.filter(({ head }) => isFinal(head))
+  const latest = final.length > 0 ? final : tied
+  const fingerprints = await Promise.all(latest.map(({ path }) => fingerprintOf(path)))
+  return latest[fingerprints.indexOf(fingerprints.toSorted()[0]!)]!
+}
+
+/**
+ * Whether two final files with the same terms have different entries. Other differences prove nothing,
+ * because an honest enrolment server can export again with corrected settings or newer keys of the provider.
+ */
+async function contradict(files: readonly EvidenceFile[]): Promise<boolean> {
+  const byTerms = new Map<string, Set<string>>()
+  for (const { path, head } of files) {
+    // This also verifies the signature, so that a forged file cannot exclude or replace an honest one.
+    const entries = await entriesHash(path)
+    const terms = termsText(head.terms)
+    if (isFinal(head)) byTerms.set(terms, (byTerms.get(terms) ?? new Set<string>()).add(entries))
+  }
+  return [...byTerms.values()].some(({ size }) => size > 1)
+}
+
+/** Hashes the entries of a file, without the notes beside them, such as whether the person was told. */
+async function entriesHash(path: string): Promise<string> {
+  const hashes = new Set<string>()
+  for await (const kept of readEntries(path)) {
+    const entry = readEntry(kept.entry)
+    if (entry.ok) hashes.add(createHash('sha256').update(JSON.stringify(entry.value)).digest('base64'))
+  }
+  const all = createHash('sha256')
+  for (const hash of [...hashes].sort()) all.update(hash)
+  return all.digest('hex')
+}

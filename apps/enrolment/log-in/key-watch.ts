@@ -1,0 +1,69 @@
+/**
+ * Keeps the provider's public keys: in memory to verify tokens, and in the book as evidence, because a
+ * provider forgets its old keys.
+ */
+import type { Logger } from '../../../node/log.ts'
+import type { Book } from '../entries/book.ts'
+import { KEYS_INTERVAL_MS, PROVIDER_PAUSE_MS } from '../limits.ts'
+import type { Provider } from './provider.ts'
+import { ProviderKeys } from './token.ts'
+
+export class KeyWatch {
+  readonly keys: ProviderKeys
+  readonly #book: Book
+  readonly #provider: Provider
+  readonly #logger: Logger
+  readonly #timer: NodeJS.Timeout
+  #reading: Promise<void> | undefined
+  #isDown = false
+
+  private constructor(keys: ProviderKeys, book: Book, provider: Provider, logger: Logger) {
+    this.keys = keys
+    this.#book = book
+    this.#provider = provider
+    this.#logger = logger
+    this.#timer = setInterval(() => void this.read().catch(() => {}), KEYS_INTERVAL_MS)
+    this.#timer.unref()
+  }
+
+  /** Starts with the keys in the book. Works even if the provider is unreachable. */
+  static async start(book: Book, provider: Provider, logger: Logger): Promise<KeyWatch> {
+    const watch = new KeyWatch(new ProviderKeys(await book.keys()), book, provider, logger)
+    await watch.read().catch(() => {})
+    return watch
+  }
+
+  /** Whether the provider answered the last request. */
+  get isUp(): boolean {
+    return !this.#isDown
+  }
+
+  /** Reads the keys again, at most once every few seconds. Fails with `provider-down`. */
+  read(): Promise<void> {
+    this.#reading ??= this.#readNow().finally(() => {
+      setTimeout(() => {
+        this.#reading = undefined
+      }, PROVIDER_PAUSE_MS).unref()
+    })
+    return this.#reading
+  }
+
+  async #readNow(): Promise<void> {
+    try {
+      const found = new ProviderKeys(await this.#provider.keys()).all.filter((key) => this.keys.isNew(key))
+      // Store first, or the evidence could have an entry without the key that verifies it.
+      if (found.length > 0) await this.#book.keepKeys(found)
+      for (const key of found) this.keys.add(key)
+      if (this.#isDown) this.#logger.info('the identity provider answers again')
+      this.#isDown = false
+    } catch (error) {
+      if (!this.#isDown) this.#logger.error('the identity provider does not answer')
+      this.#isDown = true
+      throw error
+    }
+  }
+
+  stop(): void {
+    clearInterval(this.#timer)
+  }
+}

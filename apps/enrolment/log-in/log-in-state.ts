@@ -1,0 +1,74 @@
+/**
+ * The data that an enrolment server needs again when a person returns from the identity provider. It travels
+ * encrypted as OpenID Connect's `state`, so the server stores nothing, needs no cookie, and can restart
+ * meanwhile.
+ */
+import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
+import { fromJson } from '../../../core/base/index.ts'
+import { LOG_IN_MS } from '../limits.ts'
+
+export interface LogInState {
+  readonly nonce: string
+  /** Where the browser goes afterwards. */
+  readonly returnTo: string
+  /** Whether `returnTo` gets a reference instead of the token. */
+  readonly isByReference?: boolean
+}
+
+/** An encrypted log-in state, as the provider gets it. */
+export interface SealedLogInState {
+  readonly state: string
+  /** The secret of PKCE, which only the enrolment server can compute from the state. */
+  readonly verifier: string
+}
+
+const IV_BYTES = 12
+const TAG_BYTES = 16
+
+export class LogInStates {
+  readonly #key: Buffer
+  readonly #pkce: Buffer
+  readonly #now: () => number
+
+  /** `secret` is a private key of this enrolment server, so that log-in states survive a restart. */
+  constructor(secret: Uint8Array, now: () => number) {
+    const derive = (purpose: string): Buffer =>
+      createHmac('sha256', secret).update(`psephos/log-in-${purpose}/1`).digest()
+    this.#key = derive('state')
+    this.#pkce = derive('verifier')
+    this.#now = now
+  }
+
+  seal({ nonce, returnTo, isByReference = false }: LogInState): SealedLogInState {
+    const iv = randomBytes(IV_BYTES)
+    const cipher = createCipheriv('aes-256-gcm', this.#key, iv)
+    const sealed = cipher.update(JSON.stringify([this.#now(), nonce, returnTo, isByReference]))
+    const state = Buffer.concat([iv, sealed, cipher.final(), cipher.getAuthTag()]).toString('base64url')
+    return { state, verifier: this.#verifierOf(state) }
+  }
+
+  /** Decrypts a state. Undefined if this enrolment server did not make it, or if it is too old. */
+  open(state: string): (LogInState & SealedLogInState) | undefined {
+    const bytes = Buffer.from(state, 'base64url')
+    if (bytes.length <= IV_BYTES + TAG_BYTES) return undefined
+    try {
+      const opened = createDecipheriv('aes-256-gcm', this.#key, bytes.subarray(0, IV_BYTES))
+      opened.setAuthTag(bytes.subarray(-TAG_BYTES))
+      const plain = Buffer.concat([opened.update(bytes.subarray(IV_BYTES, -TAG_BYTES)), opened.final()])
+      const [at, nonce, returnTo, isByReference = false] = fromJson(plain) as [
+        number,
+        string,
+        string,
+        boolean?,
+      ]
+      if (this.#now() - at > LOG_IN_MS) return undefined
+      return { nonce, returnTo, isByReference, state, verifier: this.#verifierOf(state) }
+    } catch {
+      return undefined
+    }
+  }
+
+  #verifierOf(state: string): string {
+    return createHmac('sha256', this.#pkce).update(state).digest('base64url')
+  }
+}

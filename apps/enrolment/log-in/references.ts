@@ -1,0 +1,35 @@
+/**
+ * Keeps each token until the device of the person who has just logged in fetches it. A browser keeps every
+ * address in its history, and no page can delete it there. So the address has only a reference to the token,
+ * which is valid once and for a short time.
+ */
+import { randomBytes } from 'node:crypto'
+import { REFERENCE_MS, REFERENCES_MAX } from '../limits.ts'
+
+export class References {
+  /** The oldest first. They are only in memory: after a restart, the person logs in again. */
+  readonly #tokens = new Map<string, { readonly token: string; readonly until: number }>()
+  readonly #now: () => number
+
+  constructor(now: () => number) {
+    this.#now = now
+  }
+
+  /** Keeps a token, and returns its reference in hexadecimal. If too many wait, the oldest one is dropped. */
+  keep(token: string): string {
+    for (const [reference, { until }] of this.#tokens) {
+      if (until >= this.#now() && this.#tokens.size < REFERENCES_MAX) break
+      this.#tokens.delete(reference)
+    }
+    const reference = randomBytes(32).toString('hex')
+    this.#tokens.set(reference, { token, until: this.#now() + REFERENCE_MS })
+    return reference
+  }
+
+  /** Returns a token and forgets it. Undefined if the reference is unknown, used or too old. */
+  take(reference: string): string | undefined {
+    const kept = this.#tokens.get(reference)
+    this.#tokens.delete(reference)
+    return kept !== undefined && kept.until >= this.#now() ? kept.token : undefined
+  }
+}

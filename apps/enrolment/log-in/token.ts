@@ -1,0 +1,160 @@
+/**
+ * Verifies the tokens of an identity provider (OpenID Connect Core 1.0, section 3.1.3.7). This must work
+ * weeks after a log-in, so `exp` is ignored, and the keys come from the enrolment servers' records. Only
+ * signatures with public keys count, because other registrars must be able to verify them.
+ */
+import { createHash } from 'node:crypto'
+import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
+import { fromUtf8, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import type { Claims } from '../entries/people.ts'
+import { CLOCK_SKEW_S, FRESH_S, TOKEN_LENGTH_MAX } from '../limits.ts'
+
+/** The requirements for a token. */
+export interface TokenRule {
+  /** The provider's address, as `URL` writes it. */
+  readonly issuer: string
+  /** The client ids of all enrolment servers: a log-in at one of them counts at every other one. */
+  readonly audiences: readonly string[]
+  /** The ways of logging in that are strong enough (`acr`). An empty list accepts all. */
+  readonly acr: readonly string[]
+}
+
+/** A verified token. */
+export interface LogIn {
+  readonly claims: Claims
+  /** When the person proved who they are, in seconds since 1970. */
+  readonly at: number
+  /** The client id of the enrolment server through which the person logged in. */
+  readonly client: string
+}
+
+const ALGORITHMS = [
+  'RS256',
+  'RS384',
+  'RS512',
+  'PS256',
+  'PS384',
+  'PS512',
+  'ES256',
+  'ES384',
+  'ES512',
+  'EdDSA',
+  'Ed25519',
+]
+
+type Imported = Awaited<ReturnType<typeof importJWK>>
+
+/** The public keys of a provider. */
+export class ProviderKeys {
+  readonly #keys = new Map<string, JWK>()
+  readonly #imported = new Map<string, Promise<Imported>>()
+  readonly #triesMax: number
+
+  /** `triesMax` is the maximum number of keys that are tried for one token. */
+  constructor(keys: Iterable<JWK> = [], triesMax: number = Number.POSITIVE_INFINITY) {
+    this.#triesMax = triesMax
+    for (const key of keys) this.add(key)
+  }
+
+  /** Whether `add` would take this key. Secrets that providers share with their clients are left out. */
+  isNew(key: JWK): boolean {
+    return key.kty !== 'oct' && key.use !== 'enc' && !this.#keys.has(keyId(key))
+  }
+
+  /** Adds a key, and returns whether it is new. */
+  add(key: JWK): boolean {
+    if (!this.isNew(key)) return false
+    this.#keys.set(keyId(key), key)
+    return true
+  }
+
+  get all(): readonly JWK[] {
+    return [...this.#keys.values()]
+  }
+
+  /** Whether a known key may have signed the token. If not, the provider may have a new key. */
+  mayKnow(token: string): boolean {
+    const kid = headerOf(token)?.kid
+    return this.all.some((key) => kid === undefined || key.kid === undefined || key.kid === kid)
+  }
+
+  /** Returns the claims of a signed token; undefined if none of the keys has signed it. */
+  async verify(token: string): Promise<Claims | undefined> {
+    const header = headerOf(token)
+    if (header === undefined || !ALGORITHMS.includes(header.alg)) return undefined
+    let tries = 0
+    for (const [id, key] of this.#keys) {
+      if (header.kid !== undefined && key.kid !== undefined && key.kid !== header.kid) continue
+      if (++tries > this.#triesMax) break
+      const imported = `${id} ${header.alg}`
+      if (!this.#imported.has(imported)) this.#imported.set(imported, importJWK(key, header.alg))
+      try {
+        const { payload } = await compactVerify(token, await this.#imported.get(imported)!, {
+          algorithms: [header.alg],
+        })
+        const claims = JSON.parse(fromUtf8(payload) ?? '') as unknown
+        return typeof claims === 'object' && claims !== null ? (claims as Claims) : undefined
+      } catch {
+        // The key has another type, or did not sign the token.
+      }
+    }
+    return undefined
+  }
+}
+
+/** Returns a hash of a key's content, which ignores its `kid`. */
+export function keyId({ kty, n, e, crv, x, y }: JWK): string {
+  return createHash('sha256')
+    .update(JSON.stringify([kty, n, e, crv, x, y]))
+    .digest('hex')
+}
+
+/** Returns the claims of a token without verifying it; none if the token cannot be read. */
+export function unverifiedClaims(token: string): Claims {
+  try {
+    return decodeJwt(token)
+  } catch {
+    return {}
+  }
+}
+
+function headerOf(token: string): { readonly alg: string; readonly kid?: string } | undefined {
+  if (token.length > TOKEN_LENGTH_MAX) return undefined
+  try {
+    const { alg, kid } = decodeProtectedHeader(token)
+    return alg === undefined ? undefined : { alg, ...(kid !== undefined && { kid }) }
+  } catch {
+    return undefined
+  }
+}
+
+/** Verifies a token that must have this nonce. */
+export async function verifyToken(
+  token: string,
+  nonce: string,
+  keys: ProviderKeys,
+  { issuer, audiences, acr }: TokenRule,
+): Promise<Result<LogIn, Refusal<'token-invalid'>>> {
+  const wrong = (detail: string): Result<never, Refusal<'token-invalid'>> => refuse('token-invalid', detail)
+  const claims = await keys.verify(token)
+  if (claims === undefined) return wrong('the provider has not signed this token')
+  if (!isAddress(claims.iss, issuer)) return wrong('the token is from another provider')
+  const meant = [claims.aud].flat()
+  const client = meant.length === 1 ? meant[0] : claims.azp
+  if (typeof client !== 'string' || !meant.includes(client) || !audiences.includes(client))
+    return wrong('the token is for another service than these desks')
+  if (claims.nonce !== nonce) return wrong('the log-in was not made for these tickets')
+  if (acr.length > 0 && !acr.includes(String(claims.acr)))
+    return wrong('this way of logging in is not strong enough')
+  const [at, issuedAt] = [claims.auth_time, claims.iat]
+  if (!Number.isSafeInteger(at) || !Number.isSafeInteger(issuedAt))
+    return wrong('the token does not say when the person logged in')
+  if (Number(issuedAt) - Number(at) > FRESH_S || Number(at) > Number(issuedAt) + CLOCK_SKEW_S)
+    return wrong('the person had logged in long before; a new log-in is needed')
+  return ok({ claims, at: Number(at), client })
+}
+
+/** Compares two addresses as URLs, because some providers leave out the final `/`. */
+function isAddress(text: unknown, href: string): boolean {
+  return typeof text === 'string' && URL.canParse(text) && new URL(text).href === href
+}

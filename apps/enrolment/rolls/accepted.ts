@@ -1,0 +1,161 @@
+/**
+ * Finds out who is on the rolls that the network has accepted; the network itself holds no names. For each
+ * accepted roll, the module searches for a choice of evidence files that reproduces it. That choice is only
+ * used to keep the people of an accepted group out of the other groups. It never decides an unsigned roll,
+ * because a cheating registrar can pick which roll is accepted first.
+ */
+import { fromHex } from '../../../core/base/index.ts'
+import type { Listed } from '../entries/people.ts'
+import { exchangesOf } from '../entries/terms.ts'
+import type { Count } from '../evidence/counts.ts'
+import type { Enrollee, Merged, MergedChoices, MergeFault } from '../evidence/merge.ts'
+import { type Found, sharedKeys } from '../evidence/standing.ts'
+
+/** The people on an accepted roll. */
+interface Named {
+  /** One entry for each key of the roll. */
+  readonly entries: readonly Found[]
+  /** All people whose names a signer may have seen on the roll. */
+  readonly claimants: ReadonlySet<Listed>
+}
+
+const DETAILS = {
+  'other-group': 'they are on the accepted roll of another group, so their entries for this one do not count',
+  'ticket-shared': 'some files put their names beside keys of the accepted roll that belong to other people',
+} as const
+
+/**
+ * Replaces each merged roll by the accepted roll, if some choice of files gives that roll. `accepted` maps
+ * election ids (UUID) to the hashes of their accepted rolls, and `hashOf` computes such a hash.
+ * `acceptedEntries` are the entries on these rolls.
+ */
+export function withAcceptedRolls(
+  { merged, common, verified, counts }: MergedChoices,
+  accepted: ReadonlyMap<string, string>,
+  hashOf: (roll: readonly Enrollee[]) => string,
+): Merged & { readonly acceptedEntries: readonly Found[] } {
+  if (accepted.size === 0) return { ...merged, acceptedEntries: [] }
+  const { terms, desks: servers } = merged
+  const exchanges = exchangesOf(terms)
+  const all = [...counts()]
+  const own = all[0]!.entries
+  const nonces = new Map(own.map(({ person, nonce }) => [person, nonce]))
+  /**
+   * Whether an entry got its key only because the count omits the enrolment server that holds the true
+   * owner's entry.
+   */
+  const hasTakenKey = (entries: readonly Found[], { held }: Count): boolean => {
+    const others = entries.filter(({ person, nonce }) => nonces.get(person) !== nonce)
+    return others.length > 0 && sharedKeys(others, [...common, ...held()], servers.length).size > 0
+  }
+  const rolls = new Map(merged.rolls)
+  const named = new Map<string, Named>()
+  const groupOf = (uuid: string): string => `${exchanges.get(uuid)?.weight} ${exchanges.get(uuid)?.group}`
+  /** Removes the people who are already on another group's accepted roll, as this roll's signers did. */
+  const withoutOtherGroups = (election: string, entries: readonly Found[]): readonly Found[] => {
+    const others = [...named].filter(([uuid]) => groupOf(uuid) !== groupOf(election))
+    return entries.filter(({ person }) => !others.some(([, { claimants }]) => claimants.has(person)))
+  }
+  const find = (election: string, hash: string): Named | undefined => {
+    const matching = all.flatMap((count) => {
+      const whole = count.entries.filter((entry) => keyIn(election, entry) !== undefined)
+      const lists = [whole, withoutOtherGroups(election, whole)]
+      const entries = lists.find((list) => hashOf(rollOf(election, list)) === hash)
+      return entries === undefined || hasTakenKey(entries, count) ? [] : [{ ...count, entries }]
+    })
+    return namedRoll(election, own, servers.length, matching)
+  }
+  // Repeat, because finding the names of one group can depend on the names of another.
+  for (let before = -1; named.size > before; ) {
+    before = named.size
+    for (const [election, hash] of accepted) {
+      const found = named.get(election) ?? find(election, hash)
+      if (found !== undefined) named.set(election, found)
+    }
+  }
+  const leftOut = new Set<Listed>()
+  for (const [election, whole] of merged.rolls) {
+    const entries = named.get(election)?.entries ?? withoutOtherGroups(election, own)
+    const roll = rollOf(election, entries)
+    const on = new Set(roll.map(({ person }) => person))
+    if (!accepted.has(election)) for (const { person } of whole) if (!on.has(person)) leftOut.add(person)
+    rolls.set(election, roll)
+  }
+  const acceptedEntries = [...named.values()].flatMap(({ entries }) => entries)
+  const shared = sharedKeys(acceptedEntries, verified, servers.length)
+  const faults = [
+    ...withoutRepeats([...shared.values(), ...merged.faults]),
+    ...faultOf('other-group', leftOut),
+    ...faultOf('ticket-shared', new Set([...named.values()].flatMap(withoutKey))),
+  ]
+  return { ...merged, rolls, faults, acceptedEntries }
+}
+
+function withoutRepeats(faults: readonly MergeFault[]): readonly MergeFault[] {
+  return [...new Map(faults.map((fault) => [JSON.stringify(fault), fault])).values()]
+}
+
+function withoutKey({ entries, claimants }: Named): readonly Listed[] {
+  const owners = new Set(entries.map(({ person }) => person))
+  return [...claimants].filter((person) => !owners.has(person))
+}
+
+function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<Listed>): readonly MergeFault[] {
+  const people = [...listed].sort((a, b) => a.place - b.place).map(({ name }) => name)
+  return people.length === 0 ? [] : [{ code, detail: DETAILS[code], people }]
+}
+
+/**
+ * Finds the owner of each key on an accepted roll; undefined if no count gives the roll. `own` has the
+ * entries of the files that count, `servers` is the number of these files, and `matching` has each count that
+ * gives the roll.
+ *
+ * Two counts can give one roll with different names, if two people have logged in with one nonce. As in
+ * `standing.ts`, the earlier log-in wins, unless most enrolment servers hold the entry that counts for the
+ * key.
+ */
+function namedRoll(
+  election: string,
+  own: readonly Found[],
+  servers: number,
+  matching: readonly Count[],
+): Named | undefined {
+  const keyOf = (entry: Found): string | undefined => keyIn(election, entry)
+  const ownEntries = new Map(own.map((entry) => [entry.person, entry]))
+  const isCommon = ({ files }: Found): boolean => 2 * files.size > servers
+  // An honest enrolment server's early file can have a key that the voter has replaced since.
+  const isReplaced = (entry: Found): boolean => {
+    const current = ownEntries.get(entry.person)
+    return current !== undefined && current.nonce !== entry.nonce && isCommon(current)
+  }
+  const [first, ...others] = matching.filter(
+    ({ entries, hasEarlyFile }) => !hasEarlyFile || !entries.some(isReplaced),
+  )
+  if (first === undefined) return undefined
+  const owners = new Map(first.entries.map((entry) => [keyOf(entry), entry]))
+  const claimants = new Set(first.entries.map(({ person }) => person))
+  for (const entry of [...own, ...others.flatMap(({ entries }) => entries)]) {
+    const owner = owners.get(keyOf(entry))
+    if (owner === undefined || claimants.has(entry.person)) continue
+    claimants.add(entry.person)
+    const order = entry.issuedAt - owner.issuedAt || entry.person.place - owner.person.place
+    const hasOtherKey = (ownEntries.get(entry.person) ?? entry).nonce !== entry.nonce
+    if (order < 0 && !hasOtherKey) owners.set(keyOf(entry), entry)
+  }
+  // One enrolment server can sign any number of files, so no file changes the owner of a key that most
+  // servers hold.
+  for (const entry of own) if (isCommon(entry) && owners.has(keyOf(entry))) owners.set(keyOf(entry), entry)
+  return { entries: [...owners.values()], claimants }
+}
+
+/** Returns the key that an entry puts on the roll of an election or exchange. */
+function keyIn(election: string, { tickets }: Found): string | undefined {
+  return tickets.find((ticket) => ticket.election === election)?.credential
+}
+
+function rollOf(election: string, entries: readonly Found[]): readonly Enrollee[] {
+  return entries.flatMap((entry) => {
+    const key = keyIn(election, entry)
+    return key === undefined ? [] : [{ person: entry.person, credential: fromHex(key, 32)! }]
+  })
+}

@@ -1,0 +1,246 @@
+/**
+ * Reads the letters of voters who did not log in. `psephos credentials generate` made their credentials, or
+ * their tickets for an exchange, from the list of missing voters. The other registrars need only the public
+ * parts: the register and the roll.
+ */
+import { join } from 'node:path'
+import { listText, toHex } from '../../../core/base/index.ts'
+import { isUuid, type RollEntry } from '../../../core/election/index.ts'
+import { type Exchange, isReserveOf } from '../../../core/election/internal.ts'
+import { MAX_MIXED } from '../../../core/ledger/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
+import { registerIn } from '../../office/mail/recipients.ts'
+import { warn } from '../../office/message.ts'
+import type { Prompter } from '../../office/prompter.ts'
+import { finderOf, labelOf } from '../../office/voters/compare.ts'
+import { Directory } from '../../office/voters/directory.ts'
+import { readRegisterFile } from '../../office/voters/register.ts'
+import { readRoll } from '../../office/voters/roll.ts'
+import type { Listed, People } from '../entries/people.ts'
+import type { Enrollee } from '../evidence/merge.ts'
+
+/** The letters for one roll. */
+export interface LetterRoll {
+  /** The id (UUID) of the election or exchange. */
+  readonly election: string
+  readonly people: readonly Enrollee[]
+  /** Entries for an exchange in reserve, whose directory has no register. */
+  readonly unnamed: readonly RollEntry[]
+  /** The owners of these entries, if the letters of the first exchange have `reserve-register.csv`. */
+  readonly owners?: readonly Enrollee[]
+}
+
+/**
+ * Reads directories with letters. An option names a directory. If the election has exchanges, it is
+ * `UUID=DIRECTORY`, or a directory with a subdirectory for each exchange. Refuses letters of people who are
+ * on a roll already, because they could vote twice.
+ */
+export async function readLetters(
+  options: readonly string[],
+  rolls: ReadonlyMap<string, readonly Enrollee[]>,
+  people: People,
+  exchanges: ReadonlyMap<string, Exchange>,
+  prompter?: Pick<Prompter, 'warn'>,
+): Promise<readonly LetterRoll[]> {
+  const known = new Directory<Listed>(people.all)
+  const find = finderOf(people.all, known)
+  const enrolled = new Set([...rolls.values()].flatMap((all) => all.map(({ person }) => person.place)))
+  const holdersIn = async (election: string, register: string): Promise<readonly Enrollee[]> => {
+    const read = await readRegisterFile(election, register)
+    const sealed = read.proven()
+    if (sealed === undefined && prompter !== undefined) warn(prompter, (t) => t.unsealed({ file: register }))
+    if (sealed !== undefined && sealed.uuid !== election)
+      throw new OfficeError(
+        'letters-invalid',
+        `${register} was made for ${sealed.uuid}, so its codes cannot vote in ${election}; ` +
+          'ask for new letters',
+      )
+    return read.people.map((holder) => {
+      const person = find(holder)
+      if (person !== undefined) return { person, credential: holder.credentialOf() }
+      const fault =
+        known.find(holder) === 'several' ? 'is the name of several voters' : 'is not on the list of voters'
+      throw new OfficeError('letters-invalid', `${register}: "${labelOf(holder)}" ${fault}`)
+    })
+  }
+  const letters: LetterRoll[] = []
+  const reserveRegisters: ReserveRegister[] = []
+  for (const option of (await Promise.all(options.map((one) => placesIn(one, [...rolls.keys()])))).flat()) {
+    const { election, directory } = placeOf(option, [...rolls.keys()])
+    const register = await registerIn(directory)
+    if (!(await exists(register))) {
+      if (exchanges.get(election)?.isReserve !== true)
+        throw new OfficeError(
+          'letters-invalid',
+          `${directory} has no register, so its letters belong to no person on the list; ask for ` +
+            'register.csv of these letters',
+        )
+      const { entries } = await readRoll(join(directory, 'roll.json'))
+      letters.push({ election, people: [], unnamed: entries })
+      continue
+    }
+    const holders = await holdersIn(election, register)
+    const twice = holders.filter(({ person }) => enrolled.has(person.place)).map(({ person }) => person.name)
+    if (twice.length > 0)
+      throw new OfficeError(
+        'letters-invalid',
+        `${listText(twice)} got a letter and have also logged in, so they could vote twice; ` +
+          'make letters only for the people in missing.csv',
+      )
+    for (const { person } of holders) {
+      const problem = holderProblem(person, enrolled, exchanges.get(election))
+      if (problem !== undefined)
+        throw new OfficeError('letters-invalid', `${register}: "${person.name}" ${problem}`)
+      enrolled.add(person.place)
+    }
+    letters.push({ election, people: holders, unnamed: [] })
+    const [reserve] = [...exchanges].find(([, one]) => isReserveOf(one, exchanges.get(election)!)) ?? []
+    const file = await reserveRegisterIn(directory)
+    if (reserve !== undefined && file !== undefined)
+      reserveRegisters.push({ reserve, file, holders, owners: await holdersIn(reserve, file) })
+  }
+  requireNamedReserves(letters, exchanges)
+  if (exchanges.size > 0) requireRoom(letters, rolls)
+  requireNewKeys(letters, rolls)
+  return reserveRegisters.reduce(withOwners, letters)
+}
+
+interface ReserveRegister {
+  /** The id (UUID) of the exchange in reserve. */
+  readonly reserve: string
+  readonly file: string
+  /** The people in the register of the first exchange. */
+  readonly holders: readonly Enrollee[]
+  /** The people in the file, with their tickets for the reserve. */
+  readonly owners: readonly Enrollee[]
+}
+
+async function reserveRegisterIn(directory: string): Promise<string | undefined> {
+  for (const name of ['reserve-register.xlsx', 'reserve-register.csv'])
+    if (await exists(join(directory, name))) return join(directory, name)
+  return undefined
+}
+
+/**
+ * Adds the owners' names to the tickets in one `roll.json` of a reserve. The names do not change any roll.
+ */
+function withOwners(
+  letters: readonly LetterRoll[],
+  { reserve, file, holders, owners }: ReserveRegister,
+): readonly LetterRoll[] {
+  const invalid = (fault: string): OfficeError =>
+    new OfficeError('letters-invalid', `${file} ${fault}; ask for the files of these letters again`)
+  const placesOf = (all: readonly Enrollee[]): string => `${all.map(({ person }) => person.place).sort()}`
+  const ticketsOf = (all: readonly { readonly credential: Uint8Array }[]): string =>
+    `${all.map(({ credential }) => toHex(credential)).sort()}`
+  if (placesOf(owners) !== placesOf(holders))
+    throw invalid('does not have the same people as the register next to it')
+  const given = letters.filter(({ election, unnamed }) => election === reserve && unnamed.length > 0)
+  if (given.length === 0) return letters
+  const tickets = ticketsOf(owners)
+  const own = given.find((one) => one.owners === undefined && ticketsOf(one.unnamed) === tickets)
+  if (own === undefined) throw invalid(`does not have the same tickets as roll.json of exchange ${reserve}`)
+  return letters.map((one) => (one === own ? { ...one, owners } : one))
+}
+
+/**
+ * Refuses a letter with another voter's key. An enrolment server sees all tickets. If a letter had one of
+ * them, the ticket's owner would be struck off instead of the letter's holder.
+ */
+function requireNewKeys(
+  letters: readonly LetterRoll[],
+  rolls: ReadonlyMap<string, readonly Enrollee[]>,
+): void {
+  const owners = new Map<string, Listed>()
+  for (const { person, credential } of [...rolls.values()].flat()) owners.set(toHex(credential), person)
+  const requireFree = (election: string, credential: Uint8Array): void => {
+    const owner = owners.get(toHex(credential))
+    if (owner !== undefined)
+      throw new OfficeError(
+        'letters-invalid',
+        `a letter for ${election} has the key of another voter, "${owner.name}"; ask for new letters`,
+      )
+  }
+  for (const { election, unnamed } of letters)
+    for (const { credential } of unnamed) requireFree(election, credential)
+  for (const { election, people } of letters)
+    for (const { person, credential } of people) {
+      if (owners.get(toHex(credential)) !== person) requireFree(election, credential)
+      owners.set(toHex(credential), person)
+    }
+}
+
+/** Refuses letters for which a group has no room, because the ledger would refuse its whole roll. */
+function requireRoom(letters: readonly LetterRoll[], rolls: ReadonlyMap<string, readonly Enrollee[]>): void {
+  for (const [uuid, { length: enrolled }] of rolls) {
+    const count = letters
+      .filter(({ election }) => election === uuid)
+      .reduce((sum, { people, unnamed }) => sum + people.length + unnamed.length, 0)
+    if (enrolled + count > MAX_MIXED)
+      throw new OfficeError(
+        'letters-invalid',
+        `exchange ${uuid} has room for ${MAX_MIXED - enrolled} letters, but there are ${count}; ` +
+          `make the letters again with --skip ${uuid}`,
+      )
+  }
+}
+
+function holderProblem(
+  { place, weight }: Listed,
+  served: ReadonlySet<number>,
+  exchange?: Exchange,
+): string | undefined {
+  if (served.has(place)) return 'has two letters, and could vote twice'
+  if (exchange === undefined || exchange.weight === weight) return undefined
+  return (
+    `has weight ${weight} on the list of voters, ` +
+    `but a letter for an exchange of weight ${exchange.weight}`
+  )
+}
+
+/**
+ * Refuses more tickets for a reserve than its first exchange has names, because a reserve has no register.
+ */
+function requireNamedReserves(
+  letters: readonly LetterRoll[],
+  exchanges: ReadonlyMap<string, Exchange>,
+): void {
+  for (const [uuid, reserve] of exchanges) {
+    const tickets = letters.filter(({ election }) => election === uuid).flatMap(({ unnamed }) => unnamed)
+    const named = letters
+      .filter(({ election }) => isReserveOf(reserve, exchanges.get(election)!))
+      .flatMap(({ people }) => people)
+    if (tickets.length > named.length)
+      throw new OfficeError(
+        'letters-invalid',
+        `the letters have ${tickets.length} tickets for exchange ${uuid}, which is in reserve, but the ` +
+          `register of its first exchange names ${named.length} people; ` +
+          'give the letters of both exchanges, each once',
+      )
+  }
+}
+
+/**
+ * Expands a directory made by `psephos credentials tickets` into its subdirectories, one for each exchange.
+ */
+async function placesIn(option: string, elections: readonly string[]): Promise<readonly string[]> {
+  const found: string[] = []
+  for (const uuid of elections)
+    if (await exists(join(option, uuid, 'roll.json'))) found.push(`${uuid}=${join(option, uuid)}`)
+  return found.length === 0 ? [option] : found
+}
+
+function placeOf(
+  option: string,
+  elections: readonly string[],
+): { readonly election: string; readonly directory: string } {
+  const [, uuid, directory = option] = /^(\w+)=(.+)$/.exec(option) ?? []
+  const election = uuid ?? (elections.length === 1 ? elections[0] : undefined)
+  if (election === undefined || !isUuid(election) || !elections.includes(election))
+    throw usageError(
+      `--letters ${option}: say for which exchange the letters are: ` +
+        `${elections.map((one) => `${one}=DIR`).join(' or ')}`,
+    )
+  return { election, directory }
+}

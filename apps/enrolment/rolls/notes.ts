@@ -1,0 +1,14 @@
+/** Keeps the report of a merge short enough to store and to show. */
+
+import type { MergeFault } from '../evidence/merge.ts'
+import { KEY_NOTES_MAX } from '../limits.ts'
+
+/** Joins the notes on shared keys beyond the limit into one, which names each pair of people. */
+export function withFewKeyNotes(faults: readonly MergeFault[]): readonly MergeFault[] {
+  const further = new Set(faults.filter(({ code }) => code === 'key-shared').slice(KEY_NOTES_MAX))
+  const [first] = further
+  if (first === undefined) return faults
+  const detail = `${first.detail}. This holds for each of these pairs`
+  const people = [...further].map((fault) => fault.people.join(' / '))
+  return [...faults.filter((fault) => !further.has(fault)), { ...first, detail, people }]
+}

@@ -1,0 +1,239 @@
+/**
+ * Makes the rolls from the evidence of all enrolment servers. Also writes the registers, which name each
+ * entry's owner.
+ */
+import { join } from 'node:path'
+import { toHex } from '../../../core/base/index.ts'
+import { publicCredentialsJson, type RollEntry } from '../../../core/election/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { makePrivateDirectory, requireFree } from '../../office/files.ts'
+import type { VoterOptions } from '../../office/index.ts'
+import { type Prompter, slowProgress } from '../../office/prompter.ts'
+import { writeTable } from '../../office/spreadsheet.ts'
+import type { TableFormat } from '../../office/table-format.ts'
+import { writeRoll } from '../../office/voters/credentials.ts'
+import { warnOfWeights } from '../../office/voters/roll.ts'
+import { formHash } from '../../office/voters/roll-forms.ts'
+import { votersIn } from '../../office/voters/voters-in.ts'
+import type { WeightReport } from '../../office/voters/weight-report.ts'
+import type { Listed, People } from '../entries/people.ts'
+import { exchangesOf } from '../entries/terms.ts'
+import { completenessWarnings } from '../evidence/completeness.ts'
+import { writeLoneBallots } from '../evidence/lone-ballots.ts'
+import {
+  type Enrollee,
+  type Merged,
+  type MergedChoices,
+  type MergeFault,
+  mergeChoices,
+} from '../evidence/merge.ts'
+import type { Found } from '../evidence/standing.ts'
+import { withAcceptedRolls } from './accepted.ts'
+import { readLetters } from './letters.ts'
+import { withFewKeyNotes } from './notes.ts'
+
+export interface MakeRollOptions extends VoterOptions {
+  /** The list of voters. */
+  readonly voters: string
+  /** The directory for the files. */
+  readonly out: string
+  readonly format?: TableFormat
+  /** Directories with the letters of people who did not log in. */
+  readonly letters?: readonly string[]
+  /**
+   * Public keys of the election's registrars in hexadecimal, if the caller has read them from the network.
+   */
+  readonly registrars?: readonly string[]
+  /** Names the registrar with this key, if the caller has read the names from the network. */
+  readonly registrarName?: (key: string) => string
+  /** The hashes of accepted rolls in hexadecimal, by the ids (UUID) of their elections. See `accepted.ts`. */
+  readonly accepted?: ReadonlyMap<string, string>
+  /** Further signed evidence files, from which an accepted roll may have been made. */
+  readonly otherFiles?: readonly string[]
+}
+
+export interface WrittenRoll {
+  /** Whether the roll is for an exchange that only counts if another one is abandoned. */
+  readonly isReserve: boolean
+  /** The id (UUID) of the roll's election or exchange. */
+  readonly election: string
+  readonly voters: number
+  readonly roll: string
+  readonly register: string
+}
+
+export interface MadeRolls {
+  readonly election: string
+  readonly electionName: string
+  readonly isExchange: boolean
+  readonly desks: readonly string[]
+  readonly enrolled: number
+  /** The number of people with letters. */
+  readonly byLetter: number
+  readonly eligible: number
+  readonly rolls: readonly WrittenRoll[]
+  /** Exchanges for which nobody has a ticket. */
+  readonly empty: readonly string[]
+  /** The list of people who are on no roll; undefined if all are on one. */
+  readonly missing?: string
+  /**
+   * The file with ballots for the registrar's enrolment server; undefined if most servers have each ballot.
+   */
+  readonly ballots?: string
+  readonly faults: readonly MergeFault[]
+  /** How the weights can reveal votes. Missing if the election has an exchange. */
+  readonly weights?: WeightReport
+}
+
+/** Merges the evidence in `files`, and writes a roll for the election, or one for each of its exchanges. */
+export async function makeRolls(
+  files: readonly string[],
+  options: MakeRollOptions,
+  prompter: Prompter,
+): Promise<MadeRolls> {
+  const { out, format = 'csv' } = options
+  const list = await votersIn(options.voters, options, prompter)
+  const tell = slowProgress(prompter)
+  const choices = await mergeChoices(files, options.otherFiles ?? [], list, {
+    registrars: options.registrars,
+    registrarName: options.registrarName,
+    onEntry: (done) => tell(() => `entries: ${done} verified`),
+  })
+  const exchanges = exchangesOf(choices.merged.terms)
+  const isExchange = exchanges.size > 0
+  const isWeighted = list.isWeighted && !isExchange
+  // Entries of an exchange have weight 1. Its voters all have the same weight, which their credentials get
+  // later.
+  const entryOf = (credential: Uint8Array, weight: bigint): RollEntry => ({
+    credential,
+    weight: isExchange ? 1n : weight,
+  })
+  const entriesOf = (enrollees: readonly Enrollee[]): readonly RollEntry[] =>
+    enrollees.map(({ person, credential }) => entryOf(credential, person.weight))
+  const acceptedHash = isExchange ? undefined : options.accepted?.values().next().value
+  const merged = withAcceptedRolls(choices, options.accepted ?? new Map(), (roll) =>
+    formHash(publicCredentialsJson(entriesOf(roll), isWeighted), acceptedHash),
+  )
+  const { terms, people, enrolled, desks: servers, electionName } = merged
+  const faults = withFewKeyNotes(merged.faults)
+  warnOfFiles(merged, prompter)
+  if ([...merged.rolls.values()].every((roll) => roll.length === 0)) {
+    const reasons = faults.length === 0 ? '' : `: ${faults.map(({ detail }) => detail).join('; ')}`
+    throw new OfficeError('nobody-enrolled', `no entry counts, so the roll would be empty${reasons}`)
+  }
+  const letters = await readLetters(options.letters ?? [], merged.rolls, people, exchanges, prompter)
+  const all = [...merged.rolls].map(([uuid, enrollees]) => {
+    const own = letters.filter(({ election }) => election === uuid)
+    return {
+      election: uuid,
+      enrollees: [...enrollees, ...own.flatMap((one) => one.people)],
+      unnamed: own.flatMap((one) => one.unnamed),
+      owners: own.flatMap((one) => one.owners ?? []),
+    }
+  })
+  const rolls = all.filter(({ enrollees, unnamed }) => enrollees.length + unnamed.length > 0)
+  await makePrivateDirectory(out)
+  const placeOf = (uuid: string): string => (isExchange ? join(out, uuid) : out)
+  for (const { election } of rolls) await requireFree(join(placeOf(election), 'roll.json'))
+  const written: WrittenRoll[] = []
+  for (const { election, enrollees, unnamed, owners } of rolls) {
+    const directory = placeOf(election)
+    const entries = [...entriesOf(enrollees), ...unnamed.map((one) => entryOf(one.credential, one.weight))]
+    const roll = await writeRoll(directory, entries, isWeighted)
+    const register = join(directory, `register.${format}`)
+    await writeRegister(register, [...enrollees, ...owners])
+    warnOfUnnamed(election, unnamed.length - owners.length, prompter)
+    const isReserve = exchanges.get(election)?.isReserve === true
+    written.push({ election, isReserve, voters: entries.length, roll, register })
+  }
+  const on = new Set(rolls.flatMap(({ enrollees }) => enrollees.map(({ person }) => person.place)))
+  const absent = people.all.filter(({ place }) => !on.has(place))
+  const missing = join(out, `missing.${format}`)
+  if (absent.length > 0) await writeMissing(missing, absent, people, list.isWeighted)
+  return {
+    election: terms.election,
+    electionName,
+    isExchange,
+    desks: servers,
+    enrolled,
+    ...(await withLoneBallots(choices, merged.acceptedEntries, out, faults)),
+    eligible: people.all.length,
+    rolls: written,
+    empty: all.filter((one) => !rolls.includes(one)).map(({ election }) => election),
+    byLetter: letters.reduce((sum, one) => sum + one.people.length, 0),
+    ...(absent.length > 0 && { missing }),
+    ...(!isExchange && {
+      weights: warnOfWeights(
+        rolls.flatMap(({ enrollees }) => enrollees.map(({ person }) => person)),
+        prompter,
+      ),
+    }),
+  }
+}
+
+/**
+ * Writes the ballots that most enrolment servers lack, if there are any, and adds a note on them to the
+ * faults.
+ */
+async function withLoneBallots(
+  choices: MergedChoices,
+  accepted: readonly Found[],
+  out: string,
+  faults: readonly MergeFault[],
+): Promise<Pick<MadeRolls, 'ballots' | 'faults'>> {
+  const lone = choices.lone(accepted)
+  if (lone.length === 0) return { faults }
+  const people = [...new Set(lone.map(({ person }) => person))].map(({ name }) => name)
+  const detail =
+    'too few desks have their ballots for the exchange, so they may get no credential. ' +
+    'Before you sign, copy ballots.json, which psephos enrolment roll writes, ' +
+    'into the data directory of your desk, and restart the desk'
+  return {
+    ballots: await writeLoneBallots(out, await choices.ballots(lone)),
+    faults: [...faults, { code: 'ballots-needed', detail, people }],
+  }
+}
+
+function warnOfFiles({ terms, desks: servers, given }: Merged, prompter: Prompter): void {
+  if (2 * servers.length <= terms.audiences.length)
+    prompter.warn(
+      `The election has ${terms.audiences.length} enrolment desks, ` +
+        `but the files of only ${servers.length} count. ` +
+        'A cheating desk could decide the roll: get the other files before you publish or sign it.',
+    )
+  for (const warning of completenessWarnings(given, terms, Date.now())) prompter.warn(warning)
+}
+
+function warnOfUnnamed(reserve: string, count: number, prompter: Prompter): void {
+  if (count > 0)
+    prompter.warn(
+      `The register of exchange ${reserve}, which is in reserve, lacks ${count} of the voters with ` +
+        'letters. If it is held, they cannot be struck off by name, and could also vote on paper. ' +
+        'Ask for reserve-register.csv of the letters; letters of earlier releases have none.',
+    )
+}
+
+async function writeRegister(path: string, enrollees: readonly Enrollee[]): Promise<void> {
+  const rows = [...enrollees]
+    .sort((a, b) => a.person.place - b.person.place)
+    .map(({ person: { name, id = '', email = '' }, credential }) => [name, toHex(credential), id, email])
+  await writeTable(path, ['name', 'credential', 'number', 'email'], rows, 0o600)
+}
+
+/** Writes the people with all columns of the list, so that letters can be made from it. */
+async function writeMissing(
+  path: string,
+  absent: readonly Listed[],
+  { headings }: People,
+  isWeighted: boolean,
+): Promise<void> {
+  const rows = absent.map(({ name, weight, id = '', email = '', others = [] }) => [
+    name,
+    ...(isWeighted ? [`${weight}`] : []),
+    id,
+    email,
+    ...others,
+  ])
+  const heading = ['name', ...(isWeighted ? ['weight'] : []), 'number', 'email', ...headings]
+  await writeTable(path, heading, rows, 0o600)
+}

@@ -1,0 +1,197 @@
+/**
+ * Submits the ballots of exchanges. Each enrolment server has the ballots of all voters, so no voter has to
+ * return. It retries, also after a restart, until every ballot is on the certified board or the exchange
+ * closes. The servers of other registrars do the same, and the network takes each ballot once. It also
+ * submits the ballots that its registrar has copied from other servers' evidence (`lone-ballots.ts`).
+ */
+import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import { type Client, fateOf, type HandedTicket } from '../../../client/index.ts'
+import { fromHex, fromJson, unwrap } from '../../../core/base/index.ts'
+import { parseAnyBallot } from '../../../core/election/internal.ts'
+import type { Logger } from '../../../node/log.ts'
+import { orFail } from '../../office/error.ts'
+import { readInput, replaceFile } from '../../office/files.ts'
+import type { Book } from '../entries/book.ts'
+import { readLoneBallots } from '../evidence/lone-ballots.ts'
+import { BALLOTS_AT_ONCE, CAST_PAUSE_MS, FACTS_BYTES_MAX } from '../limits.ts'
+
+/** The progress of submitting the ballots of one exchange. */
+export interface CastState {
+  /** The number of ballots that this enrolment server has. */
+  readonly ballots: number
+  /** How many of these ballots are on the board. */
+  readonly onBoard: number
+  /** The number of people whose ticket is not on the roll of the exchange. */
+  readonly notOnRoll: number
+  readonly isOver: boolean
+}
+
+/** The states by the ids (UUID) of the exchanges. */
+export type CastStates = Readonly<Record<string, CastState>>
+
+export interface SubmitterOptions {
+  /** The ids (UUID) of the exchanges. */
+  readonly exchanges: readonly string[]
+  /** Calls `use` with a client of the network. */
+  readonly withNetwork: (use: (client: Client) => Promise<void>) => Promise<void>
+  /** The directory in which the progress is saved. */
+  readonly directory: string
+  readonly pauseMs?: number
+}
+
+/** The tickets of an exchange, grouped by the state of their ballots. */
+interface Progress {
+  readonly sent: Set<string>
+  readonly onBoard: Set<string>
+  readonly notOnRoll: Set<string>
+}
+
+export class BallotSubmitter {
+  readonly #options: SubmitterOptions
+  readonly #book: Book
+  readonly #logger: Logger
+  readonly #stop = new AbortController()
+  readonly #done: Promise<void>
+  readonly #states: Record<string, CastState> = {}
+  readonly #progress = new Map<string, Progress>()
+  #lone: readonly HandedTicket[] = []
+  #isDown = false
+
+  constructor(options: SubmitterOptions, book: Book, logger: Logger) {
+    this.#options = options
+    this.#book = book
+    this.#logger = logger
+    this.#done = this.#run()
+  }
+
+  /** The progress of each exchange, by its id (UUID). */
+  get states(): CastStates {
+    return this.#states
+  }
+
+  async stop(): Promise<void> {
+    this.#stop.abort()
+    await this.#done
+  }
+
+  async #run(): Promise<void> {
+    const { signal } = this.#stop
+    const { exchanges, withNetwork, directory, pauseMs = CAST_PAUSE_MS } = this.#options
+    this.#lone = await readLoneBallots(directory).catch((error: unknown) => {
+      this.#logger.error('ballots.json cannot be read; copy it again, and restart the desk', {
+        code: (error as { readonly code?: unknown }).code,
+      })
+      return []
+    })
+    if (this.#lone.length > 0)
+      this.#logger.info('the desk has read ballots.json', { ballots: this.#lone.length })
+    while (!signal.aborted && exchanges.some((uuid) => this.#states[uuid]?.isOver !== true)) {
+      try {
+        await withNetwork(async (client) => {
+          for (const uuid of exchanges)
+            if (!signal.aborted && this.#states[uuid]?.isOver !== true) await this.#cast(client, uuid)
+        })
+        this.#isDown = false
+      } catch (error) {
+        if (!this.#isDown && !signal.aborted)
+          this.#logger.error('the ballots of the exchange cannot be handed in now; the desk tries again', {
+            code: (error as { readonly code?: unknown }).code,
+          })
+        this.#isDown = true
+      }
+      await wait(pauseMs, undefined, { signal }).catch(() => {})
+    }
+  }
+
+  async #cast(client: Client, uuid: string): Promise<void> {
+    const { phase } = orFail(await client.turnout(uuid))
+    if (phase === 'draft' || phase === 'frozen') return
+    const progress = this.#progress.get(uuid) ?? { sent: new Set(), onBoard: new Set(), notOnRoll: new Set() }
+    this.#progress.set(uuid, progress)
+    const { onBoard, notOnRoll } = progress
+    let ballots = 0
+    let waiting: HandedTicket[] = []
+    // An abandoned exchange has no board.
+    if (phase !== 'abandoned')
+      for await (const ticket of ballotsIn(this.#book, this.#lone, uuid)) {
+        ballots++
+        if (onBoard.has(ticket.credential) || notOnRoll.has(ticket.credential)) continue
+        waiting.push(ticket)
+        if (waiting.length < BALLOTS_AT_ONCE) continue
+        await this.#handIn(client, uuid, waiting, phase === 'open')
+        waiting = []
+        if (this.#stop.signal.aborted) return
+      }
+    await this.#handIn(client, uuid, waiting, phase === 'open')
+    const state = {
+      ballots,
+      onBoard: onBoard.size,
+      notOnRoll: notOnRoll.size,
+      isOver: phase !== 'open' || onBoard.size + notOnRoll.size === ballots,
+    }
+    const before = this.#states[uuid]
+    this.#states[uuid] = state
+    if (before?.onBoard === state.onBoard && before.isOver === state.isOver) return
+    await replaceFile(fileIn(this.#options.directory), `${JSON.stringify(this.#states)}\n`, 0o600)
+    this.#logger.info('ballots of an exchange are on the board', { exchange: uuid, phase, ...state })
+  }
+
+  /** Looks for ballots that were sent before, and sends all that are not on the board. */
+  async #handIn(
+    client: Client,
+    uuid: string,
+    tickets: readonly HandedTicket[],
+    isOpen: boolean,
+  ): Promise<void> {
+    const { sent, onBoard, notOnRoll } = this.#progress.get(uuid)!
+    const missing: HandedTicket[] = []
+    for (const ticket of tickets) {
+      const { credential } = ticket
+      if (sent.has(credential) || !isOpen) {
+        const voter = orFail(await client.voter(uuid, fromHex(credential, 32)!))
+        if (!voter.isOnRoll) notOnRoll.add(credential)
+        else if (voter.tracker !== undefined) onBoard.add(credential)
+      }
+      if (!onBoard.has(credential) && !notOnRoll.has(credential)) missing.push(ticket)
+    }
+    if (!isOpen || missing.length === 0) return
+    const submissions = orFail(
+      await client.submit(
+        missing.map(({ ballot }) => ({ kind: 'ballot', ballot: unwrap(parseAnyBallot(ballot!)) })),
+      ),
+    )
+    for (const [i, { credential }] of missing.entries()) {
+      const { takenBy, refusals } = fateOf(submissions, i)
+      // If all peers are busy, just send the ballot again. After other answers, check the certified board
+      // first.
+      if (takenBy.length > 0 || refusals.some(({ code }) => code !== 'busy')) sent.add(credential)
+    }
+  }
+}
+
+/** Yields each ticket of an exchange once, although two people can have handed it in. */
+async function* ballotsIn(
+  book: Book,
+  lone: readonly HandedTicket[],
+  uuid: string,
+): AsyncGenerator<HandedTicket> {
+  const seen = new Set<string>()
+  function* newIn(tickets: readonly HandedTicket[]): Generator<HandedTicket> {
+    for (const ticket of tickets) {
+      if (ticket.election !== uuid || ticket.ballot === undefined || seen.has(ticket.credential)) continue
+      seen.add(ticket.credential)
+      yield ticket
+    }
+  }
+  for await (const [, { entry }] of book.entries()) yield* newIn(entry.tickets)
+  yield* newIn(lone)
+}
+
+const fileIn = (directory: string): string => join(directory, 'exchanges.json')
+
+/** Reads the saved progress of the exchanges; empty before they open. */
+export async function readCastStates(directory: string): Promise<CastStates> {
+  const bytes = await readInput(fileIn(directory), FACTS_BYTES_MAX).catch(() => undefined)
+  return bytes === undefined ? {} : ((fromJson(bytes) ?? {}) as CastStates)
+}

@@ -1,0 +1,62 @@
+/**
+ * Counts the entries and refusals of an enrolment server, and logs the counts once a day. Single events are
+ * not logged, because their times would show who did something.
+ */
+import type { Logger } from '../../../node/log.ts'
+
+/** How often to check whether a new day has begun. */
+const LOOK_MS = 60_000
+
+export class DayCount {
+  readonly #logger: Logger
+  readonly #now: () => number
+  readonly #timer: NodeJS.Timeout
+  #day: string
+  #counts: Record<string, number> = {}
+  #lastDay: Readonly<Record<string, number>> = {}
+  /** When a request last failed because of this machine, in milliseconds since 1970. */
+  failedAt = 0
+
+  constructor(logger: Logger, now: () => number) {
+    this.#logger = logger
+    this.#now = now
+    this.#day = this.#today()
+    this.#timer = setInterval(() => this.#look(), LOOK_MS)
+    this.#timer.unref()
+  }
+
+  /** The counts of the last whole day; empty on the first day. */
+  get lastDay(): Readonly<Record<string, number>> {
+    this.#look()
+    return this.#lastDay
+  }
+
+  add(what: string): void {
+    this.#look()
+    this.#counts[what] = (this.#counts[what] ?? 0) + 1
+  }
+
+  /** Logs the last counts. */
+  stop(): void {
+    clearInterval(this.#timer)
+    this.#tell()
+  }
+
+  #today(): string {
+    return new Date(this.#now()).toISOString().slice(0, 10)
+  }
+
+  #look(): void {
+    const today = this.#today()
+    if (today === this.#day) return
+    this.#lastDay = this.#counts
+    this.#tell()
+    this.#day = today
+  }
+
+  #tell(): void {
+    if (Object.keys(this.#counts).length > 0)
+      this.#logger.info('entries and refusals of a day', { day: this.#day, ...this.#counts })
+    this.#counts = {}
+  }
+}

@@ -1,0 +1,304 @@
+/**
+ * The logic of an enrolment server: a registrar's service at which voters log in to get onto a roll. It sends
+ * people to the identity provider, checks the entries of their devices, and keeps them as evidence for the
+ * other registrars. `server.ts` has its HTTP routes.
+ */
+
+import {
+  type DeskKey,
+  type DeskNotice,
+  type EnrolledAs,
+  type Entry,
+  type EntryReceipt,
+  type HandedTicket,
+  personBytes,
+  receiptBytes,
+  ticketsHash,
+} from '../../../client/index.ts'
+import { Budget, RecentMap, toHex } from '../../../core/base/index.ts'
+import { sign } from '../../../core/crypto/index.ts'
+import { RequestQueue } from '../../../node/web/index.ts'
+import { type Book, type Entered, entryId } from '../entries/book.ts'
+import { type EntryCheck, type Identified, readEntry } from '../entries/entry.ts'
+import { RefusedEntry } from '../error.ts'
+import {
+  CLOCK_SKEW_S,
+  ENTRY_AGE_S,
+  LATE_ENTRY_MS,
+  LOG_INS_MAX,
+  PERSON_BURST,
+  PERSON_PER_HOUR,
+  PERSONS_REMEMBERED,
+  RETURN_LENGTH_MAX,
+  WAITING_MAX,
+} from '../limits.ts'
+import type { KeyWatch } from '../log-in/key-watch.ts'
+import type { LogInStates } from '../log-in/log-in-state.ts'
+import { type Provider, ProviderError } from '../log-in/provider.ts'
+import { References } from '../log-in/references.ts'
+
+/** The key of an enrolment server, with its private part. */
+export interface EnrolmentSigner extends DeskKey {
+  readonly privateKey: Uint8Array
+}
+
+/** The answer to an entry: the receipt, and the person in whose name the entry was stored. */
+interface EntryAnswer extends EntryReceipt {
+  readonly person: EnrolledAs & { readonly signature: string }
+}
+
+export interface EnrolmentParts {
+  /** The public description of the enrolment server, without its key. */
+  readonly notice: Omit<DeskNotice, 'key'>
+  readonly key: EnrolmentSigner
+  /** The id of this enrolment server at the identity provider. */
+  readonly clientId: string
+  /** The pages to which a log-in may return. */
+  readonly pages: readonly string[]
+  readonly check: EntryCheck
+  readonly book: Book
+  readonly keys: KeyWatch
+  readonly provider: Provider
+  readonly logInStates: LogInStates
+  readonly now: () => number
+  /** Called for each new entry. Only set if this enrolment server tells people of their entries. */
+  readonly onEntry?: (id: string) => void
+}
+
+/** The error for each reason why the book refuses an entry. */
+const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> = {
+  'newer-entry': new RefusedEntry('newer-entry', 'an entry from a later log-in of this person stands'),
+  'log-in-used': new RefusedEntry(
+    'log-in-used',
+    'another entry came from the same log-in, so neither stands; the person must log in again',
+  ),
+  'log-in-early': new RefusedEntry(
+    'log-in-used',
+    'another entry of this person arrived after this log-in, and stands; the person must log in again, ' +
+      'through another desk',
+  ),
+  'ticket-taken': new RefusedEntry('ticket-invalid', 'another person has handed in this ticket'),
+}
+
+export class EnrolmentServer {
+  readonly #parts: EnrolmentParts
+  /**
+   * The log-ins that already count towards their person's rate limit. Another enrolment server sees all
+   * log-ins, and could replay one to use up the limit.
+   */
+  readonly #charged = new RecentMap<true>(PERSONS_REMEMBERED)
+  readonly #ofPersons = new Budget({
+    perSecond: PERSON_PER_HOUR / 3600,
+    burst: PERSON_BURST,
+    keys: PERSONS_REMEMBERED,
+  })
+  readonly #references: References
+  readonly #entries = queueOf(WAITING_MAX)
+  readonly #logIns = queueOf(LOG_INS_MAX)
+
+  constructor(parts: EnrolmentParts) {
+    this.#parts = parts
+    this.#references = new References(parts.now)
+  }
+
+  get notice(): DeskNotice {
+    const { notice, key } = this.#parts
+    return { ...notice, key: publicPart(key) }
+  }
+
+  /**
+   * Returns the address at which a person logs in. `returnTo` must be one that {@link returnAddress} accepts.
+   */
+  async logIn(nonce: string, returnTo: string, isByReference = false): Promise<string> {
+    const { logInStates, provider } = this.#parts
+    if (!/^[0-9a-f]{64}$/.test(nonce))
+      throw new RefusedEntry('malformed', 'the nonce has 64 hexadecimal digits')
+    this.#requireOpen(0)
+    const { state, verifier } = logInStates.seal({ nonce, returnTo, isByReference })
+    try {
+      return await provider.logInAddress({ redirect: this.#redirect, nonce, state, verifier })
+    } catch (error) {
+      throw refusalOf(error)
+    }
+  }
+
+  /**
+   * Handles the provider's answer. Returns the address to go to, with the token, its reference, or the reason
+   * for a refusal. `query` begins with a question mark.
+   */
+  async loggedIn(query: string, host = ''): Promise<string> {
+    const { logInStates, provider } = this.#parts
+    const logInState = logInStates.open(new URLSearchParams(query).get('state') ?? '')
+    if (logInState === undefined)
+      throw new RefusedEntry('not-logged-in', 'it was not begun at this desk, or took too long')
+    const { returnTo } = logInState
+    const leave = await this.#logIns.enter(host)
+    if (leave === undefined) return `${returnTo}#log-in-refused=busy`
+    try {
+      const token = await provider.token(new URL(query, this.#redirect), logInState)
+      if (logInState.isByReference !== true) return `${returnTo}#log-in=${token}`
+      return `${returnTo}#log-in-reference=${logInState.nonce}.${this.#references.keep(token)}`
+    } catch (error) {
+      return `${returnTo}#log-in-refused=${refusalOf(error).code}`
+    } finally {
+      leave()
+    }
+  }
+
+  /** Returns the token of a log-in for its reference. A reference works once. */
+  token(body: unknown): { readonly token: string } {
+    const { reference } = (body ?? {}) as { readonly reference?: unknown }
+    if (typeof reference !== 'string') throw new RefusedEntry('malformed', 'the body has no reference')
+    const token = this.#references.take(reference)
+    if (token !== undefined) return { token }
+    throw new RefusedEntry(
+      'not-logged-in',
+      'the reference was used before or is too old; a new log-in is needed',
+    )
+  }
+
+  /**
+   * Returns the address to which a log-in returns, without its fragment. Undefined unless the address is a
+   * page named in the settings, or a program on the voter's own machine.
+   */
+  returnAddress(text: string): string | undefined {
+    if (text.length > RETURN_LENGTH_MAX || !URL.canParse(text)) return undefined
+    const url = new URL(text)
+    if (url.username !== '' || url.password !== '') return undefined
+    url.hash = ''
+    const place = url.origin + url.pathname
+    const isOwnMachine = url.protocol === 'http:' && url.hostname === '127.0.0.1' && url.port !== ''
+    const isPage = this.#parts.pages.some((page) => new URL(page).href === place)
+    return isOwnMachine || isPage ? url.href : undefined
+  }
+
+  /**
+   * Checks and stores the entry that a device sends after a log-in. Returns the receipt once the entry is on
+   * disk.
+   */
+  async enter(body: unknown, host = ''): Promise<EntryAnswer> {
+    const { check, book, now, onEntry, clientId } = this.#parts
+    this.#requireOpen(LATE_ENTRY_MS)
+    const identified = await this.#identify(body, host)
+    const { entry, nonce, person, at, client } = identified
+    // A signature stays valid with blanks in it, so another enrolment server could inflate this server's
+    // database and exports.
+    if (/\s/.test(entry.token)) throw new RefusedEntry('token-invalid', 'the token has blanks in it')
+    const { place } = person
+    if (!book.has(place, nonce, at)) {
+      const isFromElsewhere = client !== clientId
+      const logIn = `${place} ${client} ${nonce} ${at}`
+      // The limit is per person and per server of the log-in, so a cheating enrolment server cannot use up
+      // the person's limit at other servers. `log-in-used` tells the person that another entry may count.
+      if (!this.#charged.has(logIn) && !this.#ofPersons.take(`${place} ${client}`, 1, now()))
+        throw isFromElsewhere && book.standing(place) !== undefined
+          ? new RefusedEntry(
+              'log-in-used',
+              'too many entries of this person came through that desk; log in through another one',
+            )
+          : new RefusedEntry('busy', 'there were too many entries from this person; try again in an hour')
+      this.#charged.set(logIn, true)
+      const tickets = check.tickets(identified)
+      if (!tickets.ok) throw RefusedEntry.of(tickets.error)
+      const kept = { ...entry, tickets: withoutOthers(entry.tickets, tickets.value) }
+      const isTold = onEntry !== undefined
+      const arrivedAt = Math.floor(now() / 1000)
+      // Check again: verifying the token can take seconds, and a file exported after the end counts as final.
+      this.#requireOpen(LATE_ENTRY_MS)
+      const entered = await book.enter({ entry: kept, nonce, place, at, arrivedAt, isTold })
+      if (entered === 'new') onEntry?.(entryId(nonce, entry))
+      else if (entered !== 'same') throw REFUSED[entered]
+    }
+    return { ...this.#receipt(entry), person: this.#person(identified) }
+  }
+
+  /** Says whether the person of a log-in is enrolled, and whether with this entry. */
+  async standing(body: unknown, host = ''): Promise<{ readonly enrolled: boolean; readonly isOwn: boolean }> {
+    const { nonce, person } = await this.#identify(body, host)
+    const standing = this.#parts.book.standing(person.place)
+    return { enrolled: standing !== undefined, isOwn: standing === nonce }
+  }
+
+  get #redirect(): string {
+    return new URL('logged-in', this.#parts.notice.desks[0]).href
+  }
+
+  #requireOpen(lateMs: number): void {
+    const { check, now } = this.#parts
+    const { opensAt, closesAt } = check.terms
+    if (now() < opensAt) throw new RefusedEntry('not-open', 'enrolment has not begun')
+    if (now() > closesAt + lateMs) throw new RefusedEntry('not-open', 'enrolment is over')
+  }
+
+  async #identify(body: unknown, host: string): Promise<Identified> {
+    const { check, keys, now } = this.#parts
+    const entry = readEntry(body)
+    if (!entry.ok) throw RefusedEntry.of(entry.error)
+    const leave = await this.#entries.enter(host)
+    if (leave === undefined)
+      throw new RefusedEntry('busy', 'many people are enrolling now; try again in a minute')
+    try {
+      if (!keys.keys.mayKnow(entry.value.token))
+        await keys.read().catch(() => {
+          throw new RefusedEntry(
+            'provider-down',
+            'the provider does not answer, so this log-in cannot be verified',
+          )
+        })
+      const identified = await check.identify(entry.value)
+      if (!identified.ok) throw RefusedEntry.of(identified.error)
+      const age = now() / 1000 - identified.value.at
+      if (age > ENTRY_AGE_S || age < -CLOCK_SKEW_S)
+        throw new RefusedEntry('token-invalid', 'the log-in is too old; a new one is needed')
+      return identified.value
+    } finally {
+      leave()
+    }
+  }
+
+  #person({ entry: { tickets, token }, person }: Identified): EntryAnswer['person'] {
+    const { key, check } = this.#parts
+    const { network, election } = check.terms
+    const named = { name: person.name, votes: String(person.weight) }
+    const signature = sign(personBytes({ network, election, tickets, token }, named), key.privateKey)
+    return { ...named, signature: toHex(signature) }
+  }
+
+  #receipt({ tickets: handed }: Entry): EntryReceipt {
+    const { key, check, now } = this.#parts
+    const signed = { tickets: ticketsHash(handed), time: now() }
+    const { network, election } = check.terms
+    const signature = toHex(sign(receiptBytes(network, election, signed), key.privateKey))
+    return { ...signed, key: publicPart(key), signature }
+  }
+}
+
+/**
+ * Creates a queue in which one host, such as a proxy, may use all places. When the queue is full, hosts take
+ * turns.
+ */
+function queueOf(places: number): RequestQueue {
+  return new RequestQueue({ atOnce: places, atOncePerHost: places, waiting: places, waitingPerHost: places })
+}
+
+function publicPart({ privateKey: _, ...key }: EnrolmentSigner): DeskKey {
+  return key
+}
+
+/**
+ * Drops the proofs and ballots of tickets that do not count, to save space. The tickets stay, because the
+ * log-in covers all of them.
+ */
+function withoutOthers(
+  tickets: readonly HandedTicket[],
+  own: readonly HandedTicket[],
+): readonly HandedTicket[] {
+  return tickets.map(
+    ({ election, credential }) => own.find((one) => one.election === election) ?? { election, credential },
+  )
+}
+
+function refusalOf(error: unknown): RefusedEntry {
+  if (error instanceof ProviderError) return new RefusedEntry(error.code, error.message)
+  throw error
+}

@@ -1,0 +1,73 @@
+/**
+ * The facts that an enrolment server needs from the network: the election, its registrars and its exchanges,
+ * as a quorum of the validators certified them. The server saves them in its directory, so that it can
+ * restart while the network is unreachable.
+ */
+import { join } from 'node:path'
+import * as z from 'zod'
+import type { Client } from '../../../client/index.ts'
+import { fromJson, toHex } from '../../../core/base/index.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
+import { readInput, replaceFile } from '../../office/files.ts'
+import { nameOf } from '../../office/names.ts'
+import { preparedExchanges } from '../entries/terms.ts'
+import { FACTS_BYTES_MAX } from '../limits.ts'
+
+export interface ElectionFacts {
+  readonly election: string
+  readonly electionName: string
+  /** When the election opens, in milliseconds since 1970. */
+  readonly opensAt: number
+  /** Public keys of the registrars in hexadecimal, with their names. */
+  readonly registrars: readonly (readonly [publicKey: string, name: string])[]
+  /** Belenios' JSON of each exchange. */
+  readonly exchanges: readonly string[]
+}
+
+const FACTS: z.ZodType<ElectionFacts> = z.object({
+  election: z.string(),
+  electionName: z.string(),
+  opensAt: z.number(),
+  registrars: z.array(z.tuple([z.string(), z.string()])),
+  exchanges: z.array(z.string()),
+})
+
+/**
+ * Reads the facts from the network. Undefined while the trustees are still making the keys of the exchanges.
+ */
+export async function readFacts(
+  client: Pick<Client, 'election' | 'exchanges' | 'genesis'>,
+  uuid: string,
+): Promise<ElectionFacts | undefined> {
+  const election = orFail(await client.election(uuid))
+  const { draft, phase, reason } = election.record
+  if (phase === 'abandoned')
+    throw new OfficeError(
+      'election-abandoned',
+      `election ${uuid} was abandoned: ${reason ?? 'no reason is given'}`,
+    )
+  const [genesis, found] = [orFail(await client.genesis()), orFail(await client.exchanges(election))]
+  const exchanges = preparedExchanges(found)
+  return (
+    exchanges && {
+      election: uuid,
+      electionName: draft.name,
+      opensAt: draft.opensAt,
+      exchanges,
+      registrars: draft.registrars.map((key) => [toHex(key), nameOf(genesis, 'registrar', key)]),
+    }
+  )
+}
+
+const fileIn = (directory: string): string => join(directory, 'election.json')
+
+export async function saveFacts(directory: string, facts: ElectionFacts): Promise<void> {
+  await replaceFile(fileIn(directory), `${JSON.stringify(facts)}\n`)
+}
+
+/** Reads the facts that the enrolment server has kept. Undefined if there are none for this election. */
+export async function keptFacts(directory: string, election: string): Promise<ElectionFacts | undefined> {
+  const bytes = await readInput(fileIn(directory), FACTS_BYTES_MAX).catch(() => undefined)
+  const read = bytes && FACTS.safeParse(fromJson(bytes))
+  return read?.success === true && read.data.election === election ? read.data : undefined
+}

@@ -1,0 +1,140 @@
+/**
+ * Tells people by e-mail that somebody enrolled in their name. Neither the voters' page nor the identity
+ * provider controls this channel. A person who did not enrol can then complain in time.
+ */
+import { setTimeout as wait } from 'node:timers/promises'
+import type { Logger } from '../../../node/log.ts'
+import { OfficeError } from '../../office/error.ts'
+import { addressIn } from '../../office/mail/addresses.ts'
+import { MailConnection, type MailServer, type Outcome } from '../../office/mail/server.ts'
+import type { MailText } from '../../office/mail/text.ts'
+import type { Book } from '../entries/book.ts'
+import { MAIL_IDLE_MS, MAIL_LATER_MS, MAIL_PAUSE_MS, MAIL_TRIES_MAX } from '../limits.ts'
+
+export interface Messages {
+  readonly server: MailServer
+  readonly password: string
+  /** Writes the e-mail to the person with this name. */
+  readonly mailTo: (name: string) => MailText
+}
+
+/** Finds the person of an entry. Undefined if the entry was replaced. */
+export type Addressee = (
+  id: string,
+) => Promise<{ readonly name: string; readonly email?: string } | undefined>
+
+export class Messenger {
+  readonly #messages: Messages
+  readonly #book: Book
+  readonly #addressee: Addressee
+  readonly #logger: Logger
+  readonly #stop = new AbortController()
+  readonly #waiting: string[] = []
+  /** How often the mail server has deferred each e-mail. */
+  readonly #tries = new Map<string, number>()
+  #wake: () => void = () => {}
+  #done: Promise<void> | undefined
+  #isDown = false
+
+  constructor(messages: Messages, book: Book, addressee: Addressee, logger: Logger) {
+    this.#messages = messages
+    this.#book = book
+    this.#addressee = addressee
+    this.#logger = logger
+  }
+
+  /** Whether the last attempt to send e-mails worked. */
+  get isUp(): boolean {
+    return !this.#isDown
+  }
+
+  /** Starts sending the e-mails that were waiting at the last stop, and all new ones. */
+  async start(): Promise<void> {
+    for (const [id, notice] of await this.#book.notices()) if (notice === 'waiting') this.#waiting.push(id)
+    this.#done = this.#run()
+  }
+
+  add(id: string): void {
+    this.#waiting.push(id)
+    this.#wake()
+  }
+
+  /** Stops after the e-mail in flight. Others wait for the next start. */
+  async stop(): Promise<void> {
+    this.#stop.abort()
+    this.#wake()
+    await this.#done
+  }
+
+  async #run(): Promise<void> {
+    const { signal } = this.#stop
+    while (!signal.aborted) {
+      if (this.#waiting.length === 0) {
+        await new Promise<void>((resolve) => {
+          this.#wake = resolve
+          if (signal.aborted) resolve()
+        })
+        continue
+      }
+      try {
+        await this.#sendAll()
+        if (this.#isDown) this.#logger.info('the mail server takes e-mails again')
+        this.#isDown = false
+      } catch (error) {
+        // Log only the code, because the mail server's reason can quote an address.
+        if (!this.#isDown)
+          this.#logger.error('e-mails cannot be sent; they wait', {
+            code: error instanceof OfficeError ? error.code : 'unknown',
+          })
+        this.#isDown = true
+        await wait(MAIL_PAUSE_MS, undefined, { signal }).catch(() => {})
+      }
+    }
+  }
+
+  /**
+   * Sends the waiting e-mails over one connection, until the mail server refuses one. After a refusal, many
+   * mail servers take nothing more on the same connection.
+   */
+  async #sendAll(): Promise<void> {
+    const { server, password } = this.#messages
+    const connection = await MailConnection.open(server, password)
+    try {
+      for (let sent = 0; this.#waiting.length > 0 && !this.#stop.signal.aborted; sent++) {
+        const [id] = this.#waiting as [string]
+        const what = await this.#send(connection, id)
+        if (what === 'lost' && sent === 0)
+          throw new OfficeError('mail-broken-off', 'the mail server closed the connection')
+        if (what !== 'lost') this.#waiting.shift()
+        if (what !== 'handed') return
+        const pause = Math.min(60_000 / server.pace, MAIL_IDLE_MS)
+        await wait(pause, undefined, { signal: this.#stop.signal }).catch(() => {})
+      }
+    } finally {
+      connection.close()
+    }
+  }
+
+  /** Sends an e-mail, and saves the outcome. */
+  async #send(connection: MailConnection, id: string): Promise<Outcome['what'] | undefined> {
+    const person = await this.#addressee(id)
+    if (person === undefined) return undefined
+    const address = addressIn(person.email ?? '')
+    if (address === undefined) {
+      await this.#book.note(id, 'refused')
+      return undefined
+    }
+    const { what } = await connection.send(address, this.#messages.mailTo(person.name), this.#stop.signal)
+    if (what === 'lost') return what
+    const tries = (this.#tries.get(id) ?? 0) + 1
+    if (what === 'later' && tries < MAIL_TRIES_MAX) {
+      this.#tries.set(id, tries)
+      setTimeout(() => this.add(id), MAIL_LATER_MS).unref()
+      return what
+    }
+    this.#tries.delete(id)
+    // An e-mail that may have been sent is not sent again.
+    await this.#book.note(id, what === 'handed' || what === 'unknown' ? 'sent' : 'refused')
+    return what
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * Serves the metrics of an enrolment server for Prometheus. Only programs on the same machine can read them.
+ * They reveal nothing about persons: with a reading every few seconds, a count of entries would show when
+ * somebody enrolled. So people's actions are counted by whole days (UTC), and processor time is left out.
+ */
+
+import { type HttpServer, startHttpServer } from '../../../node/http/server.ts'
+import { Instruments } from '../../../node/metrics/instruments.ts'
+import { parseHttpListen } from '../../../node/web/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import type { Terms } from '../entries/terms.ts'
+import { FAILURE_LOG_MS } from '../limits.ts'
+import type { CastStates } from './ballot-submitter.ts'
+import type { DayCount } from './day-count.ts'
+
+/** The current values behind the metrics. */
+export interface MeteredServer {
+  readonly terms: Pick<Terms, 'opensAt' | 'closesAt'>
+  readonly eligible: number
+  readonly count: DayCount
+  readonly now: () => number
+  /** The number of people with an entry that counts. */
+  enrolled(): number
+  /** Whether the identity provider answered the last request. */
+  isProviderUp(): boolean
+  /** Whether the mail server took the last e-mail. Undefined if the enrolment server sends none. */
+  isMailUp(): boolean | undefined
+  exchanges(): CastStates
+}
+
+/** Serves the metrics at `/metrics` of this address, HOST:PORT. */
+export async function serveMetrics(listen: string, server: MeteredServer): Promise<HttpServer> {
+  const read = createMetrics(server)
+  const contentType = 'text/plain; version=0.0.4; charset=utf-8'
+  const answer = async () => ({ status: 200, contentType, body: await read() })
+  return startHttpServer({ address: parseHttpListen(listen)! }, [{ path: '/metrics', answer }]).catch(
+    (error: unknown) => {
+      throw new OfficeError(
+        'address-invalid',
+        `the metrics cannot be served on ${listen}: set another address`,
+        error,
+      )
+    },
+  )
+}
+
+/** Returns a function that reads all metrics as text. */
+export function createMetrics(server: MeteredServer): () => Promise<string> {
+  const instruments = new Instruments()
+  const gauge = (name: string, help: string) => instruments.gauge(`enrolment_${name}`, help)
+  const open = gauge('open', 'Whether voters can log in now.')
+  const eligible = gauge('eligible', 'People on the list of voters.')
+  const enrolled = gauge(
+    'enrolled',
+    'People who had enrolled when the day began (UTC), or when the desk was started.',
+  )
+  const requests = instruments.gauge(
+    'enrolment_last_day',
+    'Entries and refusals of the last whole day.',
+    'what',
+  )
+  const provider = gauge('provider_up', 'Whether the identity provider answers.')
+  const mail = gauge('mail_up', 'Whether the mail server takes e-mails.')
+  const failing = gauge('failing', 'Whether requests failed in the last minutes because of this machine.')
+  const ballots = instruments.gauge('enrolment_exchange_ballots', 'Ballots of exchanges.', 'state')
+  let day = ''
+  return () => {
+    const now = server.now()
+    const today = new Date(now).toISOString().slice(0, 10)
+    if (today !== day) enrolled.set(server.enrolled())
+    day = today
+    const { opensAt, closesAt } = server.terms
+    open.set(Number(opensAt <= now && now < closesAt))
+    eligible.set(server.eligible)
+    requests.reset()
+    for (const [what, count] of Object.entries(server.count.lastDay)) requests.set({ what }, count)
+    provider.set(Number(server.isProviderUp()))
+    mail.set(Number(server.isMailUp() ?? true))
+    failing.set(Number(now - server.count.failedAt < FAILURE_LOG_MS))
+    const states = Object.values(server.exchanges())
+    const sum = (of: 'ballots' | 'onBoard' | 'notOnRoll'): number =>
+      states.reduce((all, one) => all + one[of], 0)
+    ballots.set({ state: 'all' }, sum('ballots'))
+    ballots.set({ state: 'on-board' }, sum('onBoard'))
+    ballots.set({ state: 'not-on-roll' }, sum('notOnRoll'))
+    return instruments.registry.metrics()
+  }
+}

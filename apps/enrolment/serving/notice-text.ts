@@ -1,0 +1,47 @@
+/**
+ * The e-mail that tells people of an entry in their name. It has no link, so that voters do not get used to
+ * following links in such e-mails.
+ */
+import { type MailText, writeMail } from '../../office/mail/text.ts'
+import type { Confirmation } from '../settings.ts'
+import type { Messages } from './messenger.ts'
+
+/** The facts that the e-mail mentions. */
+export interface NoticeFacts {
+  readonly electionName: string
+  readonly registrar: string
+  readonly contact?: string | undefined
+  readonly password?: string | undefined
+}
+
+/** Maximum e-mails a minute. A mail server that wants fewer defers the rest. */
+const PACE = 600
+
+/** Returns the mail server and the e-mail's text; undefined if people are told by post. */
+export function messagesOf(confirmation: Confirmation, facts: NoticeFacts): Messages | undefined {
+  if (confirmation === 'post') return undefined
+  const { host, port, encryption, user, from, name, subject, text } = confirmation
+  const standard = standardText(facts)
+  const mail = { subject: subject ?? standard.subject, text: text ?? standard.text }
+  return {
+    server: { host, port, encryption, user, from, name, replyTo: '', pace: PACE },
+    password: facts.password ?? '',
+    mailTo: (voter) => writeMail(mail, { voter }),
+  }
+}
+
+function standardText({ electionName, registrar, contact }: NoticeFacts): MailText {
+  const ending = contact === undefined ? '.' : `: ${contact}`
+  return {
+    subject: `You are enrolled: ${electionName}`,
+    text: `Dear {voter},
+
+somebody has logged in with your account and enrolled to vote in your name: ${electionName}.
+
+If it was you, and the page said that you are enrolled, there is nothing to do.
+Otherwise tell us at once, and change the password of your account${ending}
+
+${registrar}
+`,
+  }
+}

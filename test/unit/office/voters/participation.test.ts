@@ -57,7 +57,7 @@ const told = (voters: readonly Participant[]): readonly string[] =>
   voters.map(({ name, id, way }) => `${name} ${id}: ${way}`)
 
 describe('who has taken part', () => {
-  it('follows from the board and the lists of voters on paper, before and after the closing @long', async () => {
+  it('follows from the board and the lists of voters on paper, before and after the closing', async () => {
     assert.deepEqual([...new Set((await participation([0, 1, 2, 3, 4])).map(({ way }) => way))], ['none'])
     for (const [i, voter] of [0, 1, 1, 2].entries())
       extend(chain, [cast(aBallot(beleniosOf(chain, uuid), voter, [[1, 0]], `${i}`))])

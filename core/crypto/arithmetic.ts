@@ -1,11 +1,11 @@
 /**
  * The Arithmetic port: the group operations that the verification of proofs needs. For PUBLIC points and
  * scalars only, because the time depends on the data. It has two adapters: the kernel (WebAssembly), and
- * plain BigInt arithmetic for engines without it. One test suite compares both with this contract and with
- * noble-curves. `secrets.ts` does all secret operations.
+ * plain BigInt arithmetic for engines without it. One test suite compares both adapters with this contract
+ * and with noble-curves. `secrets.ts` does all secret operations.
  *
- * Its functions take many statements at once, so that the kernel can compute two at a time and share one
- * inversion among all.
+ * The port's functions take many statements at once, so that the kernel can compute two at a time and share
+ * one field inversion among all statements.
  */
 import type { BatchPlan, ProvenTexts, TextRecord, WithProofBatch } from './batch.ts'
 import type { Point } from './group.ts'
@@ -18,7 +18,7 @@ export interface EncodedPair {
 }
 
 /**
- * The verdict on a received point. `GOOD_POINT` means that it is the canonical encoding of a point in the
+ * The result of checking a received point. `GOOD_POINT` means the canonical encoding of a point in the
  * prime-order subgroup.
  */
 export type PointVerdict = 0 | 1 | 2
@@ -34,11 +34,11 @@ export interface SchnorrStatement {
 }
 export interface SchnorrCommitment {
   readonly verdict: PointVerdict
-  /** The encoded commitment g^response point^challenge. Empty if the point is not good. */
+  /** The encoded commitment g^response point^challenge. Empty unless `verdict` is `GOOD_POINT`. */
   readonly commitment: Uint8Array
 }
 
-/** A proof that an encoded point is the same power of `base` as a key is of g. */
+/** A proof that `power` = `base`^x for the same secret x as in key = g^x. */
 export interface PowerStatement {
   readonly base: Uint8Array
   readonly power: Uint8Array
@@ -47,13 +47,16 @@ export interface PowerStatement {
 }
 /**
  * The commitments g^response key^challenge and base^response power^challenge, encoded in 64 bytes. Empty if
- * `base` or `power` is not a good point.
+ * `base` or `power` is malformed or outside the subgroup.
  */
 export type PowerCommitments = Uint8Array
 
 /** The claim that a ciphertext encrypts `value`, with the challenge and the response of its proof. */
 export interface Equation {
-  /** The index of the ciphertext. The sums of the group come after its ciphertexts. */
+  /**
+   * The index of the ciphertext in its group. The indexes after the last ciphertext refer to the group's
+   * `sums`.
+   */
   readonly of: number
   readonly value: number
   readonly challenge: bigint
@@ -61,14 +64,14 @@ export interface Equation {
 }
 export interface CiphertextGroup {
   readonly ciphertexts: readonly EncodedPair[]
-  /** Each entry is the sum of the ciphertexts from..to-1, at least one. */
+  /** Each entry is a non-empty range from..to-1 of ciphertexts to add up. */
   readonly sums: readonly (readonly [from: number, to: number])[]
   readonly equations: readonly Equation[]
 }
 export interface CiphertextCommitments {
   /**
-   * The verdicts on alpha and beta of each ciphertext. If one of them is not good, `sums` and `commitments`
-   * are empty.
+   * The check results for alpha and beta of each ciphertext. If any result is not `GOOD_POINT`, `sums` and
+   * `commitments` are empty.
    */
   readonly verdicts: readonly PointVerdict[]
   /** Alpha and beta of each sum, encoded in 64 bytes. */
@@ -81,15 +84,15 @@ export interface CiphertextCommitments {
 }
 
 /**
- * A row of encoded points, 32 bytes for each sum, with one weight for all of them: more than -q and less than
- * q.
+ * A row of encoded points, one of 32 bytes for each running sum. The whole row has one weight, with -q <
+ * weight < q.
  */
 export interface WeightedPoints {
   readonly points: Uint8Array
   readonly weight: bigint
   /**
-   * Untrusted coordinates of each point's eighth (`eighths.ts`). If they are right, an adapter may use them
-   * instead of decoding the points.
+   * Untrusted coordinates of each point's eighth (`eighths.ts`). If the coordinates are right, an adapter may
+   * compute the points from them, which is faster than decoding.
    */
   readonly eighths?: Uint8Array | undefined
 }
@@ -122,13 +125,13 @@ export interface Arithmetic {
   ciphertextCommitments(key: Point, groups: readonly CiphertextGroup[]): readonly CiphertextCommitments[]
   readonly withBatch: WithProofBatch
   /**
-   * Verifies records that come as texts. An adapter without a faster way than `ciphertextCommitments` returns
-   * false for all of them.
+   * Verifies records that are given as texts. An adapter that has no faster method than
+   * `ciphertextCommitments` reports every record as not proven.
    */
   proveTexts(plan: BatchPlan, key: Point, records: readonly TextRecord[]): ProvenTexts
   /**
-   * Converts texts to records for {@link withBatch}; undefined for a text that no record has.
-   * An adapter without a faster way than parsing returns undefined for all of them.
+   * Converts texts to records for {@link withBatch}. The result is undefined for a text that does not match
+   * the plan. An adapter that has no faster method than ordinary parsing returns undefined for every text.
    */
   readTexts(plan: BatchPlan, texts: readonly Uint8Array[]): readonly (Uint8Array | undefined)[]
   hashText(plan: BatchPlan, record: Uint8Array): Uint8Array
@@ -138,8 +141,8 @@ export interface Arithmetic {
    */
   addWeighted(sums: readonly Point[], rows: readonly WeightedPoints[]): readonly Point[] | undefined
   /**
-   * Prepares the search for `count` logarithms in 0..bound, which share a table. `bound` is at most
-   * MAX_LOGARITHM.
+   * Prepares the search for `count` discrete logarithms in 0..bound. The searches share one table. `bound` is
+   * at most MAX_LOGARITHM.
    */
   logarithms(bound: bigint, count: number): Logarithms
 }

@@ -1,14 +1,14 @@
 /**
  * The ProofBatch port: verifies many proofs at once. For PUBLIC values only, because the time depends on the
- * data. docs/accelerators.md explains why this is as convincing as verifying them one by one.
+ * data. docs/accelerators.md explains why this is as sound as verifying the proofs one by one.
  *
  * A *record* contains the bytes of one statement with all its proofs, such as a ballot. It comes with the
  * eighths of its points (`eighths.ts`). A *plan* describes all records of one kind: the offsets of their
- * values, the hashed messages, and the equations that must hold. So the adapters only turn bytes into
- * verdicts and know nothing of ballots. There are two: the kernel, and plain BigInt arithmetic.
+ * values, the hashed messages, and the equations that must hold. So the adapters only check bytes and know
+ * nothing of ballots. There are two adapters: the kernel, and plain BigInt arithmetic.
  *
  * A batch may have records of many plans, such as the ballots of elections that take place at the same time.
- * They share the two sums.
+ * All plans share the two sums that `ProofBatch.vanishes` computes.
  *
  * Each point of a record has a numbered *place*. Two neighbouring places, the first of them even, form a
  * *pair*.
@@ -22,12 +22,15 @@ export type MessagePart =
   | { readonly point: number }
   /** The scalar at this offset of the record, in decimal. */
   | { readonly scalar: number }
-  /** The SHA-256 of an earlier message, in base64 without padding. */
+  /**
+   * The SHA-256 of the message with this index, which must come earlier in the plan. In base64 without
+   * padding.
+   */
   | { readonly hash: number }
 
 /**
- * A hashed message, and the offsets of the scalars that must add up to its hash modulo q. If there are none,
- * other messages use the hash.
+ * A message to hash, and the offsets of the scalars that must add up to its hash modulo q. A message without
+ * `challenges` only supplies its hash to other messages.
  */
 export interface BatchMessage {
   readonly parts: readonly MessagePart[]
@@ -45,7 +48,7 @@ export interface BatchProof {
  * y is the key.
  */
 export interface BatchEquation extends BatchProof {
-  /** The place of A, which is even. B has the next place. No other equation uses them. */
+  /** The place of A, which is even. B has the next place. No other equation uses these two places. */
   readonly commitment: number
   /** (alpha, beta) is the sum of the pairs at the places from, from + 2, ... below `to`. `from` is even. */
   readonly of: readonly [from: number, to: number]
@@ -55,8 +58,8 @@ export interface BatchEquation extends BatchProof {
 export interface BatchPlan {
   readonly recordBytes: number
   /**
-   * The number of points beside a record, which is even. Place 1 has the signature's commitment [response]g +
-   * [challenge]P for P at place 0.
+   * The number of points that accompany a record; always even. Place 0 holds the signer's point P, and place
+   * 1 the signature's commitment [response]g + [challenge]P.
    */
   readonly points: number
   /**
@@ -70,14 +73,14 @@ export interface BatchPlan {
   readonly signature: BatchProof
   readonly equations: readonly BatchEquation[]
   /**
-   * For records that come as texts: the parts of a record's text, which contains all values of the record.
-   * Its points are in `written`.
+   * The parts of a record's text, for records that are given as texts. The text contains all values of the
+   * record. Every point in the text must be listed in `written`.
    */
   readonly text?: readonly MessagePart[]
 }
 
 export interface BatchRecord {
-  /** As many bytes as the plan defines. */
+  /** The record itself, `recordBytes` long. */
   readonly bytes: Uint8Array
   /**
    * The coordinates of the eighths of the plan's points, 64 bytes each, in the form of `encodeCoordinates`.
@@ -85,7 +88,7 @@ export interface BatchRecord {
   readonly eighths: Uint8Array
 }
 
-/** Records of one plan, whose equations are about one key. The key must be in the subgroup. */
+/** Records that share one plan and one public key. The key must be in the subgroup. */
 export interface BatchGroup {
   readonly plan: BatchPlan
   readonly key: Point
@@ -93,8 +96,7 @@ export interface BatchGroup {
 }
 
 /**
- * A record that comes as its text, and the weight of its ciphertexts in `ProvenTexts.sums`, which is less
- * than q.
+ * A record given as text. `weight` is below q and multiplies the record's ciphertexts in `ProvenTexts.sums`.
  */
 export interface TextRecord {
   readonly text: Uint8Array
@@ -103,9 +105,9 @@ export interface TextRecord {
 
 export interface ProvenTexts {
   /**
-   * For each text, whether it is proven to be valid. Then it is the text of a record, its points are in the
-   * subgroup, and its scalars are reduced. Also, its challenges are the hashes of its messages, with the
-   * commitments that follow from the equations. False means that nothing is known.
+   * Whether each text is proven valid. True means that the text matches the plan, its points are in the
+   * subgroup, its scalars are reduced, and its challenges equal the hashes of its messages with the
+   * recomputed commitments. False does not mean that the text is invalid.
    */
   readonly isProven: readonly boolean[]
   /**
@@ -114,12 +116,13 @@ export interface ProvenTexts {
   readonly sums: Uint8Array
 }
 
-/** The records of all groups, numbered one after the other. */
+/** A batch under verification. Its records are numbered consecutively across all groups. */
 export interface ProofBatch {
   /**
-   * For each record, whether everything except the equations holds. All coordinates are below p and belong to
-   * points of the curve. Eight times these points, and the sums of these, are the points that the record
-   * contains. Its scalars are reduced, and its challenges are the hashes of its messages.
+   * Whether each record is *faithful*, which means that it passes every check except the equations. The
+   * coordinates of its eighths are below p and on the curve. The eighths times 8, and the plan's sums of
+   * those points, equal the points written in the record. Its scalars are reduced, and its challenges are the
+   * hashes of its messages.
    */
   readonly isFaithful: readonly boolean[]
   /**
@@ -129,9 +132,9 @@ export interface ProofBatch {
    * equations of the signatures go alternately into the first and the second sum, so that two neighbouring
    * records can share a weight.
    *
-   * The first call draws the weights of each group, and later calls use the same ones. There is one for the
-   * signatures of the group's records 0 and 1, one for those of 2 and 3, and so on. Then come the weights of
-   * the equations, record by record.
+   * The first call draws the weights of each group, and later calls use the same weights. There is one weight
+   * for the signatures of the group's records 0 and 1, one for records 2 and 3, and so on. Then come the
+   * weights of the equations, record by record.
    */
   vanishes(records: readonly number[]): boolean
   /**

@@ -9,8 +9,8 @@ import { modOrder, type Point } from './group.ts'
 const EIGHTH = ed25519.Point.Fn.inv(8n)
 
 /**
- * Computes k/8 modulo q, so that [k/8]P is the eighth of [k]P. k may be secret, because this takes as long as
- * any product modulo q.
+ * Computes k/8 modulo q, so that [k/8]P is the eighth of [k]P. k may be secret: the timing is that of any
+ * other product modulo q.
  */
 export function eighthOf(scalar: bigint): bigint {
   return modOrder(scalar * EIGHTH)
@@ -22,8 +22,8 @@ export function octupled(point: Point): Point {
 }
 
 /**
- * The eighth of g. It is a constant, because computing it would take each process and thread some
- * milliseconds at the start.
+ * The eighth of g, written as a constant. Computing it would delay the start of each process and thread by
+ * some milliseconds.
  */
 export const GENERATOR_EIGHTH: Point = ed25519.Point.fromAffine({
   x: 0x4eb72f3f02280cf0d1d75f2fcdcf7317f692b1132ab5c126ad8448dc83f6f334n,

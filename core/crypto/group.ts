@@ -8,7 +8,7 @@
  * (T06).
  *
  * The functions here are for public data only, because their time depends on the scalars. `secrets.ts`
- * multiplies by secret ones.
+ * multiplies by secret scalars.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { assert, fromHex, littleEndian, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
@@ -100,8 +100,8 @@ export function multiply(point: Point, scalar: bigint): Point {
 }
 
 /**
- * Makes later calls of `multiplySecret` for this very object faster. This is for keys that are used many
- * times, because the tables take up to 10 ms.
+ * Speeds up later calls of `multiplySecret` with this same point object. Use it only for keys that are used
+ * many times, because building the tables takes up to 10 ms.
  */
 export function precompute(point: Point): Point {
   if (prepared.has(point)) return point
@@ -114,7 +114,7 @@ export function isPrecomputed(point: Point): boolean {
 }
 
 /**
- * The points that were precomputed. A second call for the same point would make noble drop its tables and
- * build them again.
+ * The points already passed to `precompute`. Precomputing a point twice would make noble drop its tables and
+ * rebuild them.
  */
 const prepared = new WeakSet<Point>()

@@ -10,16 +10,16 @@ export interface LogarithmPlan {
   /** The last baby step. The table contains [0]G to [size]G. */
   readonly size: number
   /**
-   * Candidates of one giant step. Giant step i covers width * i to width * (i + 1) - 1; baby step 0 is in the
-   * middle of these.
+   * Number of candidates that one giant step covers. Giant step i covers width * i to width * (i + 1) - 1,
+   * and baby step 0 corresponds to the middle of this range.
    */
   readonly width: number
   readonly giants: number
 }
 
 /**
- * Finds the plan with the least work for `count` logarithms in 0..bound: as many baby steps as giant steps in
- * total, up to the table's limit.
+ * Finds the cheapest plan for `count` logarithms in 0..bound. The table gets as many baby steps as all
+ * searches together take giant steps, up to MAX_LOGARITHM_TABLE.
  */
 export function planLogarithms(bound: bigint, count: number): LogarithmPlan {
   assert(bound >= 0n && bound <= MAX_LOGARITHM, 'the bound of a logarithm is within its limit')

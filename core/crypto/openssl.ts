@@ -1,6 +1,6 @@
 /**
  * OpenSSL's Ed25519, if it is available. `process.getBuiltinModule` finds Node.js' built-in modules without
- * an import, which would fail in a browser. There, noble signs, and `signatures.ts` verifies.
+ * an import, which would fail in a browser. In a browser, noble signs, and `signatures.ts` verifies.
  *
  * In the pure folders, only this file, `core/base/sha256.ts`, and `relaxed-vectors.ts` and `wide-kernel.ts`
  * in `core/crypto/kernel` use modules of Node.js, and this changes the speed only. Signing by RFC 8032 is
@@ -11,7 +11,7 @@ import { concat, fromHex, toHex } from '../base/index.ts'
 import { REMEMBERED_KEYS } from './limits.ts'
 
 export interface Openssl {
-  /** Whether [S]B - [k]A encodes to R. The result is valid only after `isStrictSignature`. */
+  /** Whether [S]B - [k]A encodes to R. Call it only for signatures that passed `isStrictSignature`. */
   readonly verifyEquation: (message: Uint8Array, signature: Uint8Array, publicKey: Uint8Array) => boolean
   /** Imports a 32-byte private key once and returns a function that signs with it. */
   readonly signerOf: (privateKey: Uint8Array) => (message: Uint8Array) => Uint8Array
@@ -30,7 +30,7 @@ function findOpenssl(): Openssl | undefined {
   if (builtin === undefined) return undefined
   type Key = ReturnType<typeof builtin.createPublicKey>
   /**
-   * Imported keys by their hexadecimal text. When the map is full, it is cleared. This affects speed only.
+   * A cache of imported keys, by their hexadecimal text. It is cleared when full, which only affects speed.
    */
   const remembered = new Map<string, Key>()
   const keyOf = (publicKey: Uint8Array): Key => {

@@ -134,7 +134,7 @@ function groupCommitments(
   const verdicts = decoded.map(verdictOn)
   const halves = decoded.filter((point) => typeof point !== 'string')
   if (halves.length < decoded.length) return { verdicts, sums: NO_BYTES, commitments: NO_BYTES }
-  /** Adds up the first or the second halves of a range of ciphertexts. */
+  /** Adds up alpha (`half` = 0) or beta (`half` = 1) over a range of ciphertexts. */
   const sumOf = ([from, to]: readonly [number, number], half: 0 | 1): Point =>
     halves
       .slice(2 * from, 2 * to)

@@ -1,6 +1,6 @@
 /**
  * Discrete logarithms for engines without a kernel: finds the m in 0..bound with [m]G = P by baby steps and
- * giant steps. Because -P = (-x, y), a y that is found among the baby steps covers both signs.
+ * giant steps. P and -P have the same y, so each baby step b in the table also covers -b.
  */
 import { normalizeZ } from '@noble/curves/abstract/curve.js'
 import { ed25519 } from '@noble/curves/ed25519.js'

@@ -1,7 +1,7 @@
 /**
- * Sums of secret multiples on the points of noble-curves, for engines without the kernel for secrets. All
- * scalars take the same steps, but this is still not constant-time, because BigInt does not promise that for
- * a single step (see the README of noble-curves).
+ * Computes sums of secret multiples with noble-curves, for engines without the kernel for secrets. Every
+ * scalar takes the same sequence of operations. This is still not constant-time, because the time of a single
+ * BigInt operation may depend on its operands (see the README of noble-curves).
  */
 import { assert } from '../base/index.ts'
 import { IDENTITY, ORDER, type Point } from './group.ts'
@@ -13,8 +13,8 @@ import { IDENTITY, ORDER, type Point } from './group.ts'
 export type SecretSum = readonly (readonly [point: Point, scalar: bigint])[]
 
 /**
- * Computes many sums. Both adapters give the same points; `core/crypto/kernel/secret-kernel.ts` is the other
- * one.
+ * Computes many sums. Its two adapters, `plainSecretSums` and `core/crypto/kernel/secret-kernel.ts`, give the
+ * same points.
  */
 export type SecretSums = (sums: readonly SecretSum[]) => readonly Point[]
 
@@ -23,7 +23,8 @@ export const plainSecretSums: SecretSums = (sums) =>
 
 function multiplyPlain(point: Point, scalar: bigint): Point {
   assertReduced(scalar)
-  // Noble refuses the scalar 0. Multiply anyway, so that the time does not reveal a zero choice or branch.
+  // Noble refuses the scalar 0. Multiply by 1 instead, so that the time does not reveal that a vote or
+  // another secret scalar is 0.
   const product = point.multiply(scalar === 0n ? 1n : scalar)
   return scalar === 0n ? IDENTITY : product
 }

@@ -43,8 +43,7 @@ export function decodePoint(bytes: Uint8Array): Result<Point, PointRefusal> {
 }
 
 /**
- * Decodes many points, one after the other, with the checks of {@link decodePoint}. Undefined if one of them
- * fails.
+ * Decodes concatenated points with the checks of {@link decodePoint}. Returns undefined if any point fails.
  */
 export function decodePoints(encoded: Uint8Array): readonly Point[] | undefined {
   const by = arithmetic()
@@ -54,8 +53,8 @@ export function decodePoints(encoded: Uint8Array): readonly Point[] | undefined 
 }
 
 /**
- * Returns for each point why {@link decodePoint} refuses it, or undefined. This is faster than
- * decoding them one by one.
+ * Returns for each point the reason why {@link decodePoint} would refuse it, or undefined for a valid point.
+ * This is faster than decoding the points one by one.
  */
 export function pointRefusals(points: readonly Uint8Array[]): readonly (PointRefusal | undefined)[] {
   const encoded = new Uint8Array(points.length * POINT_BYTES)

@@ -3,7 +3,8 @@ import { bigEndian } from '../base/index.ts'
 import { ORDER } from './group.ts'
 
 /**
- * Returns this many new random bytes. Nodes and clients pass the system's generator, tests pass a seeded one.
+ * Returns `length` new random bytes. Nodes and clients use the system's generator; tests use a seeded
+ * generator.
  */
 export type Random = (length: number) => Uint8Array
 

@@ -1,7 +1,8 @@
 /**
  * Multiplies points by secret scalars: on the kernel for secrets, in constant time
- * (`kernel/assembly/secret/index.ts`), or with BigInt if that kernel is missing. Scalars come as BigInt,
- * whose arithmetic modulo q is not constant-time, and whose memory the engine frees without wiping it.
+ * (`kernel/assembly/secret/index.ts`), or with BigInt if that kernel is missing. Scalars are passed as
+ * BigInt. BigInt arithmetic modulo q is not constant-time, and the engine frees a BigInt's memory without
+ * wiping it.
  */
 import type { Point } from './group.ts'
 import { loadSecretSums, startSecretSums } from './kernel/start.ts'
@@ -17,8 +18,8 @@ export function multiplySecret(point: Point, scalar: bigint): Point {
 }
 
 /**
- * Computes many sums of secret multiples. On the kernel, this is faster than one by one, because they share
- * an inversion.
+ * Computes many sums of secret multiples. On the kernel, one call is faster than one call per sum, because
+ * the sums share an inversion.
  */
 export function multiplySecrets(sums: readonly SecretSum[]): readonly Point[] {
   chosen ??= start() ?? plainSecretSums
@@ -26,8 +27,8 @@ export function multiplySecrets(sums: readonly SecretSum[]): readonly Point[] {
 }
 
 /**
- * Loads the kernel for secrets in a page, once. Outside pages, this does nothing. Never rejects; until it is
- * loaded, BigInt takes its place.
+ * Loads the kernel for secrets in a page, once. Outside pages, this does nothing. Never rejects. BigInt
+ * arithmetic is used until the kernel is loaded.
  */
 export function loadSecrets(): Promise<void> {
   loading ??= loadSecretSums().then((loaded) => {

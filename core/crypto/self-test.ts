@@ -1,8 +1,8 @@
 /**
- * The self-test of the kernel. It runs before the first use and takes some five milliseconds. It asks about
- * ordinary points, points outside the subgroup, and bytes that are not a point, and compares the hash of all
- * answers with the correct one, because an engine that compiles vector instructions wrongly must not decide
- * elections. A unit test checks that BigInt arithmetic gives the same hash.
+ * The kernel's self-test, which keeps an engine that miscompiles vector instructions from deciding elections.
+ * It runs before the first use and takes about five milliseconds. It feeds the kernel ordinary points, points
+ * outside the subgroup, and bytes that are not a point, and compares the hash of all results with the
+ * expected hash. A unit test checks that BigInt arithmetic gives the same hash.
  */
 import { bigEndian, concatAll, fromHex, toHex, unwrap, utf8 } from '../base/index.ts'
 import type { Arithmetic } from './arithmetic.ts'
@@ -32,9 +32,10 @@ function scalar(name: string): bigint {
 }
 
 /**
- * The plan of the test's batch. A record contains a point P, a challenge c, a response r and a number. It
- * comes with P, the commitment C = [r]g + [c]P, two ciphertexts, and A = [r]g + [c]alpha and B = [r]y +
- * [c](beta - [3]g) for the sum (alpha, beta) of these ciphertexts. The number, P, alpha and C are hashed.
+ * The plan of the test's batch. A record contains a point P, a challenge c, a response r and a number. The
+ * record's points are P, the commitment C = [r]g + [c]P, two ciphertexts, and A = [r]g + [c]alpha and B =
+ * [r]y + [c](beta - [3]g) for the sum (alpha, beta) of these ciphertexts. The number, P, alpha and C are
+ * hashed.
  */
 const PLAN: BatchPlan = {
   recordBytes: 4 * POINT_BYTES,
@@ -51,8 +52,8 @@ const PLAN: BatchPlan = {
 
 /**
  * A valid record for the key in {@link POINTS}, and the eighths of its points. P and the halves of the
- * ciphertexts are multiples of g by the {@link scalar}s k, l, m, o, p and q, and the number is n. They are
- * constants, like {@link POINTS}, to keep the test fast.
+ * ciphertexts are multiples of g by the {@link scalar}s k, l, m, o, p and q, and the number is n. The record
+ * and its eighths are constants, like {@link POINTS}, to keep the test fast.
  */
 const RECORD = [
   '66c66a34f278731808a154add33d085fc24aeb9c7fb47c6cb0d72ecac98d2c12',
@@ -95,7 +96,7 @@ function anyWeights(length: number): Uint8Array {
   return Uint8Array.from({ length }, (_, index) => (index * 151 + 7) % 256)
 }
 
-/** Whether an arithmetic gives the correct answers. An arithmetic that throws does not. */
+/** Whether an arithmetic passes the self-test. An exception counts as a failure. */
 export function isSound(arithmetic: Arithmetic): boolean {
   try {
     return answersOf(arithmetic) === RIGHT_ANSWERS
@@ -104,7 +105,7 @@ export function isSound(arithmetic: Arithmetic): boolean {
   }
 }
 
-/** Computes the hash of an arithmetic's answers to all questions of the self-test, in hexadecimal. */
+/** Computes the hash of all results that an arithmetic gives in the self-test, in hexadecimal. */
 export function answersOf(arithmetic: Arithmetic): string {
   const [p, q, key] = POINTS.map((text) => unwrap(decodeCurvePoint(fromHex(text)!))) as [Point, Point, Point]
   const [first, second] = [encodePoint(p), encodePoint(q)]

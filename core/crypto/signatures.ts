@@ -2,9 +2,9 @@
  * Ed25519 signatures of validators, registrars, administrators and trustees, with one strict rule for the
  * whole network.
  *
- * RFC 8032 section 5.1.7 leaves choices open, and implementations differ in them (Chalkias, Garillot,
+ * RFC 8032 section 5.1.7 leaves some checks optional, and implementations differ in them (Chalkias, Garillot,
  * Nikolaenko, "Taming the many EdDSAs", 2020). Some nodes of a ledger verify with OpenSSL (through
- * `node:crypto`) and others with the code below. They must never disagree on a signature. The rule:
+ * `node:crypto`) and others with the code below. Nodes must never disagree on a signature. The rule:
  *
  * 1. S < q, so that a signature has no second encoding.
  * 2. The public key A is canonical, in the prime-order subgroup, and not the identity. Keys of small or mixed
@@ -21,8 +21,9 @@
  *   bytes as given. From version 3.5 on it refuses an A or R of small order, but rules 2 to 4 never accept
  *   these anyway.
  *
- * {@link isStrictSignature} checks rules 1 to 3. After it, OpenSSL's answer always agrees with rule 4, so
- * Node.js uses OpenSSL for the equation. noble's answer does not, so browsers compute rule 4 here.
+ * {@link isStrictSignature} checks rules 1 to 3. For signatures that pass, OpenSSL's answer always agrees
+ * with rule 4, so Node.js uses OpenSSL for the equation. noble's answer does not, so browsers compute rule 4
+ * here.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { sha512 } from '@noble/hashes/sha2.js'
@@ -70,8 +71,8 @@ export function isStrictPublicKey(publicKey: Uint8Array): boolean {
 }
 
 /**
- * Checks rules 1 to 3. After it, OpenSSL and {@link verifySignature} agree on every input. Only the first
- * signature of a key takes long.
+ * Checks rules 1 to 3 at the top of this file. OpenSSL and {@link verifySignature} agree on every signature
+ * that passes. The slow check of the key is cached, so only a key's first signature pays for it.
  */
 export function isStrictSignature(signature: Uint8Array, publicKey: Uint8Array): boolean {
   if (signature.length !== SIGNATURE_BYTES) return false
@@ -103,8 +104,8 @@ export function verifyEquation(message: Uint8Array, signature: Uint8Array, publi
 const IDENTITY_BYTES = IDENTITY.toBytes()
 
 /**
- * Checked keys by their hexadecimal text; undefined for refused ones. When the map is full, it is cleared.
- * This affects speed only.
+ * A cache of checked keys, by their hexadecimal text; the value is undefined for a refused key. It is cleared
+ * when full, which only affects speed.
  */
 const remembered = new Map<string, Point | undefined>()
 

@@ -28,7 +28,10 @@ export interface AcceleratorLayout {
   readonly answers: readonly AnswerLayout[]
   readonly points: number
 }
-/** The places of an answer's points. Points come in pairs, and each field names the first of a pair. */
+/**
+ * The places (indexes) of an answer's points in the accelerator. Points come in pairs, and each field gives
+ * the place of a pair's first point.
+ */
 export interface AnswerLayout {
   readonly question: Question
   /** Place of the first choice's alpha. */
@@ -38,7 +41,8 @@ export interface AnswerLayout {
     readonly commitments: number
   })[]
   /**
-   * Whether the sum of the counted choices is hashed and is a point of its own, not that of a single choice.
+   * Whether the sum of the answer's ciphertexts is hashed and needs a place of its own. With only one
+   * ciphertext, the sum is that ciphertext.
    */
   readonly isSumHashed: boolean
 }
@@ -98,7 +102,7 @@ export function accelerateBallot(
   return ok(coordinates)
 }
 
-/** A proof whose commitment is the point itself. */
+/** With challenge 1 and response 0, the recomputed commitment g^0 P^1 is the point P itself. */
 const ITSELF: Proof = { challenge: 1n, response: 0n }
 
 function eighthOfProof({ challenge, response }: Proof): Proof {

@@ -1,9 +1,9 @@
 /**
  * AES in CCM mode (RFC 3610; NIST SP 800-38C): encryption that also detects changes of the encrypted message.
- * It is built on AES-CBC and AES-CTR of `@noble/ciphers`, which has no CCM. `node:crypto` has it, but
+ * It is built on AES-CBC and AES-CTR of `@noble/ciphers`, which has no CCM. `node:crypto` has CCM, but
  * browsers do not.
  *
- * The parameters are those of Belenios, which has them from the SJCL library. The tag has M = 8 bytes. The
+ * The parameters are those of Belenios, which takes them from the SJCL library. The tag has M = 8 bytes. The
  * length field has L = 2 bytes, so messages are shorter than 65,536 bytes and nonces have 13 bytes. There is
  * no associated data, and keys have 32 bytes. The caller must ensure that a key and a nonce together encrypt
  * only one message.

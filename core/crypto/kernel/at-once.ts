@@ -1,6 +1,6 @@
 /**
- * Pages that verify or make many ballots import this file for its side effect: it provides the kernels at
- * once.
+ * Pages that verify or create many ballots import this file for its side effect. It makes both kernels
+ * available immediately, instead of on demand.
  */
 import { provideKernel } from '../points.ts'
 import { provideSecrets } from '../secrets.ts'

@@ -7,20 +7,20 @@ import type { BatchEquation, BatchPlan, BatchProof, MessagePart } from '../batch
 
 export interface BatchProgram {
   readonly bytes: Uint8Array
-  /** The number of pairs that come with a record, and of all its pairs including the sums. */
+  /** `sentPairs` counts the pairs sent with a record. `pairs` also counts the record's sums. */
   readonly sentPairs: number
   readonly pairs: number
   /**
-   * The number of groups of equations with the same `of` and `value`. Their challenges are added up before
-   * they are reduced.
+   * The number of groups of equations with the same `of` and `value`. The challenges of each group are added
+   * up before they are reduced.
    */
   readonly ranges: number
   readonly messageBytes: number
-  /** The messages whose hashes the text contains. */
+  /** The indexes of the messages whose hashes appear in the record's text. */
   readonly inText: readonly number[]
 }
 
-/** Length of the head: five lists with their lengths, and four numbers. */
+/** Length of the program's header: the addresses and lengths of five lists, and four more numbers. */
 const HEAD_BYTES = 56
 const NUMBER_BYTES = 4
 /**
@@ -93,8 +93,8 @@ function hashesIn(parts: readonly MessagePart[] = []): readonly number[] {
 }
 
 /**
- * Returns the key of a group of equations whose challenges are added up before they are multiplied by
- * anything.
+ * Returns the map key of an equation's range. Equations with the same ciphertexts and value share one range,
+ * so that their challenges can be added up first.
  */
 function rangeOf({ of, value }: BatchEquation): string {
   return `${of.join()} ${value}`
@@ -105,7 +105,8 @@ function allMessages({ messages, text }: BatchPlan): BatchPlan['messages'] {
 }
 
 /**
- * Encodes a part of a message as its kind and two values. For a point, the last is its offset in the record.
+ * Encodes a message part as three numbers: its kind and two values. For a point, the second value is the
+ * point's offset in the record.
  */
 function partNumbers(
   part: MessagePart,
@@ -150,8 +151,7 @@ function pairsOf([from, to]: readonly [from: number, to: number]): readonly [fir
 }
 
 /**
- * Asserts that everything in a plan is within the record and its places, because the kernel does not check
- * addresses.
+ * Asserts that all offsets and places of a plan are in bounds, because the kernel does not check addresses.
  */
 function checkPlan(plan: BatchPlan): void {
   const { recordBytes, points, sums, written, messages, signature, equations, text = [] } = plan

@@ -52,8 +52,8 @@ export function decodeChecked(
 }
 
 /**
- * Returns the verdict on a decoded point. `flag` is not 0 if it is malformed. `inside` has a bit for each
- * lane, which is set if that point is in the subgroup.
+ * Converts the kernel's flags for a decoded point to a `PointVerdict`. `flag` is non-zero if the point is
+ * malformed. `inside` has one bit per lane, set if that lane's point is in the subgroup.
  */
 export function verdictOn(flag: number, inside: number, lane: number): PointVerdict {
   if (flag !== 0) return MALFORMED_POINT

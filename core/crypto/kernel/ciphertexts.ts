@@ -5,7 +5,7 @@ import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
 
-/** The place of a ciphertext's first half, and the offsets of both halves in a record. */
+/** The place of a ciphertext's alpha, and the offsets of alpha and beta in a record. */
 export interface PlacedCiphertext {
   readonly place: number
   readonly halves: readonly [number, number]

@@ -1,30 +1,34 @@
 /**
- * The plan that `pair-commitments.ts` and `wide-commitments.ts` both use to compute the commitments of
- * records.
+ * A batch plan rearranged for computing each record's commitments exactly. `pair-commitments.ts` and
+ * `wide-commitments.ts` both use it.
  */
 import { assert } from '../../base/index.ts'
 import type { BatchEquation, BatchPlan, BatchProof } from '../batch.ts'
 import { ciphertextsOf, type PlacedCiphertext } from './ciphertexts.ts'
 import type { KernelMemory } from './memory.ts'
 
-/** The addresses of a record in the kernel's memory, and of its pairs. */
+/** Addresses in the kernel's memory: `record` of a record's bytes, and `own` of its pairs of points. */
 export interface PlacedRecord {
   readonly record: number
   readonly own: number
 }
 
-/** The equations of a plan, each with the ciphertext or sum that it is about. */
+/** A plan in which each equation refers to its ciphertext or sum by index. */
 export interface ExactPlan {
   readonly ciphertexts: readonly PlacedCiphertext[]
   /** Ranges of ciphertexts, by their indexes. */
   readonly sums: readonly (readonly [from: number, to: number])[]
-  /** The sums that are hashed, each with its index among the sums and its pair in a record. */
+  /**
+   * The sums that appear in hashed messages. `sum` is an index into `sums`, and `pair` an index into a
+   * record's pairs.
+   */
   readonly hashed: readonly { readonly sum: number; readonly pair: number }[]
   /**
-   * The equations. `number` is the index of a ciphertext, or of a sum; the sums come after the ciphertexts.
+   * The equations. `number` is the index of the equation's ciphertext. Indexes after the last ciphertext
+   * refer to `sums`.
    */
   readonly branches: readonly (BatchEquation & { readonly number: number })[]
-  /** The signature by the point at place 0, whose offset is `at`. Its commitment has place 1. */
+  /** The record's signature. The signer's point has place 0 and offset `at`; the commitment has place 1. */
   readonly signature: BatchProof & { readonly at: number }
 }
 

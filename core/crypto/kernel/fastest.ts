@@ -21,7 +21,10 @@ export function fastestKernel(wide?: WideKernel): Arithmetic | undefined {
   return chosen
 }
 
-/** Creates an instance of a build; undefined if it does not run here, or if its `combine` is wrong. */
+/**
+ * Creates an instance of a kernel build. Returns undefined if the build does not run here, or if it is the
+ * wide kernel and fails the self-test of `combine`.
+ */
 export function createKernel(build: KernelKind | WideKernel): Arithmetic | undefined {
   const [functions, wide] = typeof build === 'string' ? [build] : [build.functions, build]
   const memory = createKernelMemory(functions)

@@ -1,7 +1,7 @@
 /**
  * The Arithmetic port on the kernel. The kernel always computes with a pair of points. A pair may be the two
  * halves of a ciphertext, which have the same exponents; g and the key are then multiplied by the same
- * response. Or it consists of two unrelated points, each with its own exponents.
+ * response. A pair may also consist of two unrelated points, each with its own exponents.
  *
  * The doublings of a ciphertext are computed once, for all equations in which it occurs. The commitments are
  * collected, so that they need only one inversion at the end.
@@ -51,7 +51,7 @@ export function createKernelArithmetic(memory: KernelMemory, commitWide?: WideKe
   const { functions, sizes } = memory
   const tables = createTables(memory)
 
-  /** Returns the verdicts on both points of a decoded pair. */
+  /** Returns the check results for both points of a decoded pair. */
   const verdictsOf = (flags: number, inside: number): readonly PointVerdict[] =>
     [0, 1].map((lane) => verdictOn(memory.byte(flags + lane), inside, lane))
 
@@ -171,7 +171,7 @@ export function createKernelArithmetic(memory: KernelMemory, commitWide?: WideKe
   const someCiphertexts: Arithmetic['ciphertextCommitments'] = (key, groups) => {
     memory.release()
     const table = tables.key(key)
-    // The results of each group: its sums, then its commitments.
+    // `results` holds each group's sums, followed by that group's commitments.
     const counts = groups.map(({ sums, equations }) => sums.length + equations.length)
     const total = counts.reduce((sum, count) => sum + count, 0)
     const results = memory.reserve(total * sizes.point)
@@ -288,7 +288,7 @@ function createTables(memory: KernelMemory): {
     return table
   }
   let isBuilt = false
-  /** The slot of each key, by the key's text. The map is in the order of the last use. */
+  /** The table slot of each key, by the key's hexadecimal text. The least recently used key comes first. */
   const slots = new Map<string, number>()
   const names = new WeakMap<Point, string>()
   return {

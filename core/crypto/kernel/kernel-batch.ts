@@ -21,8 +21,8 @@ export interface Places {
   readonly program: number
   readonly records: number
   /**
-   * The pair of the generator and the key, followed by the pairs of all records. `pairCount` includes the
-   * first one.
+   * The address of the pair (generator, key), which the pairs of all records follow. `pairCount` includes the
+   * pair (generator, key).
    */
   readonly pairs: number
   readonly pairCount: number
@@ -37,7 +37,7 @@ interface Group extends BatchGroup {
   readonly isFaithful: readonly boolean[]
 }
 
-/** Creates a batch. The caller must lend it the kernel's memory for its whole life. */
+/** Creates a batch. The caller must reserve the kernel's memory with `lend` while the batch is in use. */
 export function createKernelBatch(
   memory: KernelMemory,
   groups: readonly BatchGroup[],
@@ -116,9 +116,9 @@ function openRecords(
 }
 
 /**
- * Checks for each record whether everything except the equations holds: its flag is set, it contains the
- * encodings of its points, and its messages hash to its challenges. For records that come as texts, `isText`
- * also compares the text. It gets the address of the record's hashes.
+ * Checks each record for everything except the equations: its entry in `flags` is true, it contains the
+ * encodings of its points, and its messages hash to its challenges. For records given as texts, the callback
+ * `isText` also compares the text; it receives the address of the record's message hashes.
  */
 export function keepFaithful(
   memory: KernelMemory,
@@ -150,9 +150,9 @@ export function keepFaithful(
 }
 
 /**
- * The inputs of a batch's sums. The pairs of all groups are the addends. Each group has the scalars of
- * its records' pairs and the records' shares in the scalars of g and the key. The addends with separate
- * scalars for each lane come first, as `sumOfMultiples` expects.
+ * The addresses of the inputs to a batch's two sums. `addends` holds the pairs of all groups; pairs with a
+ * separate scalar per lane come first, as `sumOfMultiples` expects. For each group, `scalars` holds the
+ * scalars of its records' pairs, and `shared` the records' contributions to the scalars of g and the key.
  */
 interface Weighed {
   readonly addends: number
@@ -201,8 +201,8 @@ function weighGroup(
 }
 
 /**
- * Counts the pairs in the sums of some groups, and how many of them have separate scalars.
- * `assembly/record.ts` defines the order of a group's pairs.
+ * Counts the pairs that these groups contribute to the sums (`all`), and the pairs among them that have a
+ * separate scalar per lane (`apart`). `assembly/record.ts` defines the order of a group's pairs.
  */
 function pairsIn(
   { functions }: KernelMemory,
@@ -218,8 +218,9 @@ function pairsIn(
 }
 
 /**
- * Lets each group write a value for each of its pairs, and joins them at `to`: first those of all pairs with
- * separate scalars, then those of all others. The two kinds of values have different sizes.
+ * Calls each group's `write`, which outputs one value per pair, and merges the outputs at `to`. The values of
+ * all pairs with separate scalars come first, then the values of all other pairs. `bytes` gives the size of
+ * both kinds of value.
  */
 function join(
   memory: KernelMemory,
@@ -230,7 +231,7 @@ function join(
 ): void {
   const [only, ...more] = write
   if (only !== undefined && more.length === 0) {
-    // A single group writes them in the right order.
+    // With a single group, the values are already in the right order.
     only(to)
     return
   }

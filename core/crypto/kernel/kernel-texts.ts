@@ -1,8 +1,8 @@
 /**
- * Exact verification of records that come as texts. The kernel reads their values, decodes their ciphertexts
- * and computes their commitments from the equations. After that they are treated like records of a batch.
- * Their values never become strings or `bigint`s, because for a ballot that took a third as long as the
- * arithmetic.
+ * Exact verification of records that are given as texts. The kernel parses the values, decodes the
+ * ciphertexts and computes the commitments from the equations. The remaining checks are the same as for the
+ * records of a batch. The values are never converted to strings or `bigint`s, because converting a ballot's
+ * values took a third as long as its arithmetic.
  */
 import { assert } from '../../base/index.ts'
 import type { BatchPlan, ProvenTexts, TextRecord } from '../batch.ts'
@@ -16,8 +16,8 @@ import type { KernelMemory } from './memory.ts'
 const HASH_BYTES = 32
 
 /**
- * See `Arithmetic.proveTexts`. `commit` writes the pairs of records, and says which records have good points.
- * The caller must have released the kernel's memory.
+ * Implements `Arithmetic.proveTexts`. `commit` writes each record's pairs, and returns for each record
+ * whether its received points are valid. The caller must have released the kernel's memory.
  */
 export function proveTexts(
   memory: KernelMemory,
@@ -48,7 +48,8 @@ export function proveTexts(
     return { record: recordAt(index), own: pairsOf(index) }
   })
   const areInside = commit(exact, placed)
-  // The first pair is unused here, but shares the inversion. In a batch it holds g and the key.
+  // The first pair holds g and the key in a batch, and is unused here. It still needs a valid point, because
+  // it takes part in the shared inversion.
   functions.setNeutral(places.pairs)
   functions.normalise(places.pairs, pairCount, memory.reserve(pairCount * sizes.field))
   functions.encode(places.encodings, places.pairs, 2 * pairCount)

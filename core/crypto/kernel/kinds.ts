@@ -1,6 +1,6 @@
 /**
  * The builds of the kernel, fastest first. `fused` needs relaxed vectors and a processor with fused
- * multiply-add, `simd` 128-bit vectors.
+ * multiply-add, and `simd` needs 128-bit vectors.
  */
 export const KERNEL_KINDS = ['fused', 'simd', 'scalar'] as const
 
@@ -8,7 +8,7 @@ export type KernelKind = (typeof KERNEL_KINDS)[number]
 
 /**
  * The functions of the wide kernel. Each takes the memory of a fused kernel, and then the operands of the
- * function with the same name in `KernelFunctions`. There may also be `sha256`.
+ * function with the same name in `KernelFunctions`. The addon may also export `sha256`.
  */
 export type WideFunctions = Readonly<
   Record<

@@ -1,41 +1,42 @@
 /** The kernel's limits, each with its reason. */
 
 /**
- * Maximum keys whose tables are kept, 568 kB each. This covers the elections that are busy at the same time.
- * Building another table takes 1.5 ms.
+ * Maximum number of keys whose tables (568 kB each) are cached. This is enough for the elections that are
+ * busy at the same time. Building a table takes 1.5 ms.
  */
 export const MAX_KEY_TABLES = 32
 /**
- * Maximum memory that the kernel may use: the tables, and many times the doublings of the largest question's
- * ciphertexts, 20 kB each.
+ * Maximum memory that the kernel may use. It fits the tables, plus many times the scratch memory of the
+ * largest question, at 20 kB per ciphertext.
  */
 export const MAX_KERNEL_BYTES: number = 256 * 1024 * 1024
-/** Maximum received points that are decoded in one call. */
+/** Maximum number of received points decoded in one call. */
 export const POINTS_AT_ONCE = 1024
 /**
- * Maximum commitments that share one inversion, 480 bytes each. From a few dozen on, the inversion costs each
- * of them next to nothing.
+ * Maximum number of commitments (480 bytes each) that share one inversion. With a few dozen or more, the
+ * inversion's cost per commitment is negligible.
  */
 export const COMMITMENTS_AT_ONCE = 1024
 /**
- * Maximum pairs of strides for discrete logarithms, 640 bytes each. They share one inversion for 2049 steps
- * and fit into a second-level cache.
+ * Maximum number of stride pairs (640 bytes each) in a search for discrete logarithms. This many fit into a
+ * second-level cache, and let 2049 steps share one inversion.
  */
 export const STRIDE_PAIRS = 512
 
 /**
- * Maximum tables of points that are multiplied by secrets, 53 kB each: the generator's and those of the last
- * keys, 850 kB in all. Building one takes 0.3 ms.
+ * Maximum number of tables in the kernel for secrets: one for the generator, the rest for the most recently
+ * used keys. A table takes 53 kB (850 kB in all), and 0.3 ms to build.
  */
 export const SECRET_TABLES = 16
 /**
- * Maximum points with tables in one sum, so that the two sums of a pair never need more than SECRET_TABLES.
+ * Maximum number of terms in one sum that use a table. Two sums are computed together, and must not need more
+ * than SECRET_TABLES tables.
  */
 export const FIXED_TERMS = 4
-/** Maximum secret sums that share one inversion, 300 bytes each. */
+/** Maximum number of secret sums (300 bytes each) that share one inversion. */
 export const SUMS_AT_ONCE = 1024
 /**
- * Maximum pairs of points without tables that share their doublings, 3 kB each. They fit into a second-level
- * cache.
+ * Maximum number of pairs without a table (3 kB each) that share one run of doublings. This many fit into a
+ * second-level cache.
  */
 export const GIVEN_AT_ONCE = 64

@@ -1,5 +1,5 @@
 /**
- * Discrete logarithms on the kernel, with a table of baby steps, and giant steps that search it
+ * Discrete logarithms on the kernel, by the baby-step giant-step method
  * (`assembly/logarithm.ts` has the arithmetic).
  *
  * The table is in a separate instance of the kernel, so that its memory is freed after the search.
@@ -16,8 +16,8 @@ const SLOT_BYTES = 8
 const NEW_CURSOR = new Uint8Array(12)
 
 /**
- * Prepares the search for `count` logarithms in 0..bound. The first search creates the instance and its
- * table.
+ * Prepares the search for `count` logarithms in 0..bound. The first search creates a separate kernel instance
+ * and the table of baby steps.
  */
 export function createKernelLogarithms(kernel: KernelMemory, bound: bigint, count: number): Logarithms {
   const plan = planLogarithms(bound, count)
@@ -30,14 +30,14 @@ export function createKernelLogarithms(kernel: KernelMemory, bound: bigint, coun
   }
 }
 
-/** The points [0]D, [1]D, ... [steps - 1]D, in the form that the kernel needs to compute them. */
+/** The points [0]D, [1]D, ... [steps - 1]D, prepared so that the kernel can compute them in blocks. */
 interface Strides {
   readonly steps: number
   readonly pairs: number
   readonly strides: number
   /**
-   * The distance from the first point to the centre of the first block, and from there to the next centre,
-   * both with Z = 1.
+   * The addresses of two points with Z = 1. Adding `toCentre` to the start gives the centre of the first
+   * block; adding `toNext` to a centre gives the next centre.
    */
   readonly toCentre: number
   readonly toNext: number
@@ -45,9 +45,9 @@ interface Strides {
 
 interface Walker {
   readonly memory: KernelMemory
-  /** The address of the points' keys during a call of `visit`. */
+  /** The address of the current block's lookup keys. Valid during a call of `visit`. */
   readonly keys: number
-  /** Writes a point to both halves of a new pair, and returns the pair's address. */
+  /** Writes a point to both lanes of a new pair, and returns the pair's address. */
   readonly put: (point: Point) => number
   /** Adds [k]G to a pair. k may be negative. */
   readonly addMultiple: (to: number, k: number) => void
@@ -129,8 +129,8 @@ function createSearch(walker: Walker, { bound, size, width, giants }: LogarithmP
   const giantStrides = walker.createStrides(-width, giants)
 
   /**
-   * Yields each match between the current keys and the table: the key's position, and a baby step whose key
-   * agrees in a little more than 32 bits.
+   * Yields each match between the current block's keys and the table, as the key's position and the baby
+   * step. Only a little more than 32 bits are compared, so a match may be false.
    */
   function* matches(count: number): Generator<readonly [place: number, baby: number]> {
     memory.write(cursor, NEW_CURSOR)

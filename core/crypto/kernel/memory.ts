@@ -1,7 +1,7 @@
 /**
  * An instance of the kernel and its memory. The tables of fixed pairs are at the beginning, each in its own
- * slot. The rest is scratch memory, which each call uses from the start. Pages that were never written cost
- * nothing.
+ * slot. The rest is scratch memory, which each call uses from the start. Memory pages that were never written
+ * use no physical memory.
  */
 import { assert, fromBase64, writeSha256 } from '../../base/index.ts'
 import BINARIES from './binaries.json' with { type: 'json' }
@@ -28,8 +28,8 @@ type Numbers<N extends number, T extends readonly number[] = []> = T['length'] e
   : Numbers<N, readonly [...T, number]>
 
 /**
- * The functions of `assembly/index.ts`; see there for the names of long operand lists. Every number is an
- * address, a count or a width.
+ * The functions of `assembly/index.ts`. The assembly source names the operands that are only counted here.
+ * Every number is an address, a count or a width.
  */
 export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAssembly.Global>> {
   readonly memory: WebAssembly.Memory
@@ -91,7 +91,10 @@ export type KernelBuild = KernelKind | WideFunctions
 const PAGE_BYTES = 65_536
 const ALIGNMENT = 16
 
-/** One instance with its memory. It serves one computation at a time, and each begins with `release`. */
+/**
+ * One kernel instance with its memory. It runs one computation at a time, and each computation begins with
+ * `release`.
+ */
 export class KernelMemory {
   readonly kind: KernelKind | 'wide'
   readonly #module: WebAssembly.Module
@@ -127,16 +130,16 @@ export class KernelMemory {
   }
 
   /**
-   * Creates another instance of the same code, without tables. For work that needs much memory, which is
-   * freed when the instance is garbage-collected.
+   * Creates another instance of the same code, without tables. Use it for work that needs much memory,
+   * because that memory is freed when the instance is garbage-collected.
    */
   sibling(): KernelMemory {
     return new KernelMemory(this.#module, this.#build, 0)
   }
 
   /**
-   * Returns the address of the slot for a fixed pair's table. Slot 0 is for the generator, the others are for
-   * keys.
+   * Returns the address of the slot for a fixed pair's table. Slot 0 is for the generator, the other slots
+   * are for keys.
    */
   table(slot: number): number {
     assert(slot >= 0 && slot < this.#tableCount, 'the slot of a table exists')
@@ -150,7 +153,7 @@ export class KernelMemory {
     this.#top = this.#scratch
   }
 
-  /** Runs `work` with the scratch memory reserved for it. Until it ends, `release` throws. */
+  /** Runs `work` with exclusive use of the scratch memory. `release` throws until `work` ends. */
   lend<T>(work: () => T): T {
     this.release()
     this.#isLent = true
@@ -249,8 +252,8 @@ function kindOf(build: KernelBuild): KernelKind {
 }
 
 /**
- * Creates a new kernel; undefined if this build is unavailable. The process shares the one in
- * `core/crypto/points.ts`. Tests pass other binaries.
+ * Creates a new kernel instance, or returns undefined if this build is unavailable. Most code uses the shared
+ * instance in `core/crypto/points.ts` instead. Tests pass their own `binary`.
  */
 export function createKernelMemory(
   build: KernelBuild,
@@ -263,11 +266,12 @@ export function createKernelMemory(
   if (!WebAssembly.validate(bytes)) return undefined
   try {
     const memory = new KernelMemory(new WebAssembly.Module(bytes), build)
-    // A relaxed multiply-add may round twice, as it does on processors without a fused one. The `fused` build
-    // does not work there.
+    // On processors without fused multiply-add, the relaxed instruction may round twice, which breaks the
+    // `fused` build.
     return memory.functions.isFused() === 0 ? undefined : memory
   } catch {
-    // The page's policy forbids it, or the code is too large for this browser thread.
+    // The page's content security policy forbids WebAssembly, or the binary is too large to compile in this
+    // browser thread.
     return undefined
   }
 }

@@ -12,8 +12,8 @@ const SCALAR_BYTES = 32
 const BOTH_INSIDE = 3
 
 /**
- * Writes all pairs of each record, and returns whether its received points are good. `table` is the table of
- * g and the key.
+ * Computes and writes all pairs of each record. Returns for each record whether its received points are valid
+ * and in the subgroup. `table` is the table of g and the key.
  */
 export function commitInPairs(
   memory: KernelMemory,
@@ -32,8 +32,8 @@ export function commitInPairs(
 }
 
 /**
- * Returns a function that writes a record's ciphertexts, sums and commitments to its pairs. It returns false
- * if a ciphertext is not good.
+ * Returns a function that writes a record's ciphertexts, sums and commitments to its pairs. That function
+ * returns false if a ciphertext is malformed or outside the subgroup.
  */
 function createGroup(
   memory: KernelMemory,
@@ -96,8 +96,8 @@ function createGroup(
 }
 
 /**
- * Writes two records' credentials and signatures' commitments to their first pairs. Returns whether each
- * credential is good.
+ * Writes the credential and the signature's commitment to the first pair of each of two records. Returns
+ * whether each credential is a valid point of the subgroup.
  */
 function commitSignatures(
   memory: KernelMemory,

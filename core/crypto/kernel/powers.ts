@@ -1,7 +1,4 @@
-/**
- * The commitments of many proofs that two points are the same power, of g and of another point, on the
- * kernel.
- */
+/** Recomputes on the kernel the commitments of proofs that key = g^x and power = base^x for the same x. */
 import { GOOD_POINT, type PowerCommitments, type PowerStatement } from '../arithmetic.ts'
 import { POINT_BYTES, type Point, writeCoordinates } from '../group.ts'
 import { verdictOn } from './checks.ts'
@@ -12,19 +9,20 @@ const PAIR_BYTES: number = 2 * POINT_BYTES
 const NO_BYTES = new Uint8Array()
 
 /**
- * Minimum proofs for which a key's table is worth building. Trustees' keys seldom have that many, so they do
- * not evict the tables of elections.
+ * Minimum number of proofs for which building a key's table pays off. A trustee's key seldom has that many
+ * proofs, so it rarely evicts the table of an election's key.
  */
 const TABLE_FROM = 32
 
-/** The tables of fixed pairs: g twice, and g with a key. Each function returns the address. */
+/** Returns the addresses of the tables for the fixed pairs (g, g) and (g, key). */
 interface Tables {
   readonly generator: () => number
   readonly key: (key: Point) => number
 }
 
 /**
- * Recomputes both commitments of each proof. They share one inversion, so `statements` must fit the memory.
+ * Recomputes both commitments of each proof. All commitments share one inversion, so all `statements` must
+ * fit into the kernel's memory at once.
  */
 export function powerCommitments(
   memory: KernelMemory,

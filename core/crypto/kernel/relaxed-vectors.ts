@@ -1,11 +1,11 @@
 /**
- * Enables WebAssembly's relaxed vector instructions, which the fastest build of the kernel needs. V8 has them
- * by default from version 11.4 on (Node.js 21). In Node.js 20 they need a flag. Without them, the next build
- * is used.
+ * Enables WebAssembly's relaxed vector instructions, which the fastest build of the kernel needs. V8 enables
+ * these instructions by default from version 11.4 on (Node.js 21). In Node.js 20 they need a flag. If they
+ * are unavailable, the `simd` build is used.
  *
  * The flag applies to the whole process and is never reset, because another thread may be compiling at the
- * same time. It is set right before the kernel is compiled and not earlier: after a flag has changed, V8
- * rejects all code that was compiled beforehand, including Node.js' own modules.
+ * same time. The flag is set right before the kernel is compiled and not earlier: after a flag has changed,
+ * V8 rejects all code that was compiled beforehand, including Node.js' own modules.
  */
 
 const FLAG = '--experimental-wasm-relaxed-simd'

@@ -1,6 +1,6 @@
 /**
- * Sums of secret multiples on the kernel for secrets (`assembly/secret/index.ts`). Each of its two lanes
- * computes a sum.
+ * Sums of secret multiples on the kernel for secrets (`assembly/secret/index.ts`). Each of the kernel's two
+ * lanes computes one sum.
  */
 import { fromBase64 } from '../../base/index.ts'
 import { GENERATOR_EIGHTH } from '../eighths.ts'
@@ -47,7 +47,8 @@ export async function compileSecretKernel(binary: string): Promise<SecretSums | 
   try {
     return soundKernel(await WebAssembly.compile(bytesOf(binary)))
   } catch {
-    // There is no WebAssembly, it has no vectors, or the page's policy forbids it.
+    // WebAssembly or its vector instructions are missing, or the page's content security policy forbids
+    // WebAssembly.
     return undefined
   }
 }
@@ -57,8 +58,9 @@ function bytesOf(binary: string): Uint8Array<ArrayBuffer> {
 }
 
 /**
- * The self-test: a scalar k with every hexadecimal digit, and the result [k]G - [k]P for the eighth P of G.
- * An engine that compiles vector instructions wrongly must not encrypt votes.
+ * The self-test's input and expected result. The scalar k contains every hexadecimal digit, and the sum is
+ * [k]G - [k]P with P = G/8. The test keeps an engine that miscompiles vector instructions from encrypting
+ * votes.
  */
 const TEST_SCALAR = 0x0123456789abcdeffedcba98765432100f1e2d3c4b5a69788796a5b4c3d2e1f0n
 const TEST_SUM = '39f112f7c3f97c7aadb4d96c6b95b6526e6cf7c5ea823dba7e9389f201dd4ad6'
@@ -79,7 +81,7 @@ export function createSecretSums(memory: SecretMemory): SecretSums {
   const multiplyFixed = (out: number, lanes: readonly [FixedTerms, FixedTerms]): void => {
     const count = Math.max(...lanes.map(({ length }) => length))
     const tables = memory.reserve(8 * count)
-    // Reserve four more bytes, because the kernel reads past the last digits.
+    // Reserve four more bytes, because the kernel reads past the end of the last scalar.
     const scalars = memory.reserve(2 * count * SCALAR_BYTES + 4)
     for (const [lane, terms] of lanes.entries())
       for (let i = 0; i < count; i++) {
@@ -147,8 +149,8 @@ export function createSecretSums(memory: SecretMemory): SecretSums {
 type FixedTerms = readonly (readonly [table: number, scalar: bigint])[]
 
 /**
- * Separates the terms whose points have tables. At most FIXED_TERMS of a sum count as such, so that no table
- * is replaced before it is used.
+ * Splits a sum's terms into those whose points have a table (`fixed`) and the rest (`given`). At most
+ * FIXED_TERMS terms use a table, so that no table is evicted before it is used.
  */
 function sortTerms(
   terms: SecretSum,
@@ -165,8 +167,8 @@ function sortTerms(
 }
 
 /**
- * Manages the tables of fixed points: the generator's in slot 0, then those of the most recently used
- * precomputed points.
+ * Manages the tables of fixed points. Slot 0 holds the generator's table; the other slots hold the tables of
+ * the most recently used precomputed points.
  */
 function createTables(memory: SecretMemory): (point: Point) => number | undefined {
   const { functions } = memory
@@ -180,7 +182,7 @@ function createTables(memory: SecretMemory): (point: Point) => number | undefine
     memory.releaseTo(mark)
   }
   let isStarted = false
-  /** The slot of each point, by its text, in the order of the last use. */
+  /** The table slot of each point, by its hexadecimal text. The least recently used point comes first. */
   const slots = new Map<string, number>()
   const names = new WeakMap<Point, string>()
   return (point) => {
@@ -201,7 +203,8 @@ function createTables(memory: SecretMemory): (point: Point) => number | undefine
       try {
         build(slot, point)
       } catch (error) {
-        // The failed build may have evicted another table, so rebuild all of them later.
+        // The failed build may have evicted another table, so drop all cached tables and rebuild them when
+        // needed.
         slots.clear()
         throw error
       }

@@ -1,7 +1,7 @@
 /**
- * Loads the kernels on demand in pages. The verifying kernel is loaded only for many proofs, because starting
- * it takes longer than casting a ballot without it. The much smaller kernel for secrets is loaded before a
- * ballot is made.
+ * Loads the kernels on demand in pages. The verifying kernel is loaded only if there are many proofs to
+ * verify, because starting that kernel takes longer than casting a ballot without it. The much smaller kernel
+ * for secrets is loaded before a ballot is made.
  */
 import type { Arithmetic } from '../arithmetic.ts'
 import type { SecretSums } from '../plain-secrets.ts'
@@ -14,7 +14,7 @@ export async function loadKernel(): Promise<Arithmetic | undefined> {
     const { fastestKernel } = await import('./fastest.ts')
     return fastestKernel()
   } catch {
-    // The server does not answer now. Everything works without the kernel, only more slowly.
+    // The download failed. Everything works without the kernel, only more slowly.
     return undefined
   }
 }
@@ -23,8 +23,8 @@ export const startSecretSums = (): SecretSums | undefined => undefined
 
 export async function loadSecretSums(): Promise<SecretSums | undefined> {
   try {
-    // Load only the binary lazily. Lazy code would split the modules that it shares with the page into more
-    // files.
+    // Import only the binary lazily. Importing the code lazily too would make the bundler split the modules
+    // that it shares with the page into more files.
     const { default: binaries } = await import('./secrets.json', { with: { type: 'json' } })
     return await compileSecretKernel(binaries.simd)
   } catch {

@@ -1,6 +1,6 @@
 /**
- * Provides the kernels without loading anything later. In pages, `start-in-pages.ts` replaces this file
- * (`browser` in package.json).
+ * Provides the kernels synchronously. In pages, `start-in-pages.ts` replaces this file (`browser` in
+ * package.json).
  */
 import type { Arithmetic } from '../arithmetic.ts'
 import type { SecretSums } from '../plain-secrets.ts'
@@ -9,7 +9,7 @@ import { startSecretKernel } from './secret-kernel.ts'
 import SECRETS from './secrets.json' with { type: 'json' }
 import { loadWideKernel } from './wide-kernel.ts'
 
-/** Starts the fastest kernel that needs no loading; undefined if there is none. */
+/** Starts the fastest kernel that is available synchronously; undefined if there is none. */
 export const startKernel = (): Arithmetic | undefined => fastestKernel(loadWideKernel())
 
 /** Loads the kernel if {@link startKernel} could not provide it. Never rejects. */

@@ -1,6 +1,6 @@
 /**
- * Sums of weighted points on the kernel. It handles one row after the other, and two neighbouring points of a
- * row at a time.
+ * Sums of weighted points on the kernel. Rows are added one after the other, two neighbouring points at a
+ * time.
  */
 import { assert } from '../../base/index.ts'
 import type { WeightedPoints } from '../arithmetic.ts'
@@ -81,8 +81,9 @@ function hasEighths({ eighths }: WeightedPoints, width: number): boolean {
 }
 
 /**
- * Computes the rows' points from their eighths, and encodes them. All are on the curve, so a point whose
- * encoding matches its row is the right one. This takes a sixth of the multiplications of decoding.
+ * Computes the rows' points from their eighths, and encodes them. Every computed point is on the curve, so it
+ * is correct if its encoding equals the encoding in the row. This takes a sixth of the multiplications that
+ * decoding takes.
  */
 function fromEighths(
   memory: KernelMemory,

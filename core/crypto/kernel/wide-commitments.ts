@@ -1,7 +1,7 @@
 /**
- * Computes the commitments of records from their equations on the wide kernel. Each step handles all records,
- * so that all eight lanes have work. Every commitment is one `Combination` (`wide/wide.h`): [response](g,
- * key) + [challenge](alpha, beta - [value]g), or the same for two credentials.
+ * Computes the commitments of records from their equations on the wide kernel. Each step handles all records
+ * together, so that all eight lanes have work. Every commitment is one `Combination` (`wide/wide.h`):
+ * [response](g, key) + [challenge](alpha, beta - [value]g), or the same for two credentials.
  */
 import { assert } from '../../base/index.ts'
 import { GENERATOR, modOrder, POINT_BYTES, type Point, writeCoordinates } from '../group.ts'
@@ -10,8 +10,8 @@ import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
 /**
- * The numbers of a `Combination`: the addresses of its result, of P and its two scalars, and of Q and its two
- * scalars.
+ * Number of 32-bit fields in a `Combination`. They are the addresses of the result, of P and its two scalars,
+ * and of Q and its two scalars.
  */
 const COMBINATION_NUMBERS = 7
 
@@ -26,7 +26,10 @@ interface Points {
   readonly credentials: number
 }
 
-/** Writes all pairs of each record, and returns whether its received points are good. */
+/**
+ * Computes and writes all pairs of each record. Returns for each record whether its received points are valid
+ * and in the subgroup.
+ */
 export function commitWide(
   memory: KernelMemory,
   key: Point,
@@ -83,7 +86,10 @@ function decodeAll(
   }
 }
 
-/** Returns the address of the pair (0, [-value]g) for each value but 0. */
+/**
+ * Computes the pair (0, [-value]g) for each non-zero value in the equations. Returns the pairs' addresses by
+ * value.
+ */
 function shiftsOf(memory: KernelMemory, { branches }: ExactPlan, g: number): ReadonlyMap<number, number> {
   const zero = memory.put(new Uint8Array(SCALAR_BYTES))
   const shifts = new Map<number, number>()
@@ -124,7 +130,7 @@ function commitEquations(
     }
     for (const { sum, pair } of hashed) functions.copyPoint(own + pair * point, sums + sum * point)
     for (const { commitment, number, value, challenge, response } of branches) {
-      // The place of the commitment holds Q until the result replaces it.
+      // The commitment's place first holds the operand Q. `combine` overwrites it with the result.
       const out = own + (commitment / 2) * point
       const of =
         number < ciphertexts.length ? first + number * point : sums + (number - ciphertexts.length) * point

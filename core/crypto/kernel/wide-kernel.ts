@@ -1,15 +1,15 @@
 /**
- * Loads the wide kernel (`wide/wide.h`), an addon in C that the build puts next to the program if it finds a
- * compiler. It changes the speed only. Without the file, or on a processor without its instructions,
- * WebAssembly computes the same.
+ * Loads the wide kernel (`wide/wide.h`), a C addon. The build puts the addon next to the program if a C
+ * compiler is available. The addon only affects speed: if it is missing, or the processor lacks its
+ * instructions, WebAssembly computes the same results.
  */
 import type { WideFunctions } from './kinds.ts'
 import { commitWide } from './wide-commitments.ts'
 import { combinesRightly } from './wide-self-test.ts'
 
 /**
- * The wide kernel's functions. `commit` and the self-test are included here, so that pages do not load their
- * code.
+ * The wide kernel's functions. `commit` and the self-test are passed in this object instead of being
+ * imported, so that pages do not load their code.
  */
 export interface WideKernel {
   readonly functions: WideFunctions

@@ -8,11 +8,11 @@ import { sha256 } from '../hash.ts'
 import type { KernelMemory } from './memory.ts'
 import { combine } from './wide-commitments.ts'
 
-/** The hash of the encodings of all results. */
+/** The expected SHA-256 of the encoded results. */
 export const RIGHT_COMBINATIONS = '784e762bbc7c9963535fe28d023b757bf219806c2e5be0e0d29d5855a6719a6d'
 /**
- * The sizes of the test's two calls: one fills all lanes once, the other is large enough to share the
- * multiples of P (`wide/combination.c`).
+ * The number of combinations in each of the test's two calls. The first call fills all lanes once. The second
+ * is large enough for the code that shares the multiples of P (`wide/combination.c`).
  */
 export const COMBINATIONS: readonly [number, number] = [4, 16]
 export const SCALARS: readonly bigint[] = [0, 1, 2, 3, 4].map((i) =>

@@ -1,7 +1,7 @@
 /**
  * Computes two sums of many multiples, one in each lane: [k1]P1 + [k2]P2 + ... by Pippenger's bucket method
  * (Bernstein, Doumen, Lange, Oosterwijk 2012, section 4). In most pairs both lanes have the same scalar, so
- * one addition puts both into a bucket. In the others, the lanes have separate scalars.
+ * one addition puts both points into a bucket. In the remaining pairs, the lanes have separate scalars.
  */
 import {
   addAddend, addAffine, addPoint, AFFINE_ADDEND_WITH_T, blendAffine, blendPoint, copyPoint, doubleRepeatedly, fromAffineWithT, isNeutralLane,
@@ -10,7 +10,7 @@ import {
 import { LANE } from './field'
 import { SCALAR } from './scalar'
 
-/** Size of a list entry: a pair's index and digit. */
+/** Size in bytes of one entry of the scratch list, which holds a pair's index and its digit. */
 const LISTED: usize = 4
 
 const TOTAL = memory.data(320)
@@ -18,20 +18,20 @@ const RUNNING = memory.data(320)
 const SUM = memory.data(320)
 const P = memory.data(320)
 const ADDEND = memory.data(320)
-/** Buckets for digits of size 1 to 128. Bucket 0 is never read. */
+/** One bucket for each absolute digit value from 1 to 128. Bucket 0 is never read. */
 const BUCKETS = memory.data(320 * 129)
 const FILLED = memory.data(129)
 
-/** Writes `count` pairs with Z = 1 as the addends that `sumOfMultiples` takes. */
+/** Converts `count` pairs with Z = 1 to the addends that `sumOfMultiples` takes. */
 export function arrangePoints(addends: usize, pairs: usize, count: i32): void {
   for (let i = 0; i < count; i++) toAffineAddendWithT(addends + i * AFFINE_ADDEND_WITH_T, pairs + i * POINT)
 }
 
 /**
  * Computes the sum of [scalar]pair over `count` pairs, given as affine addends with T. Scalars have 32
- * little-endian bytes and are below 2^253. Each of the first `apart` pairs has two, the others have one. They
- * are overwritten with their digits. `width` is the size of a digit in bits, 4 or 8. `list` is scratch space
- * with LISTED bytes for each pair.
+ * little-endian bytes and are below 2^253. Each of the first `apart` pairs has two scalars, and every other
+ * pair has one. The scalars are overwritten with their digits. `width` is the size of a digit in bits, 4 or
+ * 8. `list` is scratch space with LISTED bytes for each pair.
  */
 export function sumOfMultiples(
   out: usize, addends: usize, scalars: usize, apart: i32, count: i32, width: i32, list: usize,
@@ -43,9 +43,9 @@ export function sumOfMultiples(
   for (let from = 256 - width; from >= 0; from -= width) {
     doubleRepeatedly(TOTAL, TOTAL, width)
     for (let size = 0; size <= most; size++) store<u8>(FILLED + size, 0)
-    // Pairs with one scalar come first, because filling an empty bucket costs them less than adding to a full
-    // one. Half of their digits are 0, and no processor can predict which. So the non-zero digits are first
-    // written to a list, without a branch.
+    // Pairs with one scalar come first, because they can be copied into an empty bucket, which is cheaper
+    // than an addition. Half of their digits are 0, and the processor cannot predict which ones. So the
+    // non-zero digits are first collected in a list, without a branch.
     let scalar = together
     let end = list
     for (let i = apart; i < count; i++) {
@@ -112,7 +112,7 @@ function toBucketsApart(addend: usize, x: i32, y: i32): void {
   splitPoint(first, second, P)
 }
 
-/** Returns the bucket for a size. If it was empty, it now contains the neutral element. */
+/** Returns the bucket for an absolute digit value. An empty bucket is first set to the neutral element. */
 function fill(size: i32): usize {
   const bucket = BUCKETS + size * POINT
   if (!load<u8>(FILLED + size)) copyPoint(bucket, NEUTRAL)
@@ -120,7 +120,9 @@ function fill(size: i32): usize {
   return bucket
 }
 
-/** Adds 1 * bucket 1 + 2 * bucket 2 + ... to the total, with running sums from the top. */
+/**
+ * Adds 1 * bucket 1 + 2 * bucket 2 + ... to the total, using a running sum that starts at the highest bucket.
+ */
 function addBuckets(most: i32): void {
   while (most > 0 && !load<u8>(FILLED + most)) most--
   if (most == 0) return

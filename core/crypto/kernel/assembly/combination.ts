@@ -5,13 +5,13 @@
  * - A *fixed* pair of points (g and an election's key; g twice) has a table with [d 2^(W i)] for all signed
  *   digits d, so it needs only additions.
  * - A *given* pair (alpha and beta; two credentials) is doubled bit by bit. Each scalar adds the doublings at
- *   its non-zero digits to the buckets for the sizes of these digits (Yao's method). All scalars of a pair
- *   share one run of doublings, which costs as much as one plain multiplication: those of both branches of a
- *   0/1 proof, of the overall and the blank proof, and the order q. A lane is in the subgroup if [q] of it is
- *   the neutral element.
+ *   its non-zero digits to the buckets for the absolute values of these digits (Yao's method). All scalars of
+ *   a pair share one run of doublings, which costs as much as one plain multiplication. These scalars are the
+ *   challenges of the 0/1 proof, the overall proof and the blank proof, and the order q. A point P is in the
+ *   subgroup if [q]P is the neutral element.
  *
- * A run uses the non-adjacent form of width 5. Its digits are odd and at most 15 in size, and one position in
- * six is not zero.
+ * A run uses the non-adjacent form of width 5. Its digits are odd and at most 15 in absolute value, and one
+ * position in six is not zero.
  */
 import { normalise } from './encoding'
 import { LANE } from './field'
@@ -23,19 +23,22 @@ import { NAF_DIGITS, recode, recodeOdd } from './digits'
 import { ORDER } from './scalar'
 
 /**
- * Size of a fixed point's digit in bits. A multiplication takes 37 additions, and the table has 37 * 64
- * pairs, 568 kB.
+ * Bits per digit when multiplying a fixed pair. A multiplication takes 37 additions, and the table has 37 *
+ * 64 pairs (568 kB).
  */
 const FIXED_WIDTH: i32 = 7
 const FIXED_DIGITS: i32 = 37
 const FIXED_HALF: i32 = 64
 export const FIXED: usize = AFFINE_ADDEND * 37 * 64
-/** Maximum scalars that share one run of doublings. Their buckets, 84 kB, fit into the processor's cache. */
+/**
+ * Maximum number of scalars that share one run of doublings. Their buckets (84 kB) fit into the processor's
+ * cache.
+ */
 export const RUN_SCALARS: i32 = 32
-/** Number of buckets of a scalar, for the sizes 1, 3, ... 15. */
+/** Number of buckets per scalar, one for each absolute digit value 1, 3, ... 15. */
 const ODD_BUCKETS: i32 = 8
 /**
- * Size of a digit in bits if the lanes have separate scalars. A zero digit of one lane then saves nothing.
+ * Bits per digit when the two lanes have separate scalars. A zero digit in only one lane saves no addition.
  */
 const APART_WIDTH: i32 = 4
 const APART_DIGITS: i32 = 64
@@ -48,11 +51,11 @@ const SUM = memory.data(320)
 const GATHERED = memory.data(320)
 const APART = memory.data(320 * 9)
 const BUCKETS = memory.data(320 * 8 * 33)
-/** A bit for each filled bucket of each scalar. */
+/** One byte per scalar, with one bit for each of its buckets that is filled. */
 const FILLED = memory.data(33)
-/** The digits of the order, followed by those of each scalar. */
+/** The digits of the group order q, followed by the digits of each scalar. */
 const DIGITS = memory.data(264 * 33)
-/** Whether any scalar has a non-zero digit at each position. */
+/** One byte per digit position: whether any scalar has a non-zero digit there. */
 const IS_WANTED = memory.data(264)
 const FIRST = memory.data(64)
 const SECOND = memory.data(64)
@@ -61,7 +64,8 @@ export function initialise(): void { recodeOdd(DIGITS, ORDER) }
 
 // ---- fixed pairs ------------------------------------------------------------------------------------------
 /**
- * Computes the table of a pair of points. `scratch` has room for a point and a field element for each entry.
+ * Computes the table of a fixed pair. `scratch` needs room for one point and one field element per table
+ * entry.
  */
 export function prepareFixed(fixed: usize, pair: usize, scratch: usize): void {
   const entries = FIXED_DIGITS * FIXED_HALF
@@ -98,8 +102,8 @@ export function multiplyFixed(out: usize, fixed: usize, scalar: usize): void {
 export function multiplyFixedApart(out: usize, fixed: usize, a: usize, b: usize): void { multiplyApart(out, fixed, a, b, false) }
 
 /**
- * Multiplies the first point of a fixed pair by two scalars. So multiples of g can use the table of (g, key),
- * which is already in the cache.
+ * Multiplies the first point of a fixed pair by two scalars, one per lane. This lets multiples of g use the
+ * table of (g, key), which is already in the cache.
  */
 export function multiplyFirstApart(out: usize, fixed: usize, a: usize, b: usize): void { multiplyApart(out, fixed, a, b, true) }
 
@@ -125,9 +129,9 @@ export function multiplyFirstApart(out: usize, fixed: usize, a: usize, b: usize)
 
 // ---- given pairs ------------------------------------------------------------------------------------------
 /**
- * For each of up to RUN_SCALARS scalars, adds [scalar] of a given pair to a point. `outs` has the addresses
- * of these points, 32 bits each. If `isChecked`, bits 0 and 1 of the result say whether the lanes are in the
- * prime-order subgroup.
+ * Multiplies a given pair by each of up to RUN_SCALARS scalars, and adds each product to its own output
+ * point. `outs` holds the 32-bit addresses of the output points. If `isChecked`, bits 0 and 1 of the result
+ * say whether the pair's two points are in the prime-order subgroup.
  */
 export function addGiven(outs: usize, pair: usize, scalars: usize, count: i32, isChecked: bool): i32 {
   for (let k = 1; k <= count; k++) recodeOdd(DIGITS + k * NAF_DIGITS, scalars + (k - 1) * 32)
@@ -156,7 +160,7 @@ function run(outs: usize, pair: usize, count: i32, isChecked: bool): i32 {
   return (isNeutralLane(P, 0) ? 1 : 0) | (isNeutralLane(P, LANE) ? 2 : 0)
 }
 
-/** Records the positions at which any scalar has a non-zero digit. Returns the highest one. */
+/** Records the positions at which any scalar has a non-zero digit. Returns the highest such position. */
 function findWanted(from: i32, count: i32): i32 {
   let last = -1
   for (let i = 0; i < (NAF_DIGITS as i32); i++) {
@@ -179,8 +183,8 @@ function toBucket(k: i32, digit: i32): void {
 }
 
 /**
- * Adds 1 * bucket 0 + 3 * bucket 1 + 5 * bucket 2 + ..., with running sums from the top. That is the sum of
- * all buckets, plus twice the sum of i * bucket i.
+ * Adds 1 * bucket 0 + 3 * bucket 1 + 5 * bucket 2 + ... to `out`. This equals the sum of all buckets plus
+ * twice the sum of i * bucket i, which a running sum computes from the highest bucket down.
  */
 function addOddBuckets(out: usize, k: i32): void {
   const filled = load<u8>(FILLED + k) as i32
@@ -203,16 +207,16 @@ function addOddBuckets(out: usize, k: i32): void {
   }
   addPoint(out, out, running)
   if (!hasSum) return
-  // Added twice instead of doubled, which costs the same. A sum of one bucket with one point is 2-fold, and a
-  // doubling would exceed its bounds.
+  // Add SUM twice instead of doubling it; the cost is the same. If SUM is a single point copied from a
+  // bucket, its limbs are 2-fold (see field.ts), and doubling it would exceed the limb bounds.
   toAddend(Q, SUM)
   addAddend(out, out, Q, false)
   addAddend(out, out, Q, false)
 }
 
 /**
- * Adds [a] of a given pair's first lane and [b] of its second lane to the lanes of a point. If `isChecked`,
- * returns the same as `addGiven`.
+ * Multiplies a given pair's first lane by `a` and its second lane by `b`, and adds the result to `out`. If
+ * `isChecked`, returns the same subgroup bits as `addGiven`.
  */
 export function addGivenApart(out: usize, pair: usize, a: usize, b: usize, isChecked: bool): i32 {
   recode(FIRST, a, APART_WIDTH, APART_DIGITS)
@@ -252,7 +256,7 @@ function toApart(x: i32, y: i32): void {
   splitPoint(first, second, SUM)
 }
 
-/** Adds 1 * bucket 1 + 2 * bucket 2 + ..., with running sums from the top. */
+/** Adds 1 * bucket 1 + 2 * bucket 2 + ... to `out`, using a running sum that starts at the highest bucket. */
 function addApartBuckets(out: usize): void {
   copyPoint(RUNNING, APART + APART_BUCKETS * POINT)
   addPoint(out, out, RUNNING)

@@ -1,6 +1,6 @@
 /** Splits scalars into signed digits. */
 
-/** Length of the digits that `recodeOdd` writes: positions 0 to 256, padded to a multiple of 8. */
+/** Number of digits that `recodeOdd` writes: bit positions 0 to 256, padded to a multiple of 8. */
 export const NAF_DIGITS: usize = 264
 const NAF_WIDTH: i32 = 5
 
@@ -22,15 +22,16 @@ export function recode(digits: usize, scalar: usize, width: i32, count: i32): vo
 }
 
 /**
- * Writes the non-adjacent form of width 5, with one digit for each bit. A digit is 0, or odd and at most 15
- * in size; then four zeros follow it.
+ * Writes a scalar in the non-adjacent form of width 5, one digit per bit. Each non-zero digit is odd, lies in
+ * -15..15, and is followed by four zeros.
  */
 export function recodeOdd(digits: usize, scalar: usize): void {
   for (let i: usize = 0; i < NAF_DIGITS; i += 8) store<u64>(digits + i, 0)
   let carry = 0
   let i = 0
   while (i <= 256) {
-    // Skips zeros. If there is a carry, skips ones, because the carry continues through them.
+    // Skip a run of 0 bits. With a pending carry, skip a run of 1 bits instead, because the carry passes
+    // through them.
     const next = bits(scalar, i, 24) ^ (carry == 0 ? 0 : 0xffffff)
     if (next == 0) {
       i += 24
@@ -46,7 +47,7 @@ export function recodeOdd(digits: usize, scalar: usize): void {
   }
 }
 
-/** Returns some bits of 32 bytes. Bits beyond the end are zero. */
+/** Returns `width` bits of a 32-byte scalar, starting at bit `from`. Bits beyond the end are zero. */
 export function bits(scalar: usize, from: i32, width: i32): i32 {
   if (from >= 256) return 0
   // Any 25 consecutive bits are within four bytes.

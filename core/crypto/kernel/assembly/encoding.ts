@@ -2,8 +2,8 @@
  * Decodes and encodes points. There are two forms: the 32 big-endian bytes of Belenios, which are those of
  * RFC 8032 (section 5.1.2) in reverse order, and affine coordinates of 32 little-endian bytes each.
  *
- * Each function handles many points. Point 2i is in lane a of pair i, and point 2i + 1 in its lane b. If
- * their number is odd, the last lane b is the neutral element.
+ * Each function handles many points. Point 2i is in lane a of pair i, and point 2i + 1 in its lane b. If the
+ * number of points is odd, the last lane b is the neutral element.
  */
 import {
   add, addTight, blend, copy, FIELD, invert, isZeroLane, LANE, laneFromWords, laneToBytes, multiply, negateWhere,
@@ -39,9 +39,9 @@ function readY(lane: usize, source: usize): i32 {
 }
 
 /**
- * Decodes `count` points to pairs with Z = 1. A flag is 0 if a point is canonical and on the curve. Otherwise
- * its lane gets the neutral element, because callers compute with all lanes, and only sums of points on the
- * curve are sure to have a Z that `normalise` can invert (T43).
+ * Decodes `count` points to pairs with Z = 1. A point's flag is 0 if the point is canonical and on the curve.
+ * An invalid point is replaced by the neutral element, because callers compute with all lanes, and a point
+ * off the curve could lead to a Z that `normalise` cannot invert (T43).
  */
 export function decode(pairs: usize, flags: usize, source: usize, count: i32): void {
   for (let i = 0; i < count; i += 2) {
@@ -83,7 +83,7 @@ function rootOfY(p: usize): i32 {
   multiply(X, X, U)
   square(CHECK, X)
   multiply(CHECK, CHECK, V)
-  // If v x^2 = u, x is a root. If v x^2 = -u, x times the root of -1 is one. Otherwise there is none.
+  // If v x^2 = u, the root is x. If v x^2 = -u, the root is x * sqrt(-1). Otherwise there is no root.
   multiply(OTHER, X, ROOT)
   subtract(V3, CHECK, U)
   multiply(V3, V3, ONE)
@@ -108,9 +108,9 @@ function setSign(p: usize, lane: usize, sign: i32): bool {
 }
 
 /**
- * Reads the points of `count` pairs from affine coordinates, x then y, and doubles them, without T. Returns
- * false if one is not canonical or not on the curve -x^2 + y^2 = 1 + d x^2 y^2. This check and the doubling
- * (as in `double`, for Z = 1) share the squares and x y.
+ * Reads `count` pairs from affine coordinates, x then y, and doubles them without computing T. Returns false
+ * if a point is not canonical or not on the curve -x^2 + y^2 = 1 + d x^2 y^2. The curve check and the
+ * doubling (as in `double`, for Z = 1) both use x^2, y^2 and x y, which are computed once.
  */
 export function readDoubled(pairs: usize, source: usize, count: i32): bool {
   for (let i = 0; i < count; i++) {
@@ -171,7 +171,7 @@ function readCoordinate(lane: usize, source: usize): bool {
 }
 
 /**
- * Normalises pairs to Z = 1 with one inversion for all (Montgomery's trick) and 6 multiplications each.
+ * Normalises pairs to Z = 1 with a single inversion (Montgomery's trick) and 6 multiplications per pair.
  * `scratch` has FIELD bytes for each pair.
  */
 export function normalise(pairs: usize, count: i32, scratch: usize): void {
@@ -195,7 +195,7 @@ export function normalise(pairs: usize, count: i32, scratch: usize): void {
 
 /**
  * Like `normalise`, but traps if a Z is 0, because all points in its lane would then become (0, 0). No sum of
- * points on the curve has such a Z.
+ * points on the curve has Z = 0.
  */
 export function normaliseChecked(pairs: usize, count: i32, scratch: usize): void {
   normalise(pairs, count, scratch)

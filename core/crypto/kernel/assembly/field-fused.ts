@@ -1,7 +1,8 @@
 /**
  * Computes with two field elements at once in 128-bit vectors of double precision, with fused multiply-add.
- * This needs relaxed vector instructions and a processor that fuses. An element has five signed limbs of 51
- * bits, which are whole numbers. Its value is the sum of x_i 2^(51 i). Vector i of a pair is [a_i, b_i].
+ * This needs relaxed vector instructions and a processor with that instruction. An element has five signed
+ * limbs of 51 bits, which are whole numbers. Its value is the sum of x_i 2^(51 i). Vector i of a pair is
+ * [a_i, b_i].
  *
  * A product of two limbs has 102 bits, but a double has only 53. It is split by the method of Emmart, Zheng
  * and Weems ("Faster Modular Exponentiation Using Double Precision Floating Point Arithmetic on the GPU",
@@ -19,10 +20,10 @@
  * up, and their sum is subtracted modulo 2^64. With k m = 3, |h| is at most 1.5 * 2^50. So no column exceeds
  * 2^50 (1 + 19 (4 + 5 * 1.5)) < 2^58, and neither does the double of a column in a square.
  *
- * `multiply` and `squareColumns` take one limb after the other, and the next limb begins with a branch that
- * is always taken. A compiler may move calculations within a block as it likes, and with all products at
- * once, two thirds of the values would not fit into the registers. It cannot move them past a branch whose
- * outcome changes the columns.
+ * `multiply` and `squareColumns` process one limb at a time, each behind a branch that is always taken.
+ * Without the branches, the compiler could compute all products at once, and two thirds of the values would
+ * not fit into the registers. The compiler cannot move a calculation past a branch whose outcome changes the
+ * columns.
  *
  * `reduce` carries all columns at the same time. At most 2^50 remains of each column, and its neighbour adds
  * at most 2^7, or 19 * 2^7. So the result is reduced.
@@ -39,7 +40,9 @@ const LOW_BITS: i64 = 0x4338000000000000
 const TOP: i64 = 1 << 60
 const HALF: i64 = 1 << 50
 const M51: i64 = 0x7ffffffffffff
-/** 2^52, and its bits. The bits below them form a whole number. */
+/**
+ * 2^52 as a double, and its bit pattern. Adding an integer n < 2^52 to the pattern gives the double 2^52 + n.
+ */
 const WHOLE: f64 = 2 * TWO_51
 const WHOLE_BITS: i64 = 0x4330000000000000
 const ADDED: i64 = TOP + HALF
@@ -47,13 +50,14 @@ const HALF_AND_REST: f64 = 1125899906842624 + 512
 const HALF_AND_REST_19: f64 = 1125899906842624 + 19 * 512
 
 /**
- * Constants are loaded from memory, because creating one in place takes some four instructions in each call.
+ * The constants are loaded from memory, because building a vector constant in code takes about four
+ * instructions per call.
  */
 const DOUBLES = memory.data<f64>([HIGH, HIGH + LOW, WHOLE + HALF_AND_REST, WHOLE + HALF_AND_REST_19], 16)
 const INTEGERS = memory.data<i64>([M51, WHOLE_BITS, 0x0013001300130013], 16)
 /**
- * Added to the columns of a product, a square and a doubled square, to subtract the bits of the constants in
- * their `low`s and `high`s.
+ * Correction terms for the columns of a product, a square and a doubled square. They cancel the bit patterns
+ * of LOW and HIGH that each partial product adds to a column.
  */
 const PRODUCT = memory.data<i64>([
   ADDED - (1 + 19 * 4) * LOW_BITS - 19 * 5 * HIGH_BITS,
@@ -76,7 +80,7 @@ const SQUARE_DOUBLED = memory.data<i64>([
   ADDED - 2 * ((2 + 19) * LOW_BITS + (2 + 19) * HIGH_BITS),
   ADDED - 2 * (3 * LOW_BITS + (2 + 19) * HIGH_BITS),
 ], 16)
-/** Computes the low half of x y, for its high half `h`. `l` is the sum of HIGH and LOW. */
+/** Computes the low half of the product x y, given its high half `h`. `l` is HIGH + LOW. */
 // @ts-ignore: decorator
 @inline function low(x: v128, y: v128, l: v128, h: v128): v128 { return multiplyAdd(x, y, f64x2.sub(l, h)) }
 /**
@@ -92,12 +96,15 @@ const SQUARE_DOUBLED = memory.data<i64>([
 // @ts-ignore: decorator
 @inline function times19(x: v128): v128 { return plus(plus(i64x2.shl(x, 4), i64x2.shl(x, 1)), x) }
 
-/** Carries columns, which are at most 2^58 in size without TOP, and stores the reduced element. */
+/**
+ * Carries between the columns and stores the reduced element. Apart from TOP, each column is at most 2^58 in
+ * absolute value.
+ */
 // @ts-ignore: decorator
 @inline function reduce(d: usize, x0: v128, x1: v128, x2: v128, x3: v128, x4: v128): void {
   const q0 = i64x2.shr_u(x0, 51), q1 = i64x2.shr_u(x1, 51), q2 = i64x2.shr_u(x2, 51)
   const q3 = i64x2.shr_u(x3, 51), q4 = i64x2.shr_u(x4, 51)
-  // A carry, including what remains of TOP, is below 2^10. So nineteen times this fits into 16 bits.
+  // A carry, including the shifted TOP, is below 2^10. So 19 times the carry fits into 16 bits.
   const n4 = i16x8.mul(q4, v128.load64_splat(INTEGERS, 16))
   const REST = v128.load64_splat(DOUBLES, 16)
   v128.store(d, f64x2.sub(whole(x0, n4), v128.load64_splat(DOUBLES, 24)))
@@ -118,13 +125,13 @@ const SQUARE_DOUBLED = memory.data<i64>([
     plus(c4, v128.load64_splat(table, 32)),
   )
 }
-/** Returns the sum of 2^52, the rest of a column and its neighbour's carry, as a double. */
+/** Returns 2^52 + the low 51 bits of a column + the neighbouring column's carry, as a double. */
 // @ts-ignore: decorator
 @inline function whole(column: v128, carry: v128): v128 {
   return plus(plus(v128.and(column, v128.load64_splat(INTEGERS)), carry), v128.load64_splat(INTEGERS, 8))
 }
 
-/** Stores columns 0 to 3 of a product while the others are computed. */
+/** Stores columns 0 to 3 of a product while the higher columns are computed. */
 const LOWER = memory.data(80, 16)
 
 export function multiply(d: usize, a: usize, b: usize): void {
@@ -283,7 +290,10 @@ const FACTORS = memory.data<f64>([1 / TWO_51, 19 / TWO_51], 16)
 /** Rounds a limb to a multiple of 2^51. */
 // @ts-ignore: decorator
 @inline function rounded(x: v128): v128 { return f64x2.sub(f64x2.add(x, v128.load64_splat(DOUBLES)), v128.load64_splat(DOUBLES)) }
-/** Adds the neighbour's carry to the rest of a limb. This is exact, even if it is not fused. */
+/**
+ * Subtracts a limb's own carry and adds the neighbouring limb's carry. The result is exact even without a
+ * fused multiply-add.
+ */
 // @ts-ignore: decorator
 @inline function carried(x: v128, own: v128, from: v128, factor: v128): v128 {
   return multiplyAdd(from, factor, f64x2.sub(x, own))
@@ -322,8 +332,8 @@ export function tighten(d: usize, a: usize): void {
   storeTight(d, v128.load(a), v128.load(a, 16), v128.load(a, 32), v128.load(a, 48), v128.load(a, 64))
 }
 
-// The following functions are written out limb by limb, because engines do not unroll loops, and an iteration
-// would take longer than its work.
+// The following functions are written out limb by limb, because engines do not unroll loops, and a loop's
+// overhead would exceed the work on one limb.
 // @ts-ignore: decorator
 @inline function blendLimb(d: usize, a: usize, b: usize): void {
   v128.store(d, v128.shuffle<f64>(v128.load(a), v128.load(b), 0, 3))

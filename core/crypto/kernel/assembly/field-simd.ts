@@ -13,8 +13,8 @@
  */
 
 /**
- * TOP makes columns positive. The others are halves for rounding, and what remains of TOP after a shift by 25
- * or 26 bits.
+ * Adding TOP makes a column positive. HALF_26 and HALF_25 make a shift round to the nearest number. REST_25
+ * and REST_26 are TOP shifted right by 25 and 26 bits.
  */
 const TOP: i64 = 1 << 62
 const HALF_26: i64 = 1 << 25
@@ -23,7 +23,8 @@ const REST_25: i64 = 1 << 37
 const REST_26: i64 = 1 << 36
 
 /**
- * Constants are loaded from memory, because creating one in place takes some four instructions in each call.
+ * The constants are loaded from memory, because building a vector constant in code takes about four
+ * instructions per call.
  */
 const CARRIES = memory.data<i64>([
   0x3ffffff, 0x1ffffff, TOP + HALF_26 - REST_25, TOP + HALF_25 - REST_26, TOP + HALF_26, TOP - REST_25, TOP - 19 * REST_25,
@@ -46,7 +47,7 @@ const NINETEEN = memory.data<i32>([19, 19, 19, 19], 16)
 @inline function swapped(x: v128): v128 {
   return i8x16.shuffle(x, x, 8, 9, 10, 11, 12, 13, 14, 15, 0, 1, 2, 3, 4, 5, 6, 7)
 }
-/** Adds even and odd limbs, and puts the sums in both halves. */
+/** Adds each even limb to the following odd limb, and puts the sums in both halves of the vector. */
 // @ts-ignore: decorator
 @inline function folded(x: v128): v128 { return i32x4.add(x, swapped(x)) }
 /** Packs the low 32 bits of four columns. */
@@ -59,10 +60,10 @@ const NINETEEN = memory.data<i32>([19, 19, 19, 19], 16)
 }
 
 /**
- * Carries ten columns below 2^62 in size and stores the reduced element. WebAssembly's vectors have no cheap
- * signed shift. So 2^62 and half of the modulus are added to each column, which makes it positive and rounds
- * to the nearest number. After the shift, 2^36 or 2^37 remain of the 2^62; they are subtracted from the next
- * column in advance. `packed` subtracts the halves at the end, modulo 2^32.
+ * Carries between ten columns, each below 2^62 in absolute value, and stores the reduced element.
+ * WebAssembly's vectors have no cheap signed shift. So 2^62 is added to each column to make it positive, and
+ * half of its modulus to round to the nearest number. The shift turns the 2^62 into 2^36 or 2^37, which is
+ * subtracted from the next column in advance. At the end, `packed` subtracts the half moduli, modulo 2^32.
  */
 // @ts-ignore: decorator
 @inline function reduce(
@@ -88,7 +89,7 @@ const NINETEEN = memory.data<i32>([19, 19, 19, 19], 16)
   let c7 = plus(plus(x7, ODD), i64x2.shr_u(c6, 26))
   c2 = v128.and(c2, M26)
   c6 = v128.and(c6, M26)
-  // Column 4 already contains its half when it is carried a second time.
+  // Column 4 is carried a second time. Its rounding term HALF_26 was already added for the first carry.
   c4 = plus(plus(c4, v128.load64_splat(CARRIES, 40)), i64x2.shr_u(c3, 25))
   let c8 = plus(plus(x8, EVEN), i64x2.shr_u(c7, 25))
   c3 = v128.and(c3, M25)
@@ -161,22 +162,26 @@ export function multiply(d: usize, a: usize, b: usize): void {
   )
 }
 
-/** Squares by the schoolbook method with 55 multiplications. Limbs are multiplied by 2 and 19 only once. */
+/**
+ * Squares by the schoolbook method with 55 multiplications. The limbs times 2 and times 19 are computed once
+ * and reused.
+ */
 // @ts-ignore: decorator
 @inline function squareColumns(d: usize, a: usize, isDoubled: bool): void {
   const a0 = v128.load(a), a1 = v128.load(a, 16), a2 = v128.load(a, 32), a3 = v128.load(a, 48), a4 = v128.load(a, 64)
   const D = v128.load(ODD_LIMBS)
   const C19 = v128.load(NINETEEN)
-  // Odd limbs doubled, because the product of two odd limbs counts twice.
+  // Double the odd limbs, because the product of two odd limbs has a factor of 2 in this radix.
   const d0 = i32x4.add(a0, v128.and(a0, D)), d1 = i32x4.add(a1, v128.and(a1, D)), d2 = i32x4.add(a2, v128.and(a2, D))
   const d3 = i32x4.add(a3, v128.and(a3, D)), d4 = i32x4.add(a4, v128.and(a4, D))
-  // All of these doubled again: products of two even limbs count twice, those of two odd limbs four times.
+  // Double all limbs of d0..d3 again. Products of two different even limbs have a factor of 2, and products
+  // of two different odd limbs a factor of 4.
   const f0 = i32x4.shl(d0, 1), f1 = i32x4.shl(d1, 1), f2 = i32x4.shl(d2, 1), f3 = i32x4.shl(d3, 1)
-  // Halves exchanged and doubled, for products of an even and an odd limb.
+  // Swap even and odd limbs and double them, for the products of an even and an odd limb.
   const g0 = i32x4.shl(swapped(a0), 1), g1 = i32x4.shl(swapped(a1), 1), g2 = i32x4.shl(swapped(a2), 1)
   const g3 = i32x4.shl(swapped(a3), 1), g4 = i32x4.shl(swapped(a4), 1)
   const n2 = i32x4.mul(a2, C19), n3 = i32x4.mul(a3, C19), n4 = i32x4.mul(a4, C19)
-  // Odd limb i with even limb k is low(g_i, a_k), even limb i with odd limb k is high(g_i, a_k).
+  // Odd limb i times even limb k is low(g_i, a_k). Even limb i times odd limb k is high(g_i, a_k).
   const c0 = plus(
     plus(plus(low(a0, a0), low(f1, n4)), plus(low(f2, n3), high(f0, n4))),
     plus(high(f1, n3), high(d2, n2)),

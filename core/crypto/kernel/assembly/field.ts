@@ -17,10 +17,10 @@
  * - `square` and `squareDoubled` accept up to 3-fold elements, because nineteen times a limb must stay below
  *   2^31.
  * - After `reduce`, column 1 is at most 2^24 + 2^16 and column 5 at most 2^24 + 2^12, because of the last
- *   carries. The others are at most half of their modulus. So the result is reduced.
+ *   carries. The other columns are at most half of their modulus. So the result is reduced.
  * - In the fused build, `multiply` accepts k m <= 3, and squares need reduced elements; field-fused.ts
- *   explains why. `tighten`, `addTight` and `subtractTight` carry there, and return a reduced element if the
- *   value is at most 7-fold. In other builds they do not carry.
+ *   explains why. `tighten`, `addTight` and `subtractTight` carry in that build, and return a reduced element
+ *   if the value is at most 7-fold. In other builds they do not carry.
  *
  * For public data only: branches and addresses depend on the data.
  */
@@ -30,14 +30,14 @@ import * as simd from './field-simd'
 import * as fusedLanes from './fused-lanes'
 import * as integerLanes from './integer-lanes'
 
-/** Size of a pair. */
+/** Size in bytes of a pair of field elements. */
 export const FIELD: usize = 80
-/** The distance between the two lanes of a pair. */
+/** Offset in bytes from lane a to lane b of a pair. */
 export const LANE: usize = ASC_FEATURE_RELAXED_SIMD ? 8 : 4
 
 /**
- * The benchmarks use a build that counts operations, and the tests one that checks all bounds. Other builds
- * contain neither.
+ * The benchmarks use a build that counts operations, and the tests use a build that checks all limb bounds.
+ * Other builds contain no code for counting or checking.
  */
 const IS_COUNTING: bool = isDefined(COUNT_OPERATIONS)
 const IS_CHECKING: bool = isDefined(CHECK_BOUNDS)
@@ -101,7 +101,7 @@ export let squaringsDone: i64 = 0
 }
 // @ts-ignore: decorator
 @inline export function copy(d: usize, a: usize): void {
-  // `memory.copy` would leave the compiled code, and take as long as half a multiplication.
+  // `memory.copy` would call into the engine's runtime, which takes as long as half a multiplication.
   if (ASC_FEATURE_SIMD) simd.copy(d, a)
   else scalar.copy(d, a)
 }
@@ -140,7 +140,7 @@ export function isFused(): bool { return ASC_FEATURE_RELAXED_SIMD ? fusedLanes.i
   else if (ASC_FEATURE_SIMD) simd.blend(d, a, b)
   else scalar.blend(d, a, b)
 }
-/** Combines lane a of `a` with lane a of `b`, which becomes lane b. */
+/** Builds a pair whose first lane is lane a of `a`, and whose second lane is lane a of `b`. */
 // @ts-ignore: decorator
 @inline export function joinFirsts(d: usize, a: usize, b: usize): void {
   if (ASC_FEATURE_RELAXED_SIMD) fused.joinFirsts(d, a, b)
@@ -221,7 +221,7 @@ export function invert(d: usize, a: usize): void {
   multiply(d, T2, T0) // 2^255 - 21
 }
 
-/** Computes a^((p - 5) / 8), which the square root of a fraction needs (RFC 8032, section 5.1.3). */
+/** Computes a^((p - 5) / 8), a step in the square root of a fraction (RFC 8032, section 5.1.3). */
 export function powerForRoot(d: usize, a: usize): void {
   tighten(BASE, a)
   powerChain(BASE)

@@ -8,17 +8,21 @@ const TWO_60: f64 = 1152921504606846976
 /** 1 + 2^-30, 1 + 2^-29, and space for the result. */
 const FUSED_TEST = memory.data<f64>([1.000000000931322574615478515625, 1.00000000186264514923095703125, 0, 0])
 
-/** Set in a build for tests, which rounds twice, as an engine without fused multiply-add may do. */
+/**
+ * Whether this is the test build whose multiply-add rounds twice, as an engine without fused multiply-add may
+ * do.
+ */
 const IS_ROUNDING_TWICE: bool = isDefined(ROUND_TWICE)
 
-/** Computes x y + z. The calculations of field-fused.ts are exact only if this is rounded once. */
+/** Computes x y + z. The calculations of field-fused.ts are exact only if the result is rounded once. */
 // @ts-ignore: decorator
 @inline export function multiplyAdd(x: v128, y: v128, z: v128): v128 {
   return IS_ROUNDING_TWICE ? f64x2.add(f64x2.mul(x, y), z) : f64x2.relaxed_madd(x, y, z)
 }
 
 /**
- * Whether the engine rounds a multiply-add only once. Then (1 + 2^-30)^2 - (1 + 2^-29) is 2^-60, otherwise 0.
+ * Whether the engine rounds a multiply-add only once. If so, (1 + 2^-30)^2 - (1 + 2^-29) gives 2^-60; with
+ * two roundings it gives 0.
  */
 export function isFused(): bool {
   const x = v128.load64_splat(FUSED_TEST)
@@ -26,7 +30,10 @@ export function isFused(): bool {
   return load<f64>(FUSED_TEST, 16) * TWO_60 == 1 && load<f64>(FUSED_TEST, 24) * TWO_60 == 1
 }
 
-/** Returns the smallest k for which both lanes are k-fold; infinity if a limb is not a whole number. */
+/**
+ * Returns the smallest k for which both lanes are k-fold (see field.ts), or infinity if a limb is not a whole
+ * number.
+ */
 export function foldsOf(pair: usize): f64 {
   let most: f64 = 1
   for (let i: usize = 0; i < 80; i += 8) {
@@ -56,7 +63,7 @@ export function laneFromWords(lane: usize, w0: u64, w1: u64, w2: u64, w3: u64): 
 export function laneToBytes(out: usize, lane: usize): void {
   let x0 = load<f64>(lane) as i64, x1 = load<f64>(lane, 16) as i64, x2 = load<f64>(lane, 32) as i64
   let x3 = load<f64>(lane, 48) as i64, x4 = load<f64>(lane, 64) as i64
-  // Computes floor(x / p) from the carries of (x + 19) / 2^255, which is the same for |x| < p.
+  // Computes floor(x / p) from the carries of (x + 19) / 2^255. Both quotients are equal for |x| < p.
   let q = (19 * x4 + (1 << 50)) >> 51
   q = (x0 + q) >> 51
   q = (x1 + q) >> 51

@@ -3,8 +3,8 @@
  * core/crypto/arithmetic.ts) in one call.
  *
  * An equation has 72 bytes: the challenge, the response, the index of its ciphertext, and the stated value.
- * The last two have 32 bits each. Sums have the indexes after the ciphertexts. A sum consists of two numbers
- * of 32 bits: the index of its first ciphertext, and the index after its last one.
+ * The index and the value have 32 bits each. The indexes after the last ciphertext refer to the sums. A sum
+ * consists of two numbers of 32 bits: the index of its first ciphertext, and the index after its last one.
  */
 import { addGiven, addToSecond, multiplyFirstApart, multiplyFixed, RUN_SCALARS } from './combination'
 import { addPoint, copyPoint, POINT } from './point'
@@ -23,9 +23,9 @@ const SHIFT = memory.data(320)
 const WIDE_SHIFT = memory.data(64)
 
 /**
- * Computes the sums, which follow the `ciphertexts` pairs, and writes them and the commitments of all
- * equations to `results`. Writes a byte for each ciphertext to `inside`, whose bits 0 and 1 say which halves
- * are in the subgroup. `key` is the table of g and the election's key.
+ * Computes the sums of a group's ciphertexts and appends them to `pairs`. Writes the sums, then the
+ * commitments of all equations, to `results`. Writes one byte per ciphertext to `inside`; its bits 0 and 1
+ * say whether alpha and beta are in the subgroup. `key` is the table of g and the election's key.
  */
 export function commitGroup(
   key: usize, pairs: usize, ciphertexts: i32, sums: usize, sumCount: i32, equations: usize, count: i32,
@@ -62,8 +62,8 @@ export function commitGroup(
 }
 
 /**
- * Returns the index of an equation's pair. For a sum of one ciphertext, this is the ciphertext itself, so
- * that its doublings are computed only once.
+ * Returns the index of the pair that an equation refers to. A sum of a single ciphertext maps to that
+ * ciphertext, so that its doublings are computed only once.
  */
 function pairOf(number: i32, ciphertexts: i32, sums: usize): i32 {
   if (number < ciphertexts) return number
@@ -72,7 +72,8 @@ function pairOf(number: i32, ciphertexts: i32, sums: usize): i32 {
 }
 
 /**
- * Adds [-value challenge]g to the second half of each commitment whose value is not 0. Handles two at a time.
+ * Adds [-value * challenge]g to commitment B of each equation whose value is not 0. Handles two equations at
+ * a time.
  */
 function shiftAll(key: usize, equations: usize, count: i32, commitments: usize): void {
   let waiting: usize = 0

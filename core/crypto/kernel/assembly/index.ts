@@ -36,7 +36,7 @@ export const equationBytes: i32 = group.EQUATION as i32
 export const fixedBytes: i32 = combination.FIXED as i32
 /** Size of the scratch space that `prepareFixed` needs. */
 export const fixedScratchBytes: i32 = (combination.FIXED / points.AFFINE_ADDEND * (points.POINT + FIELD)) as i32
-/** Size of a pair of strides, and of its scratch space. */
+/** Size of a pair of strides (see logarithm.ts), and of the scratch space for one such pair. */
 export const strideBytes: i32 = STRIDE as i32
 export const stepScratchBytes: i32 = STEP_SCRATCH as i32
 /** Returns the address at which the caller's memory begins. */
@@ -49,8 +49,8 @@ text.initialise()
 
 // ---- for measuring ----------------------------------------------------------------------------------------
 /**
- * Returns the number of multiplications of pairs so far, in the build that counts them; 0 in others.
- * `countedSquarings` does the same for squarings.
+ * Returns the number of field multiplications so far, counting both lanes as one. Only the benchmark build
+ * counts; other builds return 0. `countedSquarings` does the same for squarings.
  */
 export function countedMultiplications(): i32 { return multiplicationsDone as i32 }
 export function countedSquarings(): i32 { return squaringsDone as i32 }

@@ -39,7 +39,8 @@ export function laneToBytes(out: usize, lane: usize): void {
   let x3 = load<i32>(lane, 24) as i64, x4 = load<i32>(lane, 32) as i64, x5 = load<i32>(lane, 40) as i64
   let x6 = load<i32>(lane, 48) as i64, x7 = load<i32>(lane, 56) as i64, x8 = load<i32>(lane, 64) as i64
   let x9 = load<i32>(lane, 72) as i64
-  // Computes floor(x / p) from the carries of (x + 19) / 2^255, which is the same for |x| < 2^255 + 2^254.
+  // Computes floor(x / p) from the carries of (x + 19) / 2^255. Both quotients are equal for |x| < 2^255 +
+  // 2^254.
   let q = (19 * x9 + (1 << 24)) >> 25
   q = (x0 + q) >> 26
   q = (x1 + q) >> 25

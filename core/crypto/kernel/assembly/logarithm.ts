@@ -1,28 +1,29 @@
 /**
  * Baby steps and giant steps of discrete logarithms: the y coordinates of C + [k]D for k = -r..r around a
- * centre C, and a table of them.
+ * centre C, and a hash table of these coordinates.
  *
- * Both are computed from affine coordinates, for two values of k at once. With u = d x1 x2 y1 y2, the y of
- * the sum is (y1 y2 + x1 x2) / (1 - u), and that of the difference is (y1 y2 - x1 x2) / (1 + u). Both
- * denominators follow from one inverse of 1 - u^2, and all these inverses from one inversion (Montgomery's
- * trick). Four steps take 11 multiplications. The addition law is complete on this curve, so no denominator
- * is zero.
+ * Both kinds of steps are computed from affine coordinates, for two values of k at once. With u = d x1 x2 y1
+ * y2, the y of the sum is (y1 y2 + x1 x2) / (1 - u), and that of the difference is (y1 y2 - x1 x2) / (1 + u).
+ * Both denominators follow from one inverse of 1 - u^2, and all these inverses from one inversion
+ * (Montgomery's trick). Four steps take 11 multiplications. The addition law is complete on this curve, so no
+ * denominator is zero.
  *
- * A *key* is the low 64 bits of a y. A slot of the table has 8 bytes: the low half of the key, and above it
- * the number of the step plus one. An empty slot is 0. The high half of the key chooses the slot. If that is
- * taken, the next free one is used.
+ * A *key* is the low 64 bits of a y. A slot of the table has 8 bytes: the low half of the key, followed by
+ * the number of the step plus one. An empty slot is 0. The high half of the key chooses the slot. If that
+ * slot is taken, the next free slot is used.
  */
 import { add, copy, FIELD, invert, LANE, laneToBytes, multiply, square, subtract } from './field'
 import { normalise } from './encoding'
 import { addPoint, blendPoint, copyPoint, D, doubleRepeatedly, ONE, POINT } from './point'
 
-/** Size of a pair of strides: x, y and x y. */
+/** Size of a pair of strides. A stride is a multiple [k]D, stored as x, y and x y. */
 export const STRIDE: usize = 3 * FIELD
 /**
- * Scratch space for a pair of strides: `prepareStrides` needs a point and a field element, `stepKeys` less.
+ * Size of the scratch space for a pair of strides. `prepareStrides` needs a point and a field element;
+ * `stepKeys` needs less.
  */
 export const STEP_SCRATCH: usize = POINT + FIELD
-/** Size of a step's scratch values: u, 1 - u^2, and the product of all earlier 1 - u^2. */
+/** Size of a step's scratch values: u, 1 - u^2, and the product of 1 - u^2 over all previous steps. */
 const STEP: usize = 3 * FIELD
 
 const U: usize = 0
@@ -58,8 +59,8 @@ export function prepareStrides(strides: usize, pair: usize, count: i32, scratch:
 }
 
 /**
- * Writes the keys of C + [k]D for k = -2 count..2 count. `centre` has C in both lanes, Z = 1. `scratch` has
- * STEP_SCRATCH bytes for each pair.
+ * Writes the keys of C + [k]D for k = -2 count..2 count. `centre` holds C in both lanes, with Z = 1.
+ * `scratch` has STEP_SCRATCH bytes for each pair.
  */
 export function stepKeys(keys: usize, centre: usize, strides: usize, count: i32, scratch: usize): void {
   const x = centre
@@ -108,8 +109,8 @@ export function stepKeys(keys: usize, centre: usize, strides: usize, count: i32,
 }
 
 /**
- * Inserts the keys of the steps first, first + 1, ... into a table of mask + 1 slots, which must have room
- * for them.
+ * Inserts the keys of the steps first, first + 1, ... into a table of mask + 1 slots. The table must have
+ * enough free slots.
  */
 export function insertSteps(table: usize, mask: u32, keys: usize, count: i32, first: u32): void {
   for (let i = 0; i < count; i++) {
@@ -121,9 +122,9 @@ export function insertSteps(table: usize, mask: u32, keys: usize, count: i32, fi
 }
 
 /**
- * Finds the next of `count` keys that is in the table. The cursor has three words: the index of the key, the
- * number of its slots that were already visited, and the number of the step that was found. It is zero before
- * the first call, and the next call continues from it.
+ * Searches `count` keys for the next one that is in the table. The cursor has three words: the key's index,
+ * the number of slots already probed for that key, and the step that was found. Zero the cursor before the
+ * first call; each later call continues from it.
  */
 export function nextMatch(table: usize, mask: u32, keys: usize, count: i32, cursor: usize): bool {
   let seen = load<u32>(cursor, 4)

@@ -5,7 +5,7 @@
  *
  * A pair of points has 320 bytes: X, Y, Z, T, each a pair of field elements. An *addend* is the second
  * operand of an addition: Y + X, Y - X, 2dT, 2Z (320 bytes). An *affine addend* has Z = 1 and therefore lacks
- * 2Z (240 bytes), or has T in its place.
+ * 2Z (240 bytes), or has T in place of 2Z.
  *
  * Coordinates of points are reduced, except those from `fromAddend`, which are 2-fold. Both operands of each
  * multiplication are at most 4-fold. In the fused build, all coordinates are reduced, and tight sums ensure
@@ -83,8 +83,8 @@ export function copyPoint(d: usize, p: usize): void {
 }
 
 /**
- * Computes [2]P. Without T, it takes 7 multiplications instead of 8. None needs the result of the one before
- * it, so that a processor can overlap them.
+ * Computes [2]P. Omitting T takes 7 multiplications instead of 8. No multiplication needs the result of the
+ * previous one, so the processor can overlap them.
  */
 export function double(d: usize, p: usize, hasT: bool): void {
   addTight(E, p + X, p + Y)
@@ -92,7 +92,7 @@ export function double(d: usize, p: usize, hasT: bool): void {
   square(E, E)
   square(B, p + Y)
   squareDoubled(C, p + Z)
-  // E, F, G and H all have the opposite sign, which does not change the products.
+  // E, F, G and H are all negated compared with the paper's formulas, which does not change their products.
   subtractTight(G, A, B)
   add(H, A, B)
   subtractTight(E, H, E)
@@ -200,8 +200,8 @@ export function addPoint(d: usize, p: usize, q: usize): void {
 const SUM_ADDEND = memory.data(320)
 
 /**
- * Combines the first lane of one affine addend with the second lane of another. Each is negated if its flag
- * is set.
+ * Combines the first lane of one affine addend with the second lane of another. A lane is negated if its flag
+ * (`isA`, `isB`) is set.
  */
 export function blendAffine(d: usize, a: usize, isA: bool, b: usize, isB: bool): void {
   blend(d + PLUS, a + (isA ? MINUS : PLUS), b + (isB ? MINUS : PLUS))
@@ -209,7 +209,7 @@ export function blendAffine(d: usize, a: usize, isA: bool, b: usize, isB: bool):
   blend(d + T2D, a + T2D, b + T2D)
   if (isA || isB) negateWhere(d + T2D, d + T2D, isA, isB)
 }
-/** Combines the first lanes of two affine addends. Each is negated if its flag is set. */
+/** Combines the first lanes of two affine addends. A lane is negated if its flag (`isA`, `isB`) is set. */
 export function joinAffine(d: usize, a: usize, isA: bool, b: usize, isB: bool): void {
   joinFirsts(d + PLUS, a + (isA ? MINUS : PLUS), b + (isB ? MINUS : PLUS))
   joinFirsts(d + MINUS, a + (isA ? PLUS : MINUS), b + (isB ? PLUS : MINUS))

@@ -1,7 +1,8 @@
 /**
  * Checks the records of one plan (`core/crypto/batch.ts`) and the points that come with them, and computes
- * each record's share in the sum of all equations. A *program* is a plan as
- * `core/crypto/kernel/batch-program.ts` encodes it. Addresses in it are relative to its beginning.
+ * each record's contribution to the sum of all equations. A *program* is a plan as
+ * `core/crypto/kernel/batch-program.ts` encodes it. Addresses in a program are relative to the program's
+ * start.
  *
  * The points of a record are stored in pairs, with neighbouring places in the two lanes: first the points
  * that came with it, then its sums.
@@ -20,8 +21,8 @@ const ENCODED: usize = 32
 const AFFINE: usize = 64
 
 /**
- * Offsets of the five lists in a program's head. For each, the head has the address and the length, 32 bits
- * each.
+ * Offsets of the five lists' entries in a program's header. Each entry holds the list's address and length,
+ * 32 bits each.
  */
 const SUMS: usize = 0
 const WRITTEN: usize = 8
@@ -29,19 +30,20 @@ const MESSAGES: usize = 16
 const EQUATIONS: usize = 24
 const RANGES: usize = 32
 /**
- * Positions of the following numbers: the pairs that come with a record, all its pairs, and the offsets of
- * its signature's challenge and response.
+ * Offsets of further header fields: the number of pairs sent with a record, the number of its pairs including
+ * sums, and the location of the signature's challenge and response in the record.
  */
 const SENT_PAIRS: usize = 40
 const PAIRS: usize = 44
 const SIGNATURE: usize = 48
 /**
- * Size of an equation: the pair of its commitments, its range, and the offsets of its challenge and response.
+ * Size of an equation's entry. It holds the index of the commitment pair, the index of the range, and the
+ * offsets of the challenge and response.
  */
 const EQUATION: usize = 16
 /**
- * Size of a range, which equations about the same pairs and value share: the first pair, the last pair, and
- * the value.
+ * Size of a range's entry: the first pair, the last pair, and the value. Equations with the same pairs and
+ * value share one range.
  */
 const RANGE: usize = 12
 
@@ -50,9 +52,10 @@ const BY_POINT: i32 = 1
 const BY_SCALAR: i32 = 2
 
 /**
- * The scalars of g and the key are sums of wide numbers: the responses of the equations and of the signature,
- * which are subtracted, and the stated values. A wide number has room for a whole batch, because a batch has
- * fewer than 2^13 pairs of points, and each signature and equation has one of them.
+ * Offsets of three 64-byte accumulators from which the scalars of g and the key are computed. They add up the
+ * equations' responses, the signatures' responses, and the stated values, all weighted. An accumulator has
+ * room for 2^13 terms. That suffices because a batch has fewer than 2^13 pairs, and each signature and each
+ * equation has a pair of its own.
  */
 const RESPONSES: usize = 0
 const SIGNED: usize = WIDE
@@ -70,9 +73,9 @@ const P = memory.data(320)
 @inline function lengthOf(program: usize, list: usize): i32 { return load<i32>(program + list, 4) }
 
 /**
- * Reads the `sentPairs` pairs that come with each of `count` records and multiplies them by 8. A record has
- * room for `all` pairs. Writes a flag for each record: 1 if all its coordinates belong to points on the
- * curve. Otherwise, its pairs are some other points on the curve.
+ * Reads the `sentPairs` pairs that accompany each of `count` records and multiplies them by 8. Each record
+ * has room for `all` pairs. Writes a flag for each record: 1 if all its points are on the curve. If the flag
+ * is 0, the record's pairs are set to the neutral element.
  */
 export function readEighths(pairs: usize, flags: usize, sent: usize, count: i32, sentPairs: i32, all: i32): void {
   for (let i = 0; i < count; i++) {
@@ -82,13 +85,13 @@ export function readEighths(pairs: usize, flags: usize, sent: usize, count: i32,
     for (let k = 0; k < sentPairs; k++) {
       if (!isGood) setNeutral(own + k * POINT)
       double(own + k * POINT, own + k * POINT, false)
-      // Only sums need T here, because `normalise`, which follows, computes it again.
+      // T is only needed if the record has sums. The later call of `normalise` recomputes T anyway.
       double(own + k * POINT, own + k * POINT, all > sentPairs)
     }
   }
 }
 
-/** Computes the sums of `count` records. Each is given by its first and last pair. */
+/** Computes the sums of `count` records. The program defines each sum by its first and last pair. */
 export function addSums(program: usize, pairs: usize, count: i32): void {
   for (let record = 0; record < count; record++) {
     const own = pairs + record * load<i32>(program, PAIRS) * POINT
@@ -102,8 +105,8 @@ export function addSums(program: usize, pairs: usize, count: i32): void {
 }
 
 /**
- * Whether a record contains the encodings of its points, and its scalars are reduced. `encodings` has the
- * encodings at all places.
+ * Whether a record contains the correct encodings of its points, and all its scalars are reduced. `encodings`
+ * holds the computed encoding for every place.
  */
 export function isWritten(program: usize, record: usize, encodings: usize): bool {
   for (let i = 0; i < lengthOf(program, WRITTEN); i++) {
@@ -125,8 +128,8 @@ export function isWritten(program: usize, record: usize, encodings: usize): bool
 }
 
 /**
- * Writes a message of a record and returns its length. `encodings` has its points, or is 0 to read them from
- * the record.
+ * Writes one of a record's messages to `out` and returns its length. Points are taken from `encodings`, or
+ * from the record itself if `encodings` is 0.
  */
 export function writeMessage(
   program: usize, message: i32, record: usize, encodings: usize, hashes: usize, out: usize,
@@ -152,8 +155,8 @@ export function writeMessage(
 }
 
 /**
- * Reads the values of a message unchecked: the caller writes it again and compares. The memory at `text` has
- * room for the longest message.
+ * Parses a message's values into a record without checking the text. The caller checks by writing the message
+ * again and comparing. The memory at `text` must have room for the longest message.
  */
 export function readMessage(program: usize, message: i32, record: usize, text: usize): void {
   const entry = listAt(program, MESSAGES) + 16 * message
@@ -189,7 +192,7 @@ export function isSameText(a: usize, b: usize, length: i32): bool {
   return true
 }
 
-/** Copies a literal. Most literals are a comma or a few words, for which `memory.copy` is slow. */
+/** Copies a literal. Most literals are a comma or a few words, and `memory.copy` is slow for so few bytes. */
 function writeBytes(out: usize, bytes: usize, length: i32): usize {
   let i = 0
   for (; i + 8 <= length; i += 8) store<u64>(out + i, load<u64>(bytes + i))
@@ -225,7 +228,7 @@ export function isChallenge(program: usize, message: i32, record: usize, hash: u
  * (commitment, commitment); then the other pairs that came with each record.
  */
 
-/** Returns the number of pairs whose lanes have separate scalars. These come first. */
+/** Returns the number of pairs whose lanes have separate scalars. These pairs come before all others. */
 export function pairsApart(count: i32): i32 { return 2 + 2 * ((count + 1) >> 1) }
 
 /**
@@ -263,9 +266,10 @@ export function arrangePairs(program: usize, addends: usize, pairs: usize, count
 }
 
 /**
- * Computes a record's scalars in the sums (of its credential, of its signature's commitment, and of its other
- * pairs) and its share in the scalars of g and the key, SHARED bytes. `weight` is the signature's weight, and
- * `weights` has one for each equation. `wide` is scratch space with a wide number for each range.
+ * Computes the scalars of a record's credential, signature commitment and other pairs. Also writes the
+ * record's contribution to the scalars of g and the key to `shared` (SHARED bytes). `weight` is the
+ * signature's weight, and `weights` has one weight per equation. `wide` is scratch space with one wide number
+ * per range.
  */
 export function weighRecord(
   program: usize, record: usize, weight: usize, weights: usize, scalars: usize, shared: usize, wide: usize,
@@ -291,8 +295,8 @@ export function weighRecord(
 }
 
 /**
- * Subtracts the sum of each range from the scalars of its pairs, and adds the range's value times this sum to
- * `values`.
+ * For each range, takes the sum of its weighted challenges from `wide` and subtracts it from the scalar of
+ * every pair in the range. Also adds that sum times the range's value to `values`.
  */
 function spreadRanges(program: usize, wide: usize, scalars: usize, values: usize): void {
   for (let i = 0; i < lengthOf(program, RANGES); i++) {

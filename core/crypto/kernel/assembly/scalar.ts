@@ -3,14 +3,14 @@
  * little-endian limbs of 32 bits, so that the product of two limbs plus two more limbs fits into 64 bits.
  *
  * Products are added up in *wide* numbers of sixteen limbs, which are reduced once. A weight is below 2^247
- * and its product with a scalar below 2^499, so there is room for 2^13 of them.
+ * and its product with a scalar below 2^499, so there is room for 2^13 such products.
  */
 
 /** Size of a reduced number, and of a wide one. */
 export const SCALAR: usize = 32
 export const WIDE: usize = 64
 
-/** q, and its part below 2^252, which has 125 bits. */
+/** The order q. Its lowest four limbs hold q - 2^252, which has 125 bits. */
 export const ORDER = memory.data<u8>([
   0xed, 0xd3, 0xf5, 0x5c, 0x1a, 0x63, 0x12, 0x58, 0xd6, 0x9c, 0xf7, 0xa2, 0xde, 0xf9, 0xde, 0x14,
   0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x10,
@@ -98,9 +98,9 @@ export function addWide(wide: usize, other: usize): void {
 }
 
 /**
- * Reduces a wide number modulo q. With d = q - 2^252, the number h 2^252 + l equals l - d h. This is applied
- * three times, because h has 260 bits, then 133, then 6. The signs of l alternate. The sum of the positive
- * parts and that of the negative ones are below 2^254.
+ * Reduces a wide number modulo q. With d = q - 2^252, the number h 2^252 + l is congruent to l - d h. This
+ * step is applied three times, because h has 260 bits, then 133, then 6. The low parts l are alternately
+ * added to PLUS and MINUS, which both stay below 2^254.
  */
 export function reduce(out: usize, wide: usize): void {
   if ((load<u64>(wide, 32) | load<u64>(wide, 40) | load<u64>(wide, 48) | load<u64>(wide, 56)) == 0) {
@@ -140,8 +140,8 @@ function reduceShort(out: usize, number: usize): void {
 }
 
 /**
- * Adds the lower 252 bits of a wide number to `low`, and writes the upper ones to `high`, at most nine limbs.
- * Returns how many of these are used.
+ * Adds the lower 252 bits of a wide number to `low`, and writes the upper bits to `high`. Returns the number
+ * of significant limbs in `high`, at most nine.
  */
 function splitAt252(high: usize, wide: usize, low: usize): i32 {
   let limbs = 0
@@ -161,7 +161,7 @@ function splitAt252(high: usize, wide: usize, low: usize): i32 {
   return limbs
 }
 
-/** Subtracts a number of eight limbs from another one that is not smaller. */
+/** Subtracts `number` from `from` in place. Both have eight limbs, and `from` must be at least `number`. */
 function subtractLimbs(from: usize, number: usize): void {
   let borrow: i64 = 0
   for (let i: usize = 0; i < SCALAR; i += 4) {

@@ -31,17 +31,20 @@
  * n is zero if x, 1 - y, U - c^2 or l is. Then P' is 0, (0, 0), T' or its double, so P is neutral or has
  * order 2 or 4.
  *
- * This takes 508 squarings and some 40 multiplications; [q]P takes 2,300 of both. The alternative, 128 random
- * subset sums of a batch (wrong with probability 2^-128), would be slower for the 256 pairs in a chunk of a
- * roll, and faster only for thousands. This check is exact, needs no randomness, and tells which point is
- * wrong.
+ * This takes 508 squarings and some 40 multiplications; [q]P takes 2,300 squarings and multiplications in
+ * total. The alternative, 128 random subset sums of a batch (wrong with probability 2^-128), would be slower
+ * for the 256 pairs in a chunk of a roll, and faster only for thousands of pairs. This check is exact, needs
+ * no randomness, and tells which point is wrong.
  */
 import {
   add, addTight, blend, FIELD, isZeroLane, LANE, multiply, powerForRoot, setSmall, square, subtract, subtractTight,
 } from './field'
 import { isNeutralLane, ONE, POINT, ROOT } from './point'
 
-/** The c with c^2 = A + 2 for which 2c (c - 2) is a square; c^2; i c; and the slope 2 - c. */
+/**
+ * Four constants: the root c of A + 2 for which 2c (c - 2) is a square; c^2; i c; and the tangent's slope 2 -
+ * c.
+ */
 const C = memory.data(80)
 const C_SQUARED = memory.data(80)
 const ROOT_C = memory.data(80)
@@ -65,8 +68,8 @@ export function initialise(): void {
 }
 
 /**
- * Computes a square root of both lanes. Bits 0 and 1 of the result say for which lanes it exists. `a` is at
- * most 3-fold and does not change.
+ * Computes a square root of both lanes. Bits 0 and 1 of the result say for which lanes a root exists. `a` is
+ * at most 3-fold and does not change.
  */
 function rootOf(d: usize, a: usize): i32 {
   powerForRoot(E, a)
@@ -82,7 +85,9 @@ function rootOf(d: usize, a: usize): i32 {
   return good | other
 }
 
-/** Returns for which lanes a = b, or a = -b if `isOpposite`, as bits 0 and 1. */
+/**
+ * Compares `a` with `b`, or with -`b` if `isOpposite`. Bits 0 and 1 of the result say which lanes are equal.
+ */
 function zeroLanes(a: usize, b: usize, isOpposite: bool): i32 {
   if (isOpposite) addTight(REST, a, b)
   else subtractTight(REST, a, b)
@@ -100,7 +105,7 @@ export function areInSubgroup(pair: usize): i32 {
   square(W, y)
   subtract(W, ONE, W)
   let good = rootOf(S, W)
-  // From here on 1 - y is REST.
+  // From here on, REST holds 1 - y.
   subtract(REST, ONE, y)
   multiply(W, x, REST)
   // k = 2 x y - i c s, so that U - c^2 = 2k / (x (1 - y)).

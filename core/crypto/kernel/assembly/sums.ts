@@ -9,8 +9,8 @@ const P = memory.data(320)
 const ADDEND = memory.data(320)
 
 /**
- * Adds [scalar] of each of `count` pairs with Z = 1 to its own sum, or subtracts it. The scalar is below
- * 2^253; 1 costs only one addition.
+ * Multiplies each of `count` pairs with Z = 1 by the scalar, and adds the product to the pair's own sum, or
+ * subtracts it if `isNegative`. The scalar is below 2^253. A scalar of 1 costs only one addition per pair.
  */
 export function addMultiples(sums: usize, pairs: usize, count: i32, scalar: usize, isNegative: bool): void {
   const top = highestBit(scalar)

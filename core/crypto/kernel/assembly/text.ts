@@ -22,8 +22,9 @@ const GROUPS = memory.data(40)
 const MAX_GROUPS: i32 = 10
 const GROUP: u64 = 100_000_000
 /**
- * The decimal groups of 2^0, 2^32, ... 2^224: first the lowest group of each power, then the next. A number's
- * groups are sums of these, weighted with its limbs.
+ * The powers 2^0, 2^32, ... 2^224 in groups of eight decimal digits: first the lowest group of every power,
+ * then the next group, and so on. Multiplying each power by a number's limb and adding up gives the number's
+ * groups.
  */
 const POWERS = memory.data(320)
 const ZEROS: u64 = 0x3030303030303030
@@ -50,12 +51,12 @@ export function writeHex(out: usize, bytes: usize): void {
     return
   }
   for (let i: usize = 0; i < 32; i += 4) {
-    // Spreads the digits so that each has its own byte, by halving the parts three times.
+    // Spread the hexadecimal digits so that each has its own byte. Each of the three steps halves the parts.
     let x = bswap<u32>(load<u32>(bytes + i)) as u64
     x = ((x << 16) | x) & 0x0000ffff0000ffff
     x = ((x << 8) | x) & 0x00ff00ff00ff00ff
     x = ((x << 4) | x) & 0x0f0f0f0f0f0f0f0f
-    // A byte is 1 if its digit is a letter. Letters are 39 positions further on than numerals.
+    // A byte of `letters` is 1 if its digit is 10 or more. In ASCII, "a" is 39 positions after "0" + 10.
     const letters = ((x + 0x0606060606060606) >> 4) & 0x0101010101010101
     store<u64>(out + 2 * i, bswap<u64>(x + 0x3030303030303030 + letters * 39))
   }
@@ -84,8 +85,8 @@ export function readHex(out: usize, text: usize): void {
 }
 
 /**
- * Reads a decimal number of at most 78 digits, modulo 2^256, to 32 little-endian bytes. Returns the address
- * after the number.
+ * Parses a decimal number of at most 78 digits into 32 little-endian bytes, modulo 2^256. Returns the address
+ * after the last digit.
  */
 export function readDecimal(out: usize, text: usize): usize {
   for (let i: usize = 0; i < 32; i += 8) store<u64>(out + i, 0)
@@ -109,8 +110,8 @@ export function readDecimal(out: usize, text: usize): usize {
 }
 
 /**
- * Writes 32 little-endian bytes as a decimal number of at most 78 digits. Returns the address after it. May
- * overwrite the seven bytes that follow.
+ * Writes 32 little-endian bytes as a decimal number of at most 78 digits. Returns the address after the last
+ * digit. May overwrite the seven bytes that follow.
  */
 export function writeDecimal(out: usize, scalar: usize): usize {
   const x0 = load<u32>(scalar) as u64, x1 = load<u32>(scalar, 4) as u64, x2 = load<u32>(scalar, 8) as u64
@@ -147,8 +148,8 @@ export function writeDecimal(out: usize, scalar: usize): usize {
 }
 
 /**
- * Returns the eight digits of a number below 10^8, one in each byte, the first digit in the lowest. Splits
- * the number in halves three times, all parts at once.
+ * Returns the eight digits of a number below 10^8, one in each byte, with the first digit in the lowest byte.
+ * Splits the number in halves three times, all parts at once.
  */
 function digitsOf(number: u64): u64 {
   const high = number / 10000

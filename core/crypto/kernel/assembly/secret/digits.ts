@@ -1,10 +1,10 @@
-/** Splits secret scalars into signed digits, and chooses the entries of tables by them. */
+/** Splits secret scalars into signed digits, and looks up the table entry for a digit. */
 import { FIELD } from '../field'
 import { ADDEND, NEUTRAL_ADDEND } from '../point'
 
 /** Size of a scalar, which has 32 little-endian bytes. */
 export const SCALAR: usize = 32
-/** Half of the base in each digit, for digits of 5 and of 4 bits. */
+/** Constants in which every digit is half of the base: 16 for 5-bit digits, and 8 for 4-bit digits. */
 export const HALVES_5 = memory.data<u64>([
   0x0842108421084210, 0x1084210842108421, 0x2108421084210842, 0x4210842108421084,
 ])
@@ -13,8 +13,8 @@ export const HALVES_4 = memory.data<u64>([
 ])
 
 /**
- * Adds half of the base to each digit of a scalar below 2^253. A signed digit is then the stored one minus
- * this half.
+ * Adds half of the base to each digit of a scalar below 2^253. Each signed digit then equals the stored digit
+ * minus half of the base.
  */
 export function recode(scalar: usize, halves: usize): void {
   let carry: u64 = 0
@@ -25,7 +25,10 @@ export function recode(scalar: usize, halves: usize): void {
   }
 }
 
-/** Returns a digit of 5 bits, in -16..15. May read three bytes behind the scalar, but does not use them. */
+/**
+ * Returns signed 5-bit digit i, in -16..15. May read up to three bytes past the scalar's end, but ignores
+ * them.
+ */
 // @ts-ignore: decorator
 @inline export function digit5(scalar: usize, i: i32): i32 {
   return (((load<u32>(scalar + ((5 * i) >> 3)) >>> ((5 * i) & 7)) & 31) as i32) - 16
@@ -43,7 +46,7 @@ export function recode(scalar: usize, halves: usize): void {
 }
 
 // ---- tables of single points ------------------------------------------------------------------------------
-/** An entry has the 30 limbs of one lane of an affine addend, and 8 free bytes. */
+/** Size of a table entry: the 30 limbs of one lane of an affine addend, and 8 bytes of padding. */
 export const ENTRY: usize = 128
 export const ENTRIES: i32 = 16
 const NEUTRAL_ENTRY = memory.data<i32>([1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0], 16)
@@ -56,8 +59,8 @@ export function storeEntry(entry: usize, lane: usize): void {
 }
 
 /**
- * Writes the affine addend [a] of the point with table row `rowA`, and [b] of the one with `rowB`, for digits
- * in -16..15. `out` has 16 spare bytes.
+ * Looks up digit `a` in table row `rowA` and digit `b` in `rowB`, and writes the results as the two lanes of
+ * an affine addend. Digits are in -16..15. `out` needs 16 spare bytes at its end.
  */
 export function chooseEntries(out: usize, rowA: usize, a: i32, rowB: usize, b: i32): void {
   const sign = i32x4.shr_s(inLanes(a, b), 31)
@@ -73,7 +76,7 @@ export function chooseEntries(out: usize, rowA: usize, a: i32, rowB: usize, b: i
   negateBy(out, sign)
 }
 
-/** Reads all entries of a row and keeps the one of this size, from 1 to 16; the neutral one for 0. */
+/** Reads all entries of a row and keeps entry number `size` (1 to 16). Size 0 gives the neutral element. */
 function chooseEntry(out: usize, row: usize, size: v128): void {
   const isNone = i32x4.eq(size, i32x4.splat(0))
   let x0 = v128.and(v128.load(NEUTRAL_ENTRY), isNone), x1 = i32x4.splat(0)
@@ -103,8 +106,8 @@ function chooseEntry(out: usize, row: usize, size: v128): void {
 
 // ---- tables of pairs --------------------------------------------------------------------------------------
 /**
- * Writes [a] of the first lane and [b] of the second from a table of the addends [1] to [8] of a pair, for
- * digits in -8..7.
+ * Looks up digit `a` for the first lane and digit `b` for the second, both in -8..7. `table` holds the
+ * multiples 1 to 8 of a pair, as addends.
  */
 export function chooseAddend(out: usize, table: usize, a: i32, b: i32): void {
   const sign = i32x4.shr_s(inLanes(a, b), 31)

@@ -8,10 +8,13 @@ import {
   chooseAddend, chooseEntries, digit4, digit5, ENTRIES, ENTRY, HALVES_4, HALVES_5, recode, SCALAR, storeEntry,
 } from './digits'
 
-/** A table has a row for every second of the 51 digits of 5 bits: [1] to [16] of [2^(10 i)]P. */
+/**
+ * Number of rows in a fixed point's table: one for every second of a scalar's 51 five-bit digits. Row i holds
+ * the multiples 1 to 16 of [2^(10 i)]P.
+ */
 const ROWS: i32 = 26
 const ROW: usize = ENTRY * 16
-/** The table of a pair has [1] to [8] of it, for 64 digits of 4 bits. */
+/** Number of multiples in the table of a pair: [1]P to [8]P. The scalar is split into 64 four-bit digits. */
 const MULTIPLES: i32 = 8
 
 const P = memory.data(320, 16)
@@ -24,8 +27,8 @@ function doubleTimes(p: usize, times: i32): void {
 }
 
 /**
- * Computes the table of the point that is in both lanes of a pair. The lanes compute one half of the rows
- * each. `scratch` has room for 208 points and field elements.
+ * Computes the table of one point, which `pair` holds in both lanes. Each lane computes half of the rows.
+ * `scratch` needs room for 208 points and 208 field elements.
  */
 export function prepareFixed(table: usize, pair: usize, scratch: usize): void {
   const pairs = (ROWS / 2) * ENTRIES
@@ -37,7 +40,7 @@ export function prepareFixed(table: usize, pair: usize, scratch: usize): void {
     toAddend(Q, P)
     copyPoint(row, P)
     for (let k = 1; k < ENTRIES; k++) addAddend(row + k * POINT, row + (k - 1) * POINT, Q, false)
-    // [16] of this row is doubled to [1] of the next one, which is [1024] of this row.
+    // The next row starts at 1024 times this row's first entry, so double this row's 16th entry six times.
     copyPoint(P, row + (ENTRIES - 1) * POINT)
     doubleTimes(P, 6)
   }
@@ -50,8 +53,8 @@ export function prepareFixed(table: usize, pair: usize, scratch: usize): void {
 }
 
 /**
- * For each lane, computes the sum of `count` multiples of points with tables. For each multiple, `tables` has
- * the addresses of both lanes' tables, and `scalars` has both scalars, which are overwritten.
+ * For each lane, computes the sum of `count` multiples of points that have tables. For each term, `tables`
+ * holds the table addresses of both lanes, and `scalars` holds both scalars. The scalars are overwritten.
  */
 export function multiplyFixed(out: usize, tables: usize, scalars: usize, count: i32): void {
   for (let i = 0; i < 2 * count; i++) recode(scalars + i * SCALAR, HALVES_5)
@@ -73,8 +76,8 @@ function addDigits(out: usize, tables: usize, scalars: usize, count: i32, i: i32
 }
 
 /**
- * For each lane, computes the sum of the multiples of `count` pairs. `scalars` has two for each pair, which
- * are overwritten. `scratch` has room for 8 addends for each pair.
+ * For each lane, computes the sum of the multiples of `count` pairs. `scalars` holds two scalars per pair and
+ * is overwritten. `scratch` has room for 8 addends for each pair.
  */
 export function multiplyGiven(out: usize, pairs: usize, scalars: usize, count: i32, scratch: usize): void {
   for (let k = 0; k < count; k++) {

@@ -134,7 +134,7 @@ function help(): string {
     `  ${GROWTH.padEnd(18)} how costs grow with the job; its names: npm run bench -- ${GROWTH} --help`,
     '',
     `Brackets show the options of each measurement and their defaults; N is from 1 to ${OPTION_MAX}.`,
-    'The head of bench/NAME.ts says exactly what is measured; test/bench/README.md has figures.',
+    'The head of test/bench/NAME.ts says exactly what is measured; test/bench/README.md has figures.',
     '',
   ].join('\n')
 }

@@ -72,8 +72,8 @@ function nestedFlaw(
   height: number,
   n: number,
 ): string | undefined {
-  // Checked before any signature, so that a message cannot make us verify more signatures than there are
-  // validators.
+  // Check the length before any signature, so that a message cannot make us verify more signatures than there
+  // are validators.
   if (list.length > n) return `more nested ${kind}s than validators`
   for (const { statement } of list) {
     if (statement.kind !== kind) return `not a ${kind} in the list of them`

@@ -1,6 +1,6 @@
 /**
- * A certificate is a quorum of commits for one block, which convinces any third party. Decoding one verifies
- * nothing.
+ * A certificate is a quorum of commits for one block, which convinces any third party. Decoding a certificate
+ * does not verify it.
  */
 import { assert, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'
@@ -44,8 +44,8 @@ export const encodeCertificate: ssz.Encode<Certificate> = certificates.encode
 export const decodeCertificate: ssz.Decode<Certificate> = certificates.decode
 
 /**
- * Verifies that a quorum signed a commit for this block in this round [R1] [R11]. The authors must ascend, so
- * that each counts once.
+ * Verifies that a quorum signed a commit for this block in this round [R1] [R11]. The signers' indexes must
+ * be in ascending order, so that no validator counts twice.
  */
 export function verifyCertificate(
   certificate: Certificate,

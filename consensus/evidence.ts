@@ -1,6 +1,6 @@
 /**
- * Evidence of equivocation [R18] needs no history of the height, because an honest validator signs only one
- * statement for each slot.
+ * Evidence of equivocation [R18] is two different statements of one validator with the same kind, height and
+ * round. It can be verified without any other message, because an honest validator never signs such a pair.
  */
 import { type Refusal, type Result, refuse } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'

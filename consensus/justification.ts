@@ -20,7 +20,7 @@ export function isFlawed(message: Message, n: number): boolean {
   )
 }
 
-/** Says what is wrong with a round change's justification; undefined if it is valid [R14]. */
+/** Returns the flaw in a round change's justification, or undefined if the justification is valid [R14]. */
 export function roundChangeFlaw(message: Message & { kind: 'roundChange' }, n: number): string | undefined {
   const { height, round, prepared } = message.signed.statement
   if (prepared === undefined) {
@@ -30,7 +30,7 @@ export function roundChangeFlaw(message: Message & { kind: 'roundChange' }, n: n
   return certificateFlaw(height, prepared, message.prepares, n)
 }
 
-/** Says what is wrong with a proposal's justification; undefined if it is valid [R6]. */
+/** Returns the flaw in a proposal's justification, or undefined if the justification is valid [R6]. */
 export function proposalFlaw(message: Message & { kind: 'proposal' }, n: number): string | undefined {
   const { height, round, blockId } = message.signed.statement
   const { roundChanges, prepares } = message
@@ -68,8 +68,8 @@ export interface Justification {
 }
 
 /**
- * Builds the justification for a proposal in this round: exactly a quorum of round changes, with the highest
- * prepared round that we know [R5].
+ * Builds the justification for a proposal in this round [R5]: exactly a quorum of round changes, including
+ * the known round change with the highest prepared round.
  */
 export function justificationOf(state: State, round: number): Justification | undefined {
   const needed = quorum(state.n)
@@ -98,8 +98,8 @@ export function highestPrepared(roundChanges: readonly Signed<'roundChange'>[]):
 }
 
 /**
- * Returns the highest round that at least f + 1 validators have asked to reach, if it is above ours. At least
- * one of them is honest [R15].
+ * Returns the highest round that at least f + 1 validators have asked to reach, if it is above our round. Any
+ * f + 1 validators include an honest one [R15].
  */
 export function roundToFollow(state: State): number | undefined {
   const descending = [...state.askedRounds].sort((a, b) => b - a)
@@ -108,8 +108,8 @@ export function roundToFollow(state: State): number | undefined {
 }
 
 /**
- * Whether a quorum of validators is known to have asked for this round or a higher one [R13]. Round 0 needs
- * no support.
+ * Whether a quorum of validators is known to have asked for this round or a higher one [R13]. Always true for
+ * round 0.
  */
 export function hasSupport(state: State, round: number): boolean {
   return round === 0 || state.askedRounds.filter((asked) => asked >= round).length >= quorum(state.n)

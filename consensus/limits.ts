@@ -1,8 +1,8 @@
 /** The limits of the agreement core, each with its reason. The limits of the encodings follow from these. */
 
 /**
- * Maximum validators at one height: three times the 100 that the network is designed for. The quorum formula
- * is tested up to here.
+ * Maximum number of validators at one height: three times the 100 that the network is designed for. The
+ * quorum formula is tested up to this number.
  */
 export const MAX_VALIDATORS: number = 300
 
@@ -13,22 +13,22 @@ export const MAX_ROUND: number = 2 ** 32 - 1
 export const MAX_HEIGHT: number = Number.MAX_SAFE_INTEGER
 
 /**
- * Maximum rounds above our own whose prepares and commits are kept [R19]. Once messages arrive, working
- * validators are at most one round apart (README, liveness). The rest is a margin for votes that overtake
- * earlier round changes.
+ * Maximum number of rounds ahead of our round for which we keep prepares and commits [R19]. While the network
+ * delivers messages, working validators are at most one round apart (README, liveness). The other rounds are
+ * a margin for votes that arrive before the round changes that preceded them.
  */
 export const MAX_ROUNDS_AHEAD: number = 8
 
 /**
- * Maximum rounds below our own whose votes are kept [R19], so that late commits still finalise a block and
- * late contradictions still convict. Older votes can be ignored, because a block that became final there is
- * proposed again in every later round, or fetched from other validators.
+ * Maximum number of rounds behind our round for which we keep votes [R19], so that late commits still
+ * finalise a block and late contradictions still become evidence. Older votes can be ignored: a block that
+ * became final in an older round is proposed again in every later round, or fetched from other validators.
  */
 export const MAX_ROUNDS_BEHIND: number = 16
 
 /**
- * Maximum answers to `checkBlock` that the core remembers [R7]: one for each round whose votes are kept, and
- * more. Older blocks are executed again.
+ * Maximum number of answers to `checkBlock` that the core remembers [R7]. It exceeds the number of rounds
+ * whose votes are kept. A block whose answer was forgotten is executed again.
  */
 export const MAX_BLOCKS_REMEMBERED: number = 64
 

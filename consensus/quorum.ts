@@ -1,4 +1,4 @@
-/** The proposer of a round [R2], and the thresholds [R1], which governance uses too. */
+/** Chooses the proposer of a round [R2], and re-exports the thresholds [R1] that governance also uses. */
 import { assert } from '../core/base/index.ts'
 
 export { maxFaulty, quorum } from '../core/base/index.ts'

@@ -1,7 +1,7 @@
 /**
- * A validator's signed answer to the question which height it has reached. The signature covers a random
- * number that the asker chose, so that an old answer cannot be replayed. A validator that lost its record of
- * its own votes asks the others for their heights, to learn how far it may have voted
+ * A validator's signed report of the height that it has reached. The signature covers a random number that
+ * the asker chose, so that an old answer cannot be replayed. A validator that lost its record of its own
+ * votes asks the other validators for their heights, to learn up to which height it may have voted
  * (`node/repair/recovery.ts`). The signed bytes have a domain tag of their own, so they are never a consensus
  * statement.
  */
@@ -9,13 +9,13 @@ import { assert, concatAll, utf8 } from '../core/base/index.ts'
 import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'
 import type { ValidatorSet } from './types.ts'
 
-/** The domain tag of these signatures, padded with zero bytes to 32. */
+/** The domain tag for signed reports of a height. It is padded with zeros to 32 bytes. */
 export const REACHED_DOMAIN: string = 'psephos/reached/1'
 
 export const NONCE_BYTES = 32
 
 /**
- * Returns the bytes to sign: domain tag, network id, the asker's number, and the height of the signer's last
+ * Returns the bytes to sign: domain tag, network id, the asker's nonce, and the height of the signer's last
  * block (8 bytes, little-endian).
  */
 export function reachedBytes(networkId: Uint8Array, nonce: Uint8Array, height: number): Uint8Array {

@@ -21,8 +21,8 @@ import type { Certificate, Message, Signed } from './types.ts'
 import { decidedBlock, votesOf, withEntry, withVotes } from './votes.ts'
 
 /**
- * Accepts the first justified proposal of a round, however far ahead that round is, because its quorum of
- * round changes includes an honest validator's [R16].
+ * Accepts the first justified proposal of a round. The round may be any distance ahead of ours, because the
+ * proposal's quorum of round changes proves that an honest validator has reached it [R16].
  */
 export function onProposal(turn: Turn, message: Message & { kind: 'proposal' }, isLate: boolean): void {
   const { signed } = message
@@ -104,8 +104,8 @@ function finalise(turn: Turn, round: number): void {
 }
 
 /**
- * Keeps a justified round change. Above the window, it keeps only the highest of each validator, which bounds
- * the memory [R15] [R19].
+ * Stores a justified round change. For rounds more than `MAX_ROUNDS_AHEAD` ahead of ours, only each
+ * validator's highest round change is stored, to limit memory [R15] [R19].
  */
 export function onRoundChange(turn: Turn, message: Message & { kind: 'roundChange' }): void {
   const { signed } = message
@@ -140,7 +140,10 @@ function keepFar(turn: Turn, signed: Signed<'roundChange'>): boolean {
   return true
 }
 
-/** Keeps one certificate for each prepared block, because any quorum of prepares proves the same. */
+/**
+ * Stores only the first certificate for each prepared round and block, because any quorum of prepares is an
+ * equally good proof.
+ */
 function keepCertificate(turn: Turn, message: Message & { kind: 'roundChange' }): void {
   const { prepared } = message.signed.statement
   if (prepared !== undefined && !turn.state.certificates.has(preparedKey(prepared))) {
@@ -151,10 +154,11 @@ function keepCertificate(turn: Turn, message: Message & { kind: 'roundChange' })
 }
 
 /**
- * Enters the next round if a quorum is known to have reached ours. Otherwise we repeat our round change and
- * start the timer again. The exception is a validator whose own round change never came back as input because
- * the last-signed record refused to sign it. It enters the next round at once, because the others cannot
- * learn that it has reached the present round.
+ * Handles the end of a round's timer. If a quorum is known to have reached our round, we enter the next
+ * round. Otherwise we resend our round change and restart the timer.
+ *
+ * If the last-signed record refused to sign our round change, we have nothing to resend. We then enter the
+ * next round at once, because the other validators cannot learn that we reached the present round.
  */
 export function onTimeout(turn: Turn, round: number): void {
   const { state } = turn

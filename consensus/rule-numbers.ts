@@ -1,6 +1,6 @@
 /**
  * The numbers of the rules in README.md. `step` reports which rules fired, so that traces cite the README and
- * a test can show that a search reached all rules.
+ * a test can show that its runs have exercised every rule.
  *
  * A rule fires when it affects the outcome: for example, a threshold was reached [R1], a message was judged
  * [R6] [R14], a statement was omitted because it came too late [R17], a limit was reached [R19], or an

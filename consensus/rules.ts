@@ -1,6 +1,6 @@
 /**
- * The rules that depend on the state alone. `step` applies them after every input. The state remembers what
- * each has asked for [R17].
+ * The rules that depend only on the state, not on the input. `step` applies them after every input. The state
+ * records the effects that the rules have requested, so that no effect is requested twice [R17].
  */
 import { hasSupport, justificationOf, roundToFollow } from './justification.ts'
 import { proposerOf, quorum } from './quorum.ts'
@@ -18,7 +18,10 @@ export function applyRules(turn: Turn): void {
   commit(turn)
 }
 
-/** [R15] If f + 1 validators ask for later rounds, at least one of them is honest, so we follow. */
+/**
+ * [R15] Enters a later round if f + 1 validators ask for it or a higher one, because at least one of these
+ * validators is honest.
+ */
 function followOthers(turn: Turn): void {
   const round = roundToFollow(turn.state)
   if (round === undefined) return
@@ -28,8 +31,8 @@ function followOthers(turn: Turn): void {
 }
 
 /**
- * [R13] Once a quorum has reached our round, its timer starts, at all honest validators at about the same
- * moment.
+ * [R13] Restarts the round's timer once a quorum has reached our round. So the timers of all honest
+ * validators start at about the same moment.
  */
 function noticeSupport(turn: Turn): void {
   const { state } = turn
@@ -94,7 +97,8 @@ function prepare(turn: Turn): void {
   if (self === undefined || proposal === undefined) return
   const { blockId } = proposal.statement
   if (blocks.get(blockId) !== 'valid' || signedKinds.has('prepare')) return
-  // We committed before the proposal arrived. A prepare would now come too late in the order of the round.
+  // We committed before the proposal arrived. A validator never signs a prepare after its commit in the same
+  // round.
   if (signedKinds.has('commit')) {
     fire(turn, 'R17')
     return
@@ -105,8 +109,9 @@ function prepare(turn: Turn): void {
 }
 
 /**
- * [R9] Once a quorum has prepared one block in our round, no other block can become final in this round, so
- * we keep its certificate. The block must have been proposed to us: our round changes have to carry it.
+ * [R9] Stores the prepared certificate once a quorum has prepared one block in our round. No other block can
+ * then become final in this round. We must have received the block in a proposal, because our round changes
+ * have to carry the block.
  */
 function noticePrepared(turn: Turn): void {
   const { n, round, prepared, blocks } = turn.state

@@ -13,8 +13,8 @@ import type {
 } from './types.ts'
 
 /**
- * The votes of one round. The first statement of each kind by each validator counts; a different second one
- * is evidence [R18].
+ * The votes of one round. Only a validator's first statement of each kind counts. A different second
+ * statement is evidence of equivocation [R18].
  */
 export interface RoundVotes {
   /** The first justified proposal [R6]. */
@@ -56,9 +56,9 @@ export interface State {
   readonly isBuilding: boolean
   /** Whether a quorum is known to have reached this round or a higher one [R13]. */
   readonly isSupported: boolean
-  /** The votes of the rounds within the window around ours [R19]. */
+  /** The votes by round, from `MAX_ROUNDS_BEHIND` before our round to `MAX_ROUNDS_AHEAD` after it [R19]. */
   readonly rounds: ReadonlyMap<number, RoundVotes>
-  /** The highest round change of each validator for a round above the window [R19]. */
+  /** Each validator's highest round change for a round more than `MAX_ROUNDS_AHEAD` ahead of ours [R19]. */
   readonly farRoundChanges: ReadonlyMap<number, Signed<'roundChange'>>
   /** The highest round that each validator (by index) asked to enter; 0 if it asked for none. */
   readonly askedRounds: readonly number[]
@@ -67,7 +67,7 @@ export interface State {
   readonly blocks: ReadonlyMap<BlockId, BlockStanding>
   /** The prepared certificate with the highest round among those that we collected ourselves. */
   readonly prepared?: Prepared
-  /** `kind/validator` for each conviction at this height [R18]. */
+  /** The equivocations already reported at this height, each as `kind/validator` [R18]. */
   readonly convicted: ReadonlySet<string>
   /** The certificate of the final block. Once it is set, the state no longer changes [R11]. */
   readonly finalised?: Certificate

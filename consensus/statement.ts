@@ -1,5 +1,5 @@
 /**
- * Statements that validators sign: when one is well-formed, when two are equal, and their two encodings.
+ * Validates, compares and encodes the statements that validators sign.
  *
  * `statementBytes` is the canonical form that gets signed. It differs from the wire form: it contains a
  * domain tag and the network id, so that statements of other networks, purposes or kinds never have the same
@@ -12,8 +12,8 @@ import { MAX_HEIGHT, MAX_ROUND } from './limits.ts'
 import type { BlockId, Statement, StatementKind } from './types.ts'
 
 /**
- * The domain tag of these signatures, padded with zero bytes to 32. Its number changes when the protocol
- * changes.
+ * The domain tag for signed statements. It is padded with zeros to 32 bytes. The number at its end changes
+ * with the protocol.
  */
 export const STATEMENT_DOMAIN: string = 'psephos/consensus/statement/1'
 

@@ -47,8 +47,8 @@ function onMessage(turn: Turn, message: AuthenticMessage, isLate: boolean): void
     return
   }
   if (signed.validator >= n) {
-    // The message was authenticated against the larger validator set of another height, so it is not for this
-    // one.
+    // The message was authenticated against the larger validator set of another height, so it does not belong
+    // to this height.
     refuseMessage(turn, signed, 'wrong-height', `no validator ${signed.validator} at height ${height}`)
     return
   }
@@ -57,7 +57,9 @@ function onMessage(turn: Turn, message: AuthenticMessage, isLate: boolean): void
   else onVote(turn, message.signed)
 }
 
-/** [R4] Our own block counts as checked. An answer that arrives after its round has ended is ignored. */
+/**
+ * [R4] Proposes the block that we built, without checking it again. Ignores a block whose round has ended.
+ */
 function onBlockBuilt(turn: Turn, round: number, blockId: BlockId): void {
   assert(isBlockId(blockId), 'a block id is 32 bytes of hexadecimal')
   const { state } = turn
@@ -67,7 +69,7 @@ function onBlockBuilt(turn: Turn, round: number, blockId: BlockId): void {
   proposeBlock(turn, blockId)
 }
 
-/** [R7] The first answer counts; later ones are ignored. */
+/** [R7] Records the first answer to `checkBlock` for a block, and ignores later answers. */
 function onBlockChecked(turn: Turn, blockId: BlockId, isValid: boolean): void {
   if (turn.state.blocks.get(blockId) !== 'checking') return
   fire(turn, 'R7')

@@ -28,8 +28,8 @@ export function refuseMessage(turn: Turn, signed: Signed, code: MessageRefusalCo
 }
 
 /**
- * Whether a statement counts: its round is not too old [R19], and it is its author's first in its slot.
- * Reports a contradiction as evidence [R18].
+ * Whether a statement counts: its round is not too old [R19], and it is its author's first statement of this
+ * kind in that round. Reports a contradiction as evidence [R18].
  */
 export function counts(turn: Turn, signed: Signed): boolean {
   if (signed.statement.round < turn.state.round - MAX_ROUNDS_BEHIND) {
@@ -53,7 +53,7 @@ function reportEvidence(turn: Turn, first: Signed, second: Signed): void {
   turn.effects.push({ type: 'evidence', evidence: { first, second } })
 }
 
-/** Notes the round that a validator asked to enter, if it is its highest. */
+/** Records the round that a validator asked to enter, unless it has already asked for a higher round. */
 export function noteAskedRound(turn: Turn, { validator, statement }: Signed<'roundChange'>): void {
   const { askedRounds } = turn.state
   const asked = askedRounds[validator]
@@ -67,7 +67,9 @@ export function sign(turn: Turn, draft: Draft): void {
   turn.effects.push({ type: 'sign', draft })
 }
 
-/** Remembers the standing of a block, and forgets the oldest entries above the limit [R7]. */
+/**
+ * Records the status of a block's check, and forgets the oldest blocks beyond `MAX_BLOCKS_REMEMBERED` [R7].
+ */
 export function rememberBlock(turn: Turn, blockId: BlockId, standing: BlockStanding): void {
   const blocks = new Map(turn.state.blocks)
   blocks.delete(blockId)
@@ -148,7 +150,7 @@ function withinWindow(state: State): State {
   return withNeededCertificates({ ...state, rounds, farRoundChanges })
 }
 
-/** Drops the certificates to which no kept round change refers. */
+/** Drops the prepared certificates that no stored round change needs. */
 export function withNeededCertificates(state: State): State {
   const needed = new Set<string>()
   const note = ({ statement }: Signed<'roundChange'>): void => {

@@ -5,8 +5,8 @@
 import type { Refusal } from '../core/base/index.ts'
 
 /**
- * 64 lower-case hexadecimal digits. The id does not depend on the round or its proposer, so a block that is
- * proposed again keeps it.
+ * 64 lower-case hexadecimal digits. The id does not depend on the round or its proposer, so a block has the
+ * same id when it is proposed again.
  */
 export type BlockId = string
 
@@ -86,7 +86,7 @@ export interface Certificate {
   readonly height: number
   readonly round: number
   readonly blockId: BlockId
-  /** At least a quorum of signatures, in ascending order of validator, one for each. */
+  /** The signatures of at least a quorum of different validators, in ascending order of validator. */
   readonly signatures: readonly { readonly validator: number; readonly signature: Uint8Array }[]
 }
 

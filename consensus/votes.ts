@@ -1,6 +1,6 @@
 /**
- * Counts votes. Only a validator's first statement for a slot counts; a different second one becomes evidence
- * [R18].
+ * Counts votes. Only a validator's first statement of each kind in a round counts. A different second
+ * statement becomes evidence [R18].
  */
 
 import type { RoundVotes, State } from './state.ts'
@@ -12,7 +12,7 @@ export function votesOf(state: State, round: number): RoundVotes {
   return state.rounds.get(round) ?? NO_VOTES
 }
 
-/** Finds the earlier statement of the same author in the same slot, if it is still kept. */
+/** Finds a stored statement with the same author, kind and round as `signed`. */
 export function earlierStatement(state: State, signed: Signed): Signed | undefined {
   const { validator, statement } = signed
   const votes = votesOf(state, statement.round)
@@ -29,8 +29,8 @@ export function withEntry<K, V>(map: ReadonlyMap<K, V>, key: K, value: V): Reado
 }
 
 /**
- * Whether a quorum is known to have prepared a block. An honest validator then found its time acceptable, so
- * we do not judge it again [R23].
+ * Whether a quorum is known to have prepared a block. If so, an honest validator has accepted the block's
+ * time, and we need not check that time again [R23].
  */
 export function wasPrepared(state: State, blockId: BlockId): boolean {
   if (state.prepared?.blockId === blockId) return true

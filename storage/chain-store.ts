@@ -26,8 +26,9 @@ import type { ChainStore, Database, FinalisedHeight, Operation, Place, Range } f
 
 const ID_BYTES = 32
 /**
- * Bytes of a transaction id that the index keeps. Among a billion ids, the chance of one collision is 1 in
- * 40. Finding many ids with the same bytes costs 2^64 hashes.
+ * Number of leading bytes of a transaction id that the index stores. Among a billion ids, the chance that any
+ * two share these bytes is 1 in 40. An attacker needs about 2^64 hashes for each further id with a given
+ * prefix.
  */
 const INDEXED_BYTES = 8
 /** Greater than every encoded height, because no height begins with the byte 255. */
@@ -213,8 +214,8 @@ function operationsOf(finalised: FinalisedHeight): Operation[] {
 }
 
 /**
- * Returns the index keys of a block's transactions. They share one buffer, because separate arrays would each
- * need a new buffer on the way to LevelDB.
+ * Returns the index keys of a block's transactions. The keys share one buffer, because each separate array
+ * would need a new buffer when it is passed to LevelDB.
  */
 function placeKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uint8Array[] {
   const blank = keyIn(BUCKET.transaction, new Uint8Array(INDEXED_BYTES), height, uint32(0))
@@ -240,7 +241,7 @@ function verifiedUpTo(height: number): Operation {
 }
 
 async function isEmpty(database: Database): Promise<boolean> {
-  // Every key begins with a bucket number, and all of these are far below 255.
+  // Every key begins with a bucket number, and all bucket numbers are far below 255.
   for await (const _ of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255), limit: 1 }))
     return false
   return true

@@ -1,4 +1,4 @@
-/** The checks that every database adapter makes of its arguments. */
+/** Checks of arguments, shared by all database adapters. */
 import { assert } from '../core/base/index.ts'
 import { MAX_BATCH_OPERATIONS, MAX_KEY_BYTES, MAX_VALUE_BYTES } from './limits.ts'
 import type { Operation, Range } from './types.ts'

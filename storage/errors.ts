@@ -8,7 +8,7 @@
  * - `damaged`: the stored data is inconsistent in a way that a power cut does not explain;
  * - `missing`: the journal or the last-signed record, which guard against double signing, is missing although
  *   it must exist;
- * - `locked`: another process has it open;
+ * - `locked`: another process has the database open;
  * - `full`: a journal has reached its limit (`MAX_JOURNAL_BYTES`);
  * - `wrong-schema`, `wrong-network`: the database is intact but belongs to another release or another
  *   network.

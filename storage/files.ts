@@ -1,7 +1,7 @@
 /**
  * The Files port on the system's disk. It follows the rules of POSIX for files that survive a power cut. A
  * new file is durable once both its bytes and the directory that names it are synced. To replace a file, a
- * complete new file is renamed over it.
+ * complete new file is renamed over the old one.
  */
 import { closeSync, fsync, openSync, writeFileSync } from 'node:fs'
 import { constants, copyFile, type FileHandle, mkdir, open, readFile, rename, stat } from 'node:fs/promises'
@@ -52,8 +52,8 @@ const syncDescriptor = promisify(fsync)
 
 /**
  * Opens a file or directory, writes the bytes if there are any, and makes it durable. Only the sync runs on
- * another thread: the other calls are faster than a switch of threads, and a validator replaces three files
- * for each block.
+ * another thread: the other calls take less time than handing them to a thread. This matters because a
+ * validator replaces three files for each block.
  */
 async function syncFile(path: string, flags: string, bytes?: Uint8Array): Promise<void> {
   const descriptor = openSync(path, flags, 0o600)
@@ -100,7 +100,7 @@ async function writeWhole(file: FileHandle, bytes: Uint8Array, position: number)
   }
 }
 
-/** Runs work on a file. Its errors become `StorageError`s. */
+/** Runs `work` on a file, and converts any error to a `StorageError`. */
 export async function withFailure<T>(path: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work()
@@ -125,7 +125,7 @@ export function syncDirectory(path: string): Promise<void> {
 }
 
 /**
- * Copies a file durably to a new name. The original stays until it is replaced, so that a crash in between
+ * Copies a file durably to a new name. The original is not moved, so a crash before the caller replaces it
  * loses nothing.
  */
 export function copyAside(path: string, aside: string): Promise<void> {

@@ -2,10 +2,10 @@
  * Opens the two guards against double signing, the journal and the last-signed record, and detects if one was
  * lost. Each file is created on the first start of a home, before anything is signed. Later it is replaced
  * but never removed. So a missing file was lost, unless the home is still new: the chain has no block, and
- * the other guard is empty. Such a home had a first start that was interrupted.
+ * the other guard is empty. In a new home, a missing file only means that the first start was interrupted.
  *
  * A home that lost all its files looks like a new one, and nothing on this disk tells them apart.
- * `node/agreement/own-key.ts` asks the peers whether they have heard of the key.
+ * `node/agreement/own-key.ts` asks the peers whether they have seen this validator's key in use.
  */
 import { StorageError } from './errors.ts'
 import { systemFiles } from './files.ts'
@@ -35,8 +35,8 @@ export async function openGuards(
   if (!isNew && content === undefined)
     throw missing(paths.journal, '', 'what this validator knew when it signed last')
   const signedAt = record?.recorded?.slot.height ?? 0
-  // The journal starts a height before anything is signed there. So a journal below the last signature is
-  // outdated. A damaged journal is reported later, by `openJournal`.
+  // The journal moves to a height before the validator signs anything at that height. So a journal whose
+  // height is below that of the last signature is outdated. `openJournal` reports a damaged journal later.
   if (content?.ok && signedAt > content.height)
     throw missing(paths.journal, `of height ${signedAt}`, 'what this validator knew when it signed last')
   if (record === undefined) await saveLastSigned(paths.lastSigned, undefined, files)

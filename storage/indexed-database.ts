@@ -3,11 +3,12 @@
  *
  * Keys are IndexedDB's binary keys, which have the order that the port requires. A batch is one transaction
  * with durability `strict`. An iteration reads its whole range at once, because IndexedDB ends a transaction
- * that has no pending request. Pages store little data, so this fits in memory.
+ * that has no pending request. Pages store little data, so the range fits in memory.
  *
  * A Web Lock ensures that only one page has the database open. Pages loaded over plain HTTP, except from
- * localhost, have no Web Locks and must ensure this themselves. A browser may delete the database if the disk
- * is full or its user asks for it, so the program must be able to start again without it.
+ * localhost, have no Web Locks and must avoid opening the database twice themselves. A browser may delete the
+ * database if the disk is full or its user asks for it, so the program must be able to start again without
+ * it.
  */
 import { compareBytes, reasonOf } from '../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from './checks.ts'
@@ -70,8 +71,8 @@ class IndexedDatabase implements Database {
     this.#indexed = indexed
     this.#keyRange = keyRange
     this.#unlock = unlock
-    // Another page wants to delete the database, or the browser has closed it. Later calls then fail as after
-    // `close`.
+    // Close the database when another page wants to delete it or the browser has closed it. Later calls then
+    // fail with `closed`.
     indexed.onversionchange = () => void this.close()
     indexed.onclose = () => void this.close()
   }

@@ -33,7 +33,9 @@ export type JournalContent =
       readonly ok: true
       readonly height: number
       readonly records: readonly Uint8Array[]
-      /** Less than the file's length if the last frame is torn. */
+      /**
+       * Length of the intact part of the file. It is less than the file's length if the last frame is torn.
+       */
       readonly intactBytes: number
     }
   | {

@@ -37,8 +37,8 @@ export function openJournal(path: string, files: Files = systemFiles): Promise<J
     const file = await files.open(path)
     try {
       if (content.intactBytes < bytes.length) await file.truncate(content.intactBytes)
-      // If a process was killed between writing and syncing, its last records may exist only in the system's
-      // memory.
+      // Sync now: if the previous process was killed between writing and syncing, its last records may exist
+      // only in the operating system's cache.
       await file.sync()
     } catch (error) {
       await file.close().catch(() => undefined)
@@ -87,7 +87,7 @@ export class FileJournal implements Journal {
   #records: Uint8Array[]
   /** The position of the next frame: the length of the file's intact part. */
   #end: number
-  /** The length that the file would have if each new record had a frame of its own. */
+  /** An upper bound for the file's length, which counts a frame header for each newly appended record. */
   #bytes: number
   #pending: Uint8Array[] = []
   /** Set once the journal is closed or a write has failed. All further calls fail with this error. */

@@ -1,9 +1,9 @@
 /**
  * The last-signed record in a file: one line of JSON, which is replaced as a whole before each signature.
  *
- * First the slot and the hash of the bytes become durable, then the record signs, then it releases the
- * signature. After a crash in between, the file has a slot whose signature was never released. If asked for
- * the same bytes again, the record signs them again and gets the same signature, because Ed25519 is
+ * The record first saves the slot and the hash of the bytes durably, then signs the bytes, and then returns
+ * the signature. After a crash in between, the file has a slot whose signature was never returned. If asked
+ * for the same bytes again, the record signs them again and gets the same signature, because Ed25519 is
  * deterministic (RFC 8032 section 5.1.6). So the file needs no signature, and it contains no secret.
  *
  * If the validator has signed nothing yet, the file exists but has no slot. So a missing file was lost
@@ -56,9 +56,7 @@ export function readLastSigned(
   })
 }
 
-/**
- * Replaces the record; durable when the promise resolves. `recorded` is undefined if nothing was signed yet.
- */
+/** Replaces the last-signed record durably. `recorded` is undefined if nothing was signed yet. */
 export function saveLastSigned(
   path: string,
   recorded: SignedSlot | undefined,

@@ -9,13 +9,13 @@
  * - LevelDB removes a file only after it has appended the change that makes the file superfluous to the
  *   MANIFEST.
  *
- * So if CURRENT and the length of the MANIFEST are the same before and after the copy, all files that the
- * MANIFEST lists existed in between. The copy is then the database as a power cut at that moment would have
- * left it: it has all batches up to some point, and a torn end of the last log does no harm.
+ * So if the file CURRENT and the length of the MANIFEST are the same before and after the copy, all files
+ * that the MANIFEST lists existed in between. The copy is then the database as a power cut at that moment
+ * would have left it: it has all batches up to some point, and a torn end of the last log does no harm.
  *
  * Tables are hard-linked first, which is fast however large they are, and copied from the links afterwards.
- * Nobody may open a database on the links: they are the same files as the writer's, and LevelDB reuses file
- * numbers and would write into them.
+ * Never open the directory of links as a database. LevelDB reuses file numbers, so it would write through the
+ * links into the original database's files.
  */
 import * as fs from 'node:fs/promises'
 import { join } from 'node:path'
@@ -28,7 +28,7 @@ export interface LevelCopy {
   /** A directory that does not exist yet, on the same file system as `from`. It is removed at the end. */
   readonly staging: string
   readonly to: string
-  /** Called with the size of the copy before it is made. May throw to refuse it. */
+  /** Called with the copy's size in bytes before copying begins. May throw to cancel the copy. */
   readonly onSize?: (bytes: number) => Promise<void>
   /** Called after each file with the number of bytes copied so far. */
   readonly onCopied?: (bytes: number) => void

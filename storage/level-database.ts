@@ -26,8 +26,8 @@ export async function openLevelDatabase(path: string): Promise<Database & Upkeep
 }
 
 /**
- * Rebuilds a database from the files that LevelDB can read; the others move to `lost`. Check the content
- * afterwards: the latest writes may be lost.
+ * Rebuilds a database from the files that LevelDB can read. Unreadable files move to the directory `lost`.
+ * Check the content afterwards: the latest writes may be lost.
  */
 export async function mendLevelDatabase(path: string): Promise<void> {
   await ClassicLevel.repair(path).catch(failAt(path))
@@ -51,8 +51,8 @@ class LevelDatabase implements Database, Upkeep {
   async write(batch: readonly Operation[]): Promise<void> {
     checkBatch(batch)
     try {
-      // A chained batch takes a third of the time of an array, whose operations the library copies one by
-      // one.
+      // A chained batch is three times as fast as passing an array, because the library copies an array's
+      // operations one by one.
       const chained = this.#level.batch()
       for (const operation of batch) {
         if (operation.type === 'put') chained.put(operation.key, operation.value)
@@ -100,8 +100,8 @@ function plain(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * Throws if there are tables or logs but no `CURRENT`. LevelDB would delete them and start with an empty
- * database.
+ * Throws if the directory has tables or logs but no file `CURRENT`. LevelDB would delete these tables and
+ * logs and start with an empty database.
  */
 async function refuseHeadless(path: string): Promise<void> {
   let names: readonly string[]
@@ -116,8 +116,8 @@ async function refuseHeadless(path: string): Promise<void> {
 }
 
 /**
- * Matches LevelDB's message about a missing file, which can mean damage. LOCK and LOG are excluded: they are
- * only missing if LevelDB cannot write.
+ * Matches LevelDB's message about a missing file, which can mean damage. The files LOCK and LOG are excluded,
+ * because they are missing only if LevelDB cannot write to the directory.
  */
 const LOST_FILE = /\/(?!LOCK:|LOG:)[^/]+: No such file or directory/
 
@@ -129,7 +129,8 @@ function failAt(path: string): (error: unknown) => never {
 
 function storageError(error: unknown, path: string): StorageError {
   if (error instanceof StorageError) return error
-  // If an operation fails because opening failed, the real reason is in the cause of the cause.
+  // If an operation fails because the database could not be opened, the error's `cause` holds the real
+  // reason.
   const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error
   const reason = reasonOf(cause)
   const failed = (code: StorageErrorCode, what: string) => new StorageError(code, `${path}: ${what}`, error)

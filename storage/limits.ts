@@ -1,8 +1,8 @@
 /** The limits of this folder, each with its reason. */
 
 /**
- * Maximum length of a key. Keys consist of a bucket number and a few ids of 32 bytes. LevelDB repeats keys in
- * its indexes.
+ * Maximum length of a key. A key needs only a bucket number and a few ids of 32 bytes. Long keys waste space,
+ * because LevelDB repeats keys in its indexes.
  */
 export const MAX_KEY_BYTES = 512
 
@@ -13,30 +13,35 @@ export const MAX_KEY_BYTES = 512
 export const MAX_VALUE_BYTES: number = 64 * 1024 * 1024
 
 /**
- * Maximum size of a block that is deflated. A larger block either has large ballots, which hardly shrink, or
- * comes at a load of more than a thousand ballots a second, when time matters more than space.
+ * Maximum size of a block that the store compresses. A larger block has either large ballots, which hardly
+ * shrink, or very many ballots. The latter means a load of over a thousand ballots a second, when time
+ * matters more than space.
  */
 export const MAX_DEFLATED_BYTES: number = 384 * 1024
 
 /**
- * Maximum attempts to copy the database. One takes some milliseconds, and under full load LevelDB reorganises
- * its files several times a second.
+ * Maximum number of attempts to copy the database. An attempt takes some milliseconds, and fails if LevelDB
+ * reorganises its files meanwhile. Under full load, LevelDB does so several times a second.
  */
 export const MAX_COPY_TRIES = 100
 
 /**
- * Maximum blocks that a migration converts in one batch. After a kill, about a second of work is repeated. A
- * batch stays below its limit of operations.
+ * Maximum number of blocks that a migration converts in one batch. A killed migration then repeats only about
+ * a second of work, and a batch stays below `MAX_BATCH_OPERATIONS`.
  */
 export const BLOCKS_A_PIECE = 200
 
-/** Maximum operations in one batch, which LevelDB holds in memory. A full block needs far fewer. */
+/**
+ * Maximum number of operations in one batch, because LevelDB holds a batch in memory. A full block needs far
+ * fewer operations.
+ */
 export const MAX_BATCH_OPERATIONS = 1_000_000
 
 /**
- * Maximum files that LevelDB keeps open; it accepts no lower limit. It maps each open table of 2 MB into
- * memory, so with its default of 1,000 files, a node that reads the whole chain would take half a gigabyte.
- * 64 tables take 130 MB, and opening a table again takes about 50 microseconds.
+ * Maximum number of files that LevelDB keeps open; 74 is the lowest limit that it accepts, and allows 64
+ * tables. LevelDB maps each open table of 2 MB into memory. With its default of 1,000 files, a node that
+ * reads the whole chain would use half a gigabyte. 64 tables use 130 MB, and reopening a table takes about 50
+ * microseconds.
  */
 export const MAX_OPEN_FILES = 74
 
@@ -44,8 +49,8 @@ export const MAX_OPEN_FILES = 74
 export const MAX_JOURNAL_RECORD_BYTES: number = 8 * 1024 * 1024
 
 /**
- * Maximum size of the journal, which is read into memory whole. It lasts for weeks of standstill with four
- * validators. A height usually takes some kilobytes.
+ * Maximum size of the journal, which is read into memory whole. The journal holds one height, which usually
+ * takes some kilobytes. With four validators, the limit is reached only if a height stalls for weeks.
  */
 export const MAX_JOURNAL_BYTES: number = 256 * 1024 * 1024
 

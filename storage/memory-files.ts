@@ -1,7 +1,4 @@
-/**
- * The Files port in memory, for tests that read, tear and copy the bytes of files. Every write is durable at
- * once.
- */
+/** The Files port in memory, for tests that read, damage and copy files. Every write is durable at once. */
 import { assert } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import type { Files } from './types.ts'

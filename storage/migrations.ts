@@ -1,8 +1,8 @@
 /**
  * Upgrades the database of an older release to the present layout. Each step leads from one schema version to
- * the next and works in pieces. A piece is one batch, which also records how far the step has come, so that a
- * killed process continues there. The last batch of a step raises the version. Until then the older release
- * can still read the database, so a step may only add entries that the older release ignores.
+ * the next and works in pieces. A piece is one batch, which also records how far the step has come, so that
+ * an interrupted migration can resume. The last batch of a step raises the version. Until then the older
+ * release can still read the database, so a step may only add entries that the older release ignores.
  *
  * The tests keep a database of each version from which an upgrade is possible (`test/fixtures`).
  */

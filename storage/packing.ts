@@ -1,12 +1,12 @@
 /**
  * The form of blocks in the database. The first byte says whether the block is deflated (RFC 1951, by Node's
- * zlib) or stored as it is, which happens if it is large or deflating does not make it smaller. The ballots
- * of a block repeat the election's uuid and hash and the offsets of their encoding, about a sixth of a small
- * ballot. The rest looks random, so the fastest level compresses as well as the others. A window of 2 kB
- * reaches the ballot before, and takes half the time of the largest one.
+ * zlib) or plain. A block stays plain if it is large or if deflating does not shrink it. The ballots of a
+ * block repeat the election's uuid and hash and their SSZ offsets, which make up about a sixth of a small
+ * ballot. The rest looks random, so zlib's fastest level compresses as well as its slower levels. A window of
+ * 2 kB includes the previous ballot, and is twice as fast as the largest window.
  *
- * Unpacking accepts any bytes. It returns undefined if they are not a packed value or would exceed the
- * largest value.
+ * Unpacking accepts any bytes. It returns undefined if they are not a packed value or would unpack to more
+ * than the size limit.
  */
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { concat } from '../core/base/index.ts'

@@ -20,7 +20,9 @@ export async function sizesByKind(database: Upkeep): Promise<Readonly<Record<Dat
   return Object.fromEntries(await Promise.all(sizes)) as Record<DataKind, number>
 }
 
-/** Returns the approximate bytes on disk of the blocks from height `from` to before `to`. */
+/**
+ * Returns the approximate disk space in bytes of the blocks from height `from` up to, but excluding, `to`.
+ */
 export function sizeOfHeights(database: Upkeep, from: number, to: number): Promise<number> {
   return database.sizeOf({ from: keyIn(BUCKET.block, uint64(from)), to: keyIn(BUCKET.block, uint64(to)) })
 }

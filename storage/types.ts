@@ -23,7 +23,7 @@ export interface Range {
  * An ordered map from bytes to bytes. Every method rejects with a `StorageError` (codes `closed`, `failed`,
  * `damaged`) if it fails; opening a database may also fail with `locked`. A failing database stops the node.
  * Keys have 1 to `MAX_KEY_BYTES` bytes and values at most `MAX_VALUE_BYTES`; a caller that exceeds this made
- * a mistake. The database copies the bytes that it gets, and the caller owns those that it returns.
+ * a mistake. The database copies the bytes passed to it, and the caller may change the bytes returned.
  */
 export interface Database {
   get(key: Uint8Array): Promise<Uint8Array | undefined>
@@ -32,7 +32,7 @@ export interface Database {
    * promise resolves.
    */
   write(batch: readonly Operation[]): Promise<void>
-  /** Iterates over the entries as they are at the start; later writes do not appear. */
+  /** Iterates over the entries as they are when the iteration starts; later writes do not appear. */
   entries(range: Range): AsyncIterable<readonly [Uint8Array, Uint8Array]>
   /** Ends all running operations and closes the database. Closing it again does nothing. */
   close(): Promise<void>
@@ -40,10 +40,10 @@ export interface Database {
 
 /** Maintenance of a database on disk, for operators' commands. */
 export interface Upkeep {
-  /** Returns the approximate bytes on disk of a range. The latest writes may not count yet. */
+  /** Returns the approximate disk space of a range in bytes. The latest writes may not be included yet. */
   sizeOf(range: Pick<Range, 'from' | 'to'>): Promise<number>
   /**
-   * Removes overwritten and deleted entries from the files. This takes a while, and temporarily as much free
+   * Removes overwritten and deleted entries from the files. This is slow, and temporarily needs as much free
    * space as the database uses.
    */
   compact(): Promise<void>
@@ -59,11 +59,11 @@ export interface FinalisedHeight {
   readonly certificate: Uint8Array
   /** The ids (32 bytes) of the block's transactions in order, for `places`. */
   readonly transactionIds: readonly Uint8Array[]
-  /** The subjects of the block (32 bytes each), for `heightsOf`. */
+  /** The ids (32 bytes each) of the subjects that the block concerns, such as elections, for `heightsOf`. */
   readonly subjects: readonly Uint8Array[]
   /** New values in the saved state; undefined removes the key. */
   readonly changes: readonly { readonly key: Uint8Array; readonly value: Uint8Array | undefined }[]
-  /** Whether the node accepted the ballots' proofs because of the certificate, and will verify them later. */
+  /** Whether the node trusted the block's certificate, and has yet to verify the ballots' proofs itself. */
   readonly areProofsDeferred?: boolean
 }
 
@@ -82,8 +82,8 @@ export interface ChainStore {
    */
   append(finalised: FinalisedHeight): Promise<void>
   /**
-   * Returns the height up to which this node has verified the proofs of all ballots. `append` raises it if no
-   * proofs were deferred.
+   * Returns the height up to which this node has verified the proofs of all ballots. `append` raises this
+   * height if no block has deferred proofs left.
    */
   proofsVerifiedTo(): number
   /**
@@ -96,8 +96,8 @@ export interface ChainStore {
    */
   block(height: number): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
   /**
-   * Returns the possible places of a transaction, hardly ever more than one. The caller must check them,
-   * because the index keeps only a part of each id.
+   * Returns the positions in the chain where a transaction may be; there is rarely more than one. The caller
+   * must compare the transaction at each position, because the index stores only a prefix of each id.
    */
   places(id: Uint8Array): Promise<readonly Place[]>
   /**
@@ -113,8 +113,8 @@ export interface ChainStore {
 }
 
 /**
- * The file operations of the journal and the last-signed record. They reject with the system's errors, and
- * `read` with `damaged` above `maxBytes`.
+ * The file operations of the journal and the last-signed record. They reject with the operating system's
+ * errors. `read` rejects with `damaged` if the file is larger than `maxBytes`.
  */
 export interface Files {
   /** Reads a whole file; undefined if it is missing. */
@@ -143,8 +143,8 @@ export interface OpenFile {
 }
 
 /**
- * The write-ahead journal of one height. Opening it drops a last batch of records that a power cut tore; any
- * other inconsistency is `damaged`.
+ * The write-ahead journal of one height. Opening the journal drops the last batch of records if a power cut
+ * left it incomplete; any other inconsistency is `damaged`.
  */
 export interface Journal {
   /** Returns the height of the records, or 0 in a new journal. */
@@ -191,8 +191,8 @@ export interface LastSigned {
   ): Promise<Result<Uint8Array, Refusal<'slot-regression' | 'conflicting-statement'>>>
   last(): SigningSlot | undefined
   /**
-   * Whether this record may have signed these bytes: any bytes in lower slots, only the recorded ones in the
-   * last slot, none above it.
+   * Whether this record may have signed these bytes in this slot. True for any slot below the last signed
+   * slot, and false for any slot above it. In the last signed slot, the bytes must match the recorded hash.
    */
   mayHaveSigned(slot: SigningSlot, bytes: Uint8Array): boolean
   /** Waits for running calls, then refuses further ones. */

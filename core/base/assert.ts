@@ -1,6 +1,6 @@
 /**
- * Throws if an invariant does not hold, which is a programmer's mistake. Stays on in production, because a
- * node must then stop.
+ * Throws if an invariant does not hold, which is a programmer's mistake. The check also runs in production,
+ * because a node with a broken invariant must stop.
  */
 export function assert(condition: boolean, invariant: string): asserts condition {
   if (!condition) throw new AssertionFailure(invariant)

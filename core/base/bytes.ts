@@ -1,9 +1,9 @@
 /**
  * Bytes as text: hexadecimal, base64 without padding (Belenios' hashes and trackers) and UTF-8.
  *
- * In Node.js, `Buffer` writes the hexadecimal and the base64, because a node converts ids all the time: a
- * text that was concatenated digit by digit costs as much again when a map looks it up. The texts are the
- * same either way.
+ * In Node.js, `Buffer` writes the hexadecimal and the base64, because a node converts ids all the time. A
+ * string built digit by digit is slow twice: when it is built, and again when a map looks it up. Both methods
+ * give the same text.
  */
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { assert } from './assert.ts'
@@ -145,7 +145,8 @@ export function concatAll(parts: readonly Uint8Array[]): Uint8Array {
 }
 
 /**
- * Whether two byte arrays are equal. Only for public bytes, because the time that it takes depends on them.
+ * Whether two byte arrays are equal. Do not use it for secrets, because its running time depends on the
+ * bytes.
  */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && compareBytes(a, b) === 0

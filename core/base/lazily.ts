@@ -1,7 +1,7 @@
 /**
- * Properties whose values are made when one of them is first read. All objects of a kind share their getters.
- * An object literal with getters would have its own, so V8 would store it as a hash table, which takes
- * several times the memory and time.
+ * Lazy properties, whose values are computed when any of them is first read. All objects of a kind share the
+ * same getters. Each object literal with getters would have getters of its own, so V8 would store it as a
+ * hash table, which takes several times the memory and time of a normal object.
  */
 
 const VALUES = Symbol('values')
@@ -15,7 +15,7 @@ export type AddLazily<P> = <T extends object>(object: T, make: () => P) => T & P
 
 /**
  * Declares lazy properties with these names. They are enumerable, so copies and comparisons treat them like
- * others.
+ * normal properties.
  */
 export function lazily<P extends object>(...names: readonly (keyof P & string)[]): AddLazily<P> {
   const getters = names.map((name) => ({

@@ -57,8 +57,8 @@ export class RecentMap<V> {
 }
 
 /**
- * A rate limit for each key (token bucket): `burst` at once, `perSecond` in the long run. Remembers at most
- * `keys` keys.
+ * A rate limit for each key (token bucket). A key may take `burst` units at once, and `perSecond` units a
+ * second on average. At most `keys` keys are tracked.
  */
 export class Budget {
   readonly #perSecond: number

@@ -1,6 +1,6 @@
 /**
- * Makes a pure function remember its value for each object, as long as the object exists. The objects must
- * never change.
+ * Caches a pure function's result for each argument object, as long as that object exists. The argument
+ * objects must never change.
  */
 export function remembered<K extends object, V>(compute: (key: K) => V): (key: K) => V {
   const known = new WeakMap<K, V>()

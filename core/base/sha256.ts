@@ -2,7 +2,7 @@
  * SHA-256 (FIPS 180-4), by OpenSSL if it is available, else by noble. The work on a block's transactions, ids
  * and Merkle roots is mostly hashing, and OpenSSL uses the processor's own instructions: the JSON of a ballot
  * takes 2 us instead of 15 us. `process.getBuiltinModule` finds OpenSSL without an import, which would fail
- * in a browser. Both give the same digests.
+ * in a browser. OpenSSL and noble give the same digests.
  */
 import { sha256 as nobleSha256 } from '@noble/hashes/sha2.js'
 import { toHex, utf8 } from './bytes.ts'
@@ -29,7 +29,7 @@ export function writeSha256(to: Uint8Array, at: number, input: Uint8Array | stri
     to.set(nobleSha256(typeof input === 'string' ? utf8(input) : input), at)
     return
   }
-  // Reading the digest from a string takes a third of the time that a `Buffer` takes.
+  // Getting the digest as a string is three times as fast as getting it as a `Buffer`.
   const digest = hashOfOpenssl(input, 'binary')
   for (let i = 0; i < SHA256_BYTES; i++) to[at + i] = digest.charCodeAt(i)
 }

@@ -2,16 +2,14 @@
 export class Turns {
   #tail: Promise<unknown> = Promise.resolve()
 
-  /**
-   * Runs the work after all earlier work has ended, even if that failed. Settles with the result of the work.
-   */
+  /** Runs `work` after all previously queued work has succeeded or failed, and returns its result. */
   take<T>(work: () => Promise<T>): Promise<T> {
     const turn = this.#tail.then(work, work)
     this.#tail = turn.catch(() => undefined)
     return turn
   }
 
-  /** Resolves when all work that was given so far has ended. */
+  /** Resolves when all work queued so far has ended. */
   async ended(): Promise<void> {
     await this.#tail
   }

@@ -1,5 +1,6 @@
 /**
- * Decodes the text files that people and Windows save: UTF-8 and UTF-16, with and without a byte-order mark.
+ * Decodes text files as editors and Windows programs save them: UTF-8 or UTF-16, with or without a byte-order
+ * mark.
  */
 
 export interface UnicodeText {
@@ -19,7 +20,10 @@ export function unicodeText(bytes: Uint8Array): UnicodeText | undefined {
   }
 }
 
-/** Decodes JSON in a text that people may have saved again. Returns undefined for anything else. */
+/**
+ * Parses a JSON file that an editor may have saved as UTF-16 or with a byte-order mark. Returns undefined if
+ * the bytes are not JSON.
+ */
 export function unicodeJson(bytes: Uint8Array): unknown {
   try {
     return JSON.parse(unicodeText(bytes)?.text ?? '')
@@ -28,16 +32,17 @@ export function unicodeJson(bytes: Uint8Array): unknown {
   }
 }
 
-/** Maximum accents in a row. No valid text has that many. */
+/** Maximum number of accents in a row. No real text has that many. */
 const ACCENTS_MAX = 256
 /**
- * Matches a run of accents, including two Japanese letters that normalise to accents. The repetition has a
- * limit, because each one takes stack.
+ * Matches a run of accents. Two Japanese characters are included because they normalise to accents. The run's
+ * length is limited, because the regular expression uses stack space for each character.
  */
 const ACCENTS = /[\p{M}\uff9e\uff9f]{1,4096}/gu
 
 /**
- * Normalises a text of any length. It shortens very long runs of accents, which take quadratic time to sort.
+ * Normalises a text of any length. Very long runs of accents are shortened first, because normalisation sorts
+ * each run in quadratic time.
  */
 export function normalised(text: string, form: 'NFC' | 'NFKC' | 'NFKD'): string {
   if (text.length <= ACCENTS_MAX) return text.normalize(form)
@@ -55,12 +60,13 @@ export function withPlainLineEnds(text: string): string {
   return text.includes('\r') ? text.replace(/\r\n?/g, '\n') : text
 }
 
-/** Maximum bytes examined to recognise UTF-16. */
+/** Maximum number of bytes examined to recognise UTF-16. */
 const SAMPLE_BYTES = 1 << 16
 
 /**
- * Detects the encoding. UTF-16 without a byte-order mark shows by the zero bytes in its spaces, separators
- * and line ends. UTF-8 has no zero bytes, except the few that some programs leave after a cell.
+ * Detects the encoding. UTF-16 without a byte-order mark is recognised by the zero bytes in its spaces,
+ * separators and line ends. UTF-8 has no zero bytes, except the few that some programs leave after a cell of
+ * a table.
  */
 function encodingOf(bytes: Uint8Array): UnicodeText['encoding'] {
   const [first, second] = bytes

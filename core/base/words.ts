@@ -1,6 +1,6 @@
 /** Text fragments for messages to people. */
 
-/** Maximum names that a sentence lists. Further names are only counted. */
+/** Maximum number of names that a sentence lists. Further names are only counted. */
 const NAMED = 8
 
 export function reasonOf(error: unknown): string {
@@ -11,8 +11,8 @@ export function reasonOf(error: unknown): string {
 const LAST_CALENDAR_MS = 253_402_300_799_999
 
 /**
- * Limits a time to the end of the year 9999, so that every calendar can write it. Use it for times from the
- * chain, because drafts of protocol versions 1 to 3 may have any time up to 2^53.
+ * Limits a time to the end of the year 9999, so that it can always be formatted as a date. Use it for times
+ * from the chain, because drafts of protocol versions 1 to 3 may have any time up to 2^53.
  */
 export function calendarTime(ms: number): number {
   return Math.min(ms, LAST_CALENDAR_MS)

@@ -5,8 +5,9 @@
  * Source: the SimpleSerialize specification of Ethereum's consensus layer. Deviation: decoding is strict. The
  * codec encodes each decoded value again and compares the bytes, so that a value has only one valid encoding.
  *
- * The library's WebAssembly SHA-256 hashes the Merkle trees. It is six times as fast as the library's default
- * for many nodes at once, and twice as fast for one (measured). Trees contain public data only.
+ * The library's WebAssembly SHA-256 hashes the Merkle trees. Compared with the library's default hasher, it
+ * was measured to be six times as fast for many nodes at once, and twice as fast for a single node. Trees
+ * contain public data only.
  */
 import { setHasher } from '@chainsafe/persistent-merkle-tree'
 import { hasher } from '@chainsafe/persistent-merkle-tree/hasher/as-sha256'
@@ -25,9 +26,9 @@ import { ByteListType, ListBasicType, ListCompositeType } from './lists.ts'
 
 setHasher(hasher)
 
-/** Returns the only encoding of a value. */
+/** Encodes a value. Each value has exactly one encoding. */
 export type Encode<V> = (value: V) => Uint8Array
-/** Returns the value, or `malformed` with the reason. Never throws. */
+/** Decodes a value, or refuses the bytes as `malformed` with the reason. Never throws. */
 export type Decode<V> = (bytes: Uint8Array) => Result<V, Refusal<'malformed'>>
 
 export interface Codec<V> {
@@ -49,14 +50,14 @@ export interface Schema<V> {
   // biome-ignore lint/suspicious/noExplicitAny: as above
   readonly fromSsz: (plain: any) => V
   /**
-   * If set on a codec's schema, decoded bytes are views of the encoding. They then keep all of it in memory,
-   * and it must not change.
+   * If set on a codec's schema, decoded byte arrays are views into the input instead of copies. Each view
+   * keeps the whole input in memory, and the input must not change.
    */
   readonly reuseBytes?: true
 }
 
 /**
- * Thrown while a value is decoded, if no value has this encoding. The codec turns it into the refusal
+ * Thrown during decoding if the bytes encode no valid value. The codec converts this error to the refusal
  * `malformed`.
  */
 export class Unreadable extends Error {
@@ -64,8 +65,8 @@ export class Unreadable extends Error {
 }
 
 /**
- * Makes the codec of a schema. `decode` refuses more than `maxBytes` at once. `encode` checks no limits; see
- * {@link checkedCodecOf}.
+ * Makes the codec of a schema. `decode` refuses any input longer than `maxBytes`. `encode` checks no limits;
+ * see {@link checkedCodecOf}.
  */
 export function codecOf<V>({ type, toSsz, fromSsz, ...options }: Schema<V>, maxBytes: number): Codec<V> {
   return {
@@ -89,8 +90,8 @@ export function codecOf<V>({ type, toSsz, fromSsz, ...options }: Schema<V>, maxB
 }
 
 /**
- * Like {@link codecOf}, but `encode` asserts that the value is within all limits of the schema. `what` is the
- * noun for errors.
+ * Like {@link codecOf}, but `encode` asserts that the value is within all limits of the schema. `what` names
+ * the value in error messages.
  */
 export function checkedCodecOf<V>(what: string, schema: Schema<V>, maxBytes: number): Codec<V> {
   const { type, toSsz } = schema
@@ -107,8 +108,8 @@ export function checkedCodecOf<V>(what: string, schema: Schema<V>, maxBytes: num
 }
 
 /**
- * Whether a plain value is within the limits of its type. The library does not check this when it encodes,
- * and cuts or pads the value.
+ * Whether a plain value is within the limits of its type. When the library encodes, it does not check the
+ * limits, and silently cuts or pads the value.
  */
 // biome-ignore lint/suspicious/noExplicitAny: the plain value of any type
 function isWithin(type: Type<unknown>, plain: any): boolean {

@@ -1,8 +1,8 @@
 /**
  * The list types of @chainsafe/ssz, made to work in browsers too. The library's constructors call
- * `Buffer.from` for 64 bytes in which they later write lengths, but browsers have no `Buffer`. So these
- * classes define a global `Buffer` while a constructor runs, and delete it afterwards. No other code sees it,
- * because constructors are synchronous. In Node.js, the library's types are unchanged.
+ * `Buffer.from` to get a scratch buffer of 64 bytes for list lengths, but browsers have no `Buffer`. So these
+ * classes define a global `Buffer` while a constructor runs, and delete it afterwards. No other code sees
+ * this global, because constructors are synchronous. In Node.js, the library's types are unchanged.
  */
 import * as ssz from '@chainsafe/ssz'
 

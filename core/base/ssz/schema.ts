@@ -14,8 +14,8 @@
  *     export const decodeParties: ssz.Decode<readonly Party[]> = parties.decode
  *
  * The order of the fields is their order in the encoding. The compiler compares the fields with the
- * interface. For a value with another shape than its encoding, {@link converted} adds two functions to a
- * schema; the one for decoding refuses a value by throwing {@link Unreadable}.
+ * interface. If a value's shape differs from that of its encoding, {@link converted} adds two conversion
+ * functions to a schema. The decoding function refuses a value by throwing {@link Unreadable}.
  *
  * A text is a list of its UTF-8 bytes. An optional value is a list of at most one element, because the
  * optional type of the specification is not final.
@@ -76,7 +76,10 @@ export function textUpTo(limit: number): Schema<string> {
   })
 }
 
-/** Declares one of these names, encoded as one byte: its index plus `first`. Errors call the value `what`. */
+/**
+ * Declares a value that is one of `names`, encoded as one byte: the name's index plus `first`. `what` names
+ * the value in error messages.
+ */
 export function oneOf<N extends string>(what: string, names: readonly N[], first = 0): Schema<N> {
   return converted(
     UINT8,
@@ -112,7 +115,9 @@ export function optional<V>(element: Schema<V>): Schema<V | undefined> {
   )
 }
 
-/** Declares a record. Its type comes from the context, or is named: `container<Party>({...})`. */
+/**
+ * Declares a record. TypeScript infers its type from the context; otherwise write `container<Party>({...})`.
+ */
 export function container<T extends object>(fields: Fields<NoInfer<T>>, isRootKept = false): Schema<T> {
   const all = Object.entries(fields) as [keyof T & string, Schema<unknown>][]
   const types = Object.fromEntries(all.map(([name, { type }]) => [name, type]))
@@ -140,9 +145,9 @@ export function container<T extends object>(fields: Fields<NoInfer<T>>, isRootKe
 }
 
 /**
- * Declares a record that stays the same while the records that contain it change. Its root is computed once
- * for each object, which must never change. The fields must include one whose value is converted, such as a
- * text, because the library stores the root in the converted record.
+ * Declares an immutable record whose root is computed only once for each object. At least one field must need
+ * a conversion, as a text does: the library caches the root in the converted copy, and without a conversion
+ * it would write into the original object.
  */
 export function constant<T extends object>(fields: Fields<NoInfer<T>>): Schema<T> {
   const schema = container<T>(fields, true)

@@ -100,13 +100,18 @@ function parameters(value: unknown): Parameters {
   return read
 }
 
-/** Describes why a genesis file could not contain these parameters; undefined if it could. */
+/**
+ * Returns the reason why these parameters would be invalid in a genesis file; undefined if they are valid.
+ */
 export function parametersFault(given: Parameters): string | undefined {
   const read = checkedJson('genesis-invalid', () => parameters(given))
   return read.ok ? undefined : read.error.detail
 }
 
-/** Reads the protocol version. A file never names version 1, so that older releases can still read it. */
+/**
+ * Reads the protocol version. Version 1 is expressed by omitting the field, so that older releases can still
+ * read the file.
+ */
 function protocolVersion(value: unknown): number {
   const version = wholeNumber(value, 'protocolVersion', [OLDEST_VERSION + 1, limits.MAX_PROTOCOL_VERSION])
   if (version > NEWEST_VERSION)

@@ -1,4 +1,7 @@
-/** Reads untrusted JSON strictly: unknown keys and wrong types are faults, and each fault names its place. */
+/**
+ * Reads untrusted JSON strictly. Unknown keys and wrong types are faults, and each fault says where in the
+ * JSON it occurs.
+ */
 import { fromHex, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import { PUBLIC_KEY_BYTES } from '../crypto/index.ts'
 
@@ -6,7 +9,7 @@ class JsonFault extends Error {
   override readonly name = 'JsonFault'
 }
 
-/** Ends the reading. {@link checkedJson} turns this into a refusal. */
+/** Aborts the reading by throwing a fault, which {@link checkedJson} turns into a refusal. */
 export function fault(where: string, what: string): never {
   throw new JsonFault(`${where}: ${what}`)
 }

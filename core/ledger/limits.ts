@@ -10,44 +10,46 @@ import { assert } from '../base/index.ts'
 /** Maximum size of a genesis file. Even with 300 parties in each list, a file is far smaller. */
 export const MAX_GENESIS_BYTES: number = 1 << 20
 /**
- * Maximum validators; the design asks for 100. Each verifies every other's vote, so the work grows
- * quadratically.
+ * Maximum number of validators; the design requires 100. Each validator verifies the votes of all other
+ * validators, so the work grows quadratically.
  */
 export const MAX_VALIDATORS = 256
-/** Maximum administrators, registrars or trustees of a network. Operators list them by hand. */
+/**
+ * Maximum number of a network's administrators, and likewise of its registrars and its trustees. Operators
+ * list them by hand.
+ */
 export const MAX_PARTIES = 1024
 /** Maximum length of a name in UTF-16 units, so that it fits on one line. */
 export const MAX_NAME_LENGTH = 64
 /** Maximum size of a name in UTF-8: three bytes for each UTF-16 unit. */
 export const MAX_NAME_BYTES: number = 3 * MAX_NAME_LENGTH
-/** Maximum listening addresses of one validator: a few interfaces and transports. */
+/** Maximum number of listening addresses of one validator: enough for a few interfaces and transports. */
 export const MAX_ADDRESSES = 16
 export const MAX_ADDRESS_LENGTH = 256
-/**
- * Maximum value of a time parameter: one hour. A network with longer pauses or rounds has in effect stopped.
- */
+/** Maximum value of a time parameter: one hour. With longer pauses, a network has in effect stopped. */
 export const MAX_PARAMETER_MS = 3_600_000
 
 // ---- governance -------------------------------------------------------------------------------------------
 
 /**
- * Maximum open motions of one validator: a motion and its correction. The limit applies to each validator, so
- * that none can use up the room of the others.
+ * Maximum number of open motions of one validator: a motion and its correction. The limit applies to each
+ * validator separately, so that no validator can crowd out the motions of other validators.
  */
 export const MAX_MOTIONS_PER_VALIDATOR = 2
 export const MAX_MOTIONS: number = MAX_MOTIONS_PER_VALIDATOR * MAX_VALIDATORS
-/**
- * Maximum size of an encoded measure: enough for an institution's keys for every office and a few addresses.
- */
+/** Maximum size of an encoded measure: enough for a key for each office, and a few addresses. */
 export const MAX_MEASURE_BYTES = 1024
 /**
- * Maximum seats that one measure changes. An institution may hold one seat in each office, and another
- * institution may take over all of them.
+ * Maximum number of seats that one measure changes. This lets one institution hand over its seats in all four
+ * offices to another institution.
  */
 export const MAX_OFFICE_CHANGES = 8
-/** Maximum size of the governance state: all possible open motions, each with all approvals of two bytes. */
+/**
+ * Maximum size of the governance state: enough for `MAX_MOTIONS` open motions, each with a two-byte approval
+ * from every validator.
+ */
 export const MAX_GOVERNANCE_BYTES: number = 1 << 20
-/** Maximum amendments of a genesis file: one a fortnight for twenty years. */
+/** Maximum number of amendments to a genesis file: one a fortnight for twenty years. */
 export const MAX_AMENDMENTS = 512
 export const MAX_AMENDMENTS_BYTES: number = MAX_AMENDMENTS * (MAX_MEASURE_BYTES + 17)
 /** Maximum size of a proof of governance and amendments, with a branch and the keys of all validators. */
@@ -58,15 +60,18 @@ export const MAX_GOVERNANCE_PROOF_BYTES: number =
  * on a quiet network.
  */
 export const NOTICE_BLOCKS = 3600
-/** Minimum notice. The votes at a height, and the header before it, already depend on that height's rules. */
+/**
+ * Minimum number of blocks between a decision and its effect. A height's rules must be known in advance,
+ * because the votes at that height and the header of the previous block depend on them.
+ */
 export const MIN_NOTICE_BLOCKS = 2
-/** Maximum notice: twelve days on a quiet network. With a longer one, decisions would come too late. */
+/** Maximum `noticeBlocks`: twelve days on a quiet network. More would delay decisions too long. */
 export const MAX_NOTICE_BLOCKS: number = 2 ** 20
 /** Maximum protocol version, because headers store it in 16 bits. */
 export const MAX_PROTOCOL_VERSION = 65_535
 /**
- * Maximum blocks until a measure takes effect, which also limits how long a motion stays open: a year on a
- * quiet network.
+ * Maximum number of blocks between a motion and its effect: a year on a quiet network. This also limits how
+ * long a motion stays open.
  */
 export const MAX_AHEAD_BLOCKS: number = 2 ** 25
 
@@ -79,64 +84,73 @@ export const MAX_TEXT_BYTES = 1024
 /** Maximum size of an election's description in UTF-8: a page of text. */
 export const MAX_DESCRIPTION_BYTES = 8192
 export const MAX_QUESTIONS = 64
-/** Maximum answers to one question. The design asks for 50. */
+/** Maximum number of answers to one question. The design requires 50. */
 export const MAX_ANSWERS = 256
 /**
- * Maximum ciphertexts of one ballot, over all questions (a blank choice counts). Keeps a ballot below
- * MAX_TRANSACTION_BYTES.
+ * Maximum number of ciphertexts in one ballot, over all questions, including those for blank votes. This
+ * keeps a ballot below MAX_TRANSACTION_BYTES.
  */
 export const MAX_CHOICES = 512
-/** Maximum size of an encoded draft. It travels in one transaction and is part of the election's record. */
+/** Maximum size of an encoded draft, which must fit into one transaction and into the election's record. */
 export const MAX_DRAFT_BYTES = 131_072
 /**
- * Maximum electorates of one poll, such as the communes of a district. A full poll uses a sixteenth of all
- * live elections.
+ * Maximum number of electorates in one poll, such as the communes of a district. The largest poll takes a
+ * sixteenth of MAX_LIVE_ELECTIONS.
  */
 export const MAX_ELECTORATES = 256
-/** Maximum registrars of one election. Each is an office that signs by hand. */
+/**
+ * Maximum number of registrars of one election. Each registrar is an office in which a person signs the roll.
+ */
 export const MAX_REGISTRARS = 32
-/** Depth of the list of an election's trustees, including mandatory ones. It has room for every validator. */
+/**
+ * Depth of the Merkle tree of an election's trustees, including mandatory ones. The tree has room for every
+ * validator.
+ */
 export const TRUSTEES_DEPTH = 8
 export const MAX_TRUSTEES: number = 2 ** TRUSTEES_DEPTH
 /**
- * Maximum coefficients in one ceremony (threshold times trustees): 128 of 128, or 64 of 256. More would take
- * minutes to verify.
+ * Maximum number of coefficients in one key ceremony (threshold times trustees). This allows a threshold of
+ * 128 with 128 trustees, or of 64 with 256. More coefficients would take minutes to verify.
  */
 export const MAX_COEFFICIENTS = 16_384
-/**
- * Depth of the state's Merkle tree of elections. It limits the elections of a network over its whole life.
- */
+/** Depth of the state's Merkle tree of elections, which holds all elections that a network ever has. */
 export const ELECTIONS_DEPTH = 20
 export const MAX_ELECTIONS: number = 2 ** ELECTIONS_DEPTH
 /**
- * Maximum elections that are neither tallied nor abandoned. Each block checks all of them for openings and
- * closings.
+ * Maximum number of live elections, which are neither tallied nor abandoned. Each block checks every live
+ * election for its opening or closing.
  */
 export const MAX_LIVE_ELECTIONS = 4096
 /**
- * Maximum places of one administrator's live elections, as a multiple of the free places (draft-places.ts).
- * So a single administrator can use 3,072.
+ * Maximum size of one administrator's live elections, as a multiple of the network's free places
+ * (draft-places.ts). So on an otherwise empty network, one administrator can use 3,072 of the 4,096 places.
  */
 export const LIVE_SHARE = 3
-/** Minimum places that each administrator may use, however many the others use. */
+/**
+ * Number of places for live elections that an administrator may always use, however many places other
+ * administrators use.
+ */
 export const MIN_LIVE_SHARE = 256
 /**
- * Maximum places that one administrator drafts in a day. They take less than 100 MB of every node's memory,
- * permanently.
+ * Maximum number of places that one administrator's drafts take in a day (draft-places.ts). So many places
+ * permanently occupy less than 100 MB of every node's memory.
  */
 export const MAX_PLACES_PER_DAY = 4096
-/** Maximum places that one administrator ever drafts. It takes 16 administrators to fill the network. */
+/**
+ * Maximum number of places that all drafts of one administrator ever take. So filling the network takes 16
+ * administrators.
+ */
 export const MAX_PLACES_EVER: number = MAX_ELECTIONS / 16
 /** Maximum closing time: the end of the year 9999. Later times have no ordinary written form. */
 export const MAX_CLOSING_MS = 253_402_300_799_999
 /**
- * In the first attempt, each step may take a third of the time until the opening. After four steps, about a
- * fifth remains for further attempts.
+ * In the first attempt of a key ceremony, each step may take a third of the time left until the opening.
+ * After four such steps, about a fifth of the original time remains for further attempts.
  */
 export const FIRST_ATTEMPT_FRACTION = 3
 /**
- * How long a step may take: a day. Trustees are daemons, so an operator should soon learn that one is
- * missing.
+ * How long a step of a key ceremony may take: a day. Trustees are daemons and normally answer at once, so a
+ * longer wait would only hide a missing trustee from its operator.
  */
 export const MAX_CEREMONY_STEP_MS = 86_400_000
 /** Maximum size, in UTF-8, of the reason why an election was abandoned. */
@@ -145,24 +159,29 @@ export const MAX_REASON_BYTES = 2048
 // ---- rankings and grades ----------------------------------------------------------------------------------
 
 /**
- * Maximum ciphertexts that a mixnet shuffles, over all questions for rankings and grades: 16,384 voters with
- * one such question. A validator verifies a shuffle while it executes a block, in 0.12 ms for each.
+ * Maximum number of ciphertexts that a mixnet shuffles, over all questions for rankings and grades. This
+ * allows 16,384 voters with one such question. A validator verifies a shuffle while it executes a block,
+ * which takes 0.12 ms a ciphertext.
  */
 export const MAX_MIXED: number = 2 ** 14
-/**
- * Maximum size of a question's `extra` in UTF-8: JSON with the counting method and the names of the grades.
- */
+/** Maximum UTF-8 size of a question's `extra`: JSON with the counting method and the grades' names. */
 export const MAX_EXTRA_BYTES = 8192
 /**
  * Maximum nesting of arrays and objects in an `extra`. Writing JSON takes time quadratic in its depth, and
  * fails at a depth that depends on the stack.
  */
 export const MAX_EXTRA_DEPTH = 32
-/** Maximum answers to a question for rankings or grades. One point of the group holds that many numbers. */
+/**
+ * Maximum number of answers to a question for rankings or grades. A voter's numbers for all answers must fit
+ * into one point of the group.
+ */
 export const MAX_NUMBERS = 30
 /** Maximum size of one part of a shuffle or a decryption: enough for a shuffle of 1,000 ciphertexts. */
 export const MAX_MIXING_PART_BYTES = 245_760
-/** Time in a trustee's turn for each ciphertext: enough to verify and shuffle it on a slow machine. */
+/**
+ * Time that a trustee's turn allows for each ciphertext: enough to verify and shuffle the ciphertext on a
+ * slow machine.
+ */
 export const MIXING_MS = 20
 /** Maximum size of the decrypted votes of one election: MAX_NUMBERS bytes for each ciphertext. */
 export const MAX_VOTES_BYTES: number = MAX_MIXED * MAX_NUMBERS
@@ -178,50 +197,54 @@ export const MAX_VOTERS: number = 2 ** ROLL_DEPTH
  */
 export const MAX_TOTAL_WEIGHT: bigint = 2n ** 32n
 /**
- * Depth of a chunk's Merkle tree; each chunk of a roll except the last is full. Each entry is a point whose
- * subgroup is checked (13 us with the kernel, half a millisecond without), for all chunks of a block within
- * one round. A chunk is a subtree of the roll's tree, so it can be hashed when it arrives.
+ * Depth of the Merkle tree of one chunk of a roll. All chunks except the last are full. Chunks are small
+ * because validators must check every entry of a block's chunks within one round: the subgroup check takes 13
+ * us an entry with the kernel, and half a millisecond without. A chunk is a subtree of the roll's tree, so it
+ * can be hashed when it arrives.
  */
 export const CHUNK_DEPTH = 9
 export const CHUNK_ENTRIES: number = 2 ** CHUNK_DEPTH
 /** Depth of the tree above the chunks of the largest roll. */
 export const ROLL_CHUNKS_DEPTH: number = ROLL_DEPTH - CHUNK_DEPTH
 export const MAX_ROLL_CHUNKS: number = 2 ** ROLL_CHUNKS_DEPTH
-/** Maximum times that a registrar replaces its roll. Each roll costs every node work and space. */
+/** Maximum number of times that a registrar replaces its roll. Each roll costs every node work and space. */
 export const MAX_ROLL_REPLACEMENTS = 8
 /**
- * Maximum chunks of one registrar's rolls that are not accepted yet, over all elections: four of the largest
- * rolls, or about 200 MB of every node's memory.
+ * Maximum number of chunks in one registrar's rolls that are not accepted yet, over all elections. This
+ * equals four rolls of the largest size, or about 200 MB of every node's memory.
  */
 export const MAX_PENDING_CHUNKS: number = 4 * MAX_ROLL_CHUNKS
 
 // ---- paper ------------------------------------------------------------------------------------------------
 
 /**
- * Maximum voters that one transaction, or one block, strikes off. For each, a validator reads a ballot from
- * disk and subtracts it, which takes some milliseconds.
+ * Maximum number of voters that one transaction, or one block, strikes off. For each voter, a validator reads
+ * a ballot from disk and subtracts it from the tally, which takes some milliseconds.
  */
 export const MAX_STRIKES = 128
-/** Maximum statements of paper totals by one registrar, because every report reads all of them. */
+/** Maximum number of a registrar's statements of paper totals, because each report reads them all. */
 export const MAX_PAPER_STATEMENTS = 64
 /**
- * Maximum ballots that a block sorts after closings, over all elections. Each ballot is one event of the
- * board and takes 10 to 20 us.
+ * Maximum number of ballots that one block sorts (sorting.ts), over all closed elections. Each ballot becomes
+ * an event on the board, which takes 10 to 20 us.
  */
 export const MAX_BLOCK_SORTED = 16_384
 
-/** Maximum exchanges of one election, with their reserves: as many as a poll has electorates. */
+/** Maximum number of exchanges of one election, including reserves. It equals MAX_ELECTORATES. */
 export const MAX_EXCHANGES = 256
 /**
- * Maximum tickets in one transaction or batch. Their shuffle fits one transaction, and their credentials can
- * be struck off in one block.
+ * Maximum number of tickets in one transaction or batch. A batch's shuffle must fit into one transaction, and
+ * one block must be able to strike off all of the batch's credentials.
  */
 export const MAX_BATCH_TICKETS = 128
-/** Minimum tickets in a batch before the closing, because a voter is anonymous only within the batch. */
+/**
+ * Minimum number of tickets in a batch before the closing, because a voter is anonymous only within the
+ * batch.
+ */
 export const MIN_BATCH_TICKETS = 20
 /**
- * Maximum batches that trustees open at the same time, one for each exchange. They are part of the election's
- * record.
+ * Maximum number of an election's batches that trustees open at the same time; each exchange has at most one.
+ * The limit is needed because the election's record contains the open batches.
  */
 export const MAX_OPEN_BATCHES = 16
 /** Maximum sizes of a batch's shuffle and partial decryption; see core/election/mixnet/bytes.ts. */
@@ -230,14 +253,12 @@ export const MAX_TICKET_DECRYPTION_BYTES: number = 96 * MAX_BATCH_TICKETS
 
 // ---- boards -----------------------------------------------------------------------------------------------
 
-/**
- * Depth of a board's Merkle tree. It has room for 500 ballots a second for 24 days, including replaced ones.
- */
+/** Depth of a board's Merkle tree. The tree has room for 500 ballots a second for 24 days. */
 export const BOARD_DEPTH = 30
 export const MAX_BALLOTS: number = 2 ** BOARD_DEPTH
 /**
- * Maximum ballots of one credential in one minute of block time. A person who corrects a mistake needs two or
- * three.
+ * Maximum number of ballots of one credential in one minute of block time. A voter who corrects a mistake
+ * needs two or three.
  */
 export const MAX_BALLOTS_PER_MINUTE = 6
 
@@ -252,13 +273,11 @@ export const MAX_TRANSACTION_BYTES = 262_144
 export const MAX_BALLOT_BYTES = 196_608
 /** Maximum size of a trustee's key with its proof, in compact form. */
 export const MAX_TRUSTEE_KEY_BYTES = 512
-/**
- * Sizes of a ceremony's certificate, member key and complaint in compact form; see core/election/ceremony.
- */
+/** Compact sizes of a ceremony's certificate, member key and complaint; see core/election/ceremony. */
 export const CERTIFICATE_BYTES = 128
 export const MEMBER_KEY_BYTES = 160
 export const COMPLAINT_BYTES = 96
-/** A polynomial has two signatures, then one point for each coefficient. */
+/** Size of a polynomial without its coefficients: two signatures. Each coefficient adds one point. */
 export const POLYNOMIAL_OVERHEAD_BYTES = 128
 export const MAX_POLYNOMIAL_BYTES: number = POLYNOMIAL_OVERHEAD_BYTES + 32 * MAX_TRUSTEES
 /**
@@ -266,10 +285,7 @@ export const MAX_POLYNOMIAL_BYTES: number = POLYNOMIAL_OVERHEAD_BYTES + 32 * MAX
  * scalar; see core/election/limits.ts.
  */
 export const MAX_SHARE_BYTES = 512
-/**
- * Maximum size of a whole ceremony: the publications of all members, all coefficients, and the mandatory
- * keys.
- */
+/** Maximum size of a whole ceremony, with all members' publications and the mandatory trustees' keys. */
 export const MAX_CEREMONY_BYTES: number = 1 << 20
 /**
  * Maximum size of a partial decryption: for each choice a 32-byte factor and a 64-byte proof, plus the
@@ -298,12 +314,14 @@ export const MAX_TALLY_BYTES = 65_536
  */
 export const MAX_BLOCK_BYTES: number = 1 << 20
 /**
- * Maximum transactions in one block. Even the smallest ballots (about 500 bytes) reach MAX_BLOCK_BYTES first.
+ * Maximum number of transactions in one block. A block of even the smallest ballots (about 500 bytes) reaches
+ * MAX_BLOCK_BYTES before this limit.
  */
 export const MAX_BLOCK_TRANSACTIONS = 4096
 /**
  * Maximum work in one block, counted in subgroup checks of points (roll entries, dealings); other work is
- * converted to that unit. Without the kernel it takes half a second, less than the first timeout of a round.
+ * converted to that unit. Without the kernel, this much work takes half a second, less than the first timeout
+ * of a round.
  */
 export const MAX_BLOCK_POINTS = 1024
 /** Maximum size of an election's record: the draft, the decryptions of all trustees, the tally. */

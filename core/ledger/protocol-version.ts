@@ -25,7 +25,10 @@ export interface VersionRules {
   readonly hasLeastSteps: boolean
   /** Whether an election may ask for lists, rankings and grades. */
   readonly hasAllQuestions: boolean
-  /** Whether the rules against one cheating party apply (safeguards.ts). */
+  /**
+   * Whether the rules apply that stop a single cheating party from changing or blocking an election
+   * (safeguards.ts).
+   */
   readonly hasSafeguards?: boolean
 }
 

@@ -62,14 +62,14 @@ export interface ElectionDraft {
   readonly administratorName?: string
   readonly credentialAuthorityName?: string
   /**
-   * Keys of this election's registrars, who are all registered on the chain, and the number of them who must
-   * sign the roll.
+   * `registrars` has the keys of this election's registrars, who must all be registered on the chain.
+   * `registrarThreshold` of them must sign the roll.
    */
   readonly registrars: readonly Uint8Array[]
   readonly registrarThreshold: number
   /**
    * Trustees that must all take part in a decryption, each with the key that signs its transactions. A
-   * trustee's *place* is its number, from 0, in this list followed by `trustees`.
+   * trustee's *place* is its index in `[...mandatoryTrustees, ...trustees]`.
    */
   readonly mandatoryTrustees: readonly Party[]
   /**
@@ -89,8 +89,8 @@ export interface ElectionDraft {
 export type Phase = 'draft' | 'frozen' | 'open' | 'sorting' | 'decrypting' | 'tallied' | 'abandoned'
 
 /**
- * A roll that a registrar is publishing. Each registrar has at most one, with its newest hash. It is complete
- * when `received` equals `chunks`.
+ * A roll that a registrar is publishing. Each registrar has at most one such roll in an election; a chunk
+ * with a new hash replaces it. The roll is complete when `received` equals `chunks`.
  */
 export interface RollProgress {
   readonly registrar: Uint8Array
@@ -98,9 +98,7 @@ export interface RollProgress {
   readonly isWeighted: boolean
   readonly chunks: number
   readonly received: number
-  /**
-   * SSZ root of the list of the SHA-256 of each chunk's entries, by place; zeros stand for a missing chunk.
-   */
+  /** SSZ root of the chunks' SHA-256 hashes, in the roll's order. Zeros stand for a missing chunk. */
   readonly chunksRoot: Uint8Array
   /** Keys of the registrars that signed the roll, in order. Only a complete roll can be signed. */
   readonly signers: readonly Uint8Array[]
@@ -108,24 +106,30 @@ export interface RollProgress {
 
 /** The fields that protocol version 4 adds to a record; see safeguards.ts. */
 export interface Safeguards {
-  /** Time of the block with the draft; 0 if that block had an older version. */
+  /** Time of the block that contains the draft; 0 if that block's protocol version was below 4. */
   readonly draftedAt: number
-  /** By registrar: the step of its next roll, and that of its signatures; see steps.ts. */
+  /**
+   * For each registrar, the step that its next roll must name, and the step that its next signature must
+   * name; see steps.ts.
+   */
   readonly rollSteps: readonly number[]
   readonly signatureSteps: readonly number[]
   /** By the trustee's place: the step of its next shuffle or decryption. */
   readonly mixingSteps: readonly number[]
   /**
-   * The step that each accepted shuffle named, which its signature covers. Shuffles of older versions are
-   * missing.
+   * The step that each accepted shuffle named, which is needed to verify the shuffle's signature. Shuffles
+   * from before protocol version 4 are not listed.
    */
   readonly shuffleSteps: readonly { readonly owner: number; readonly step: number }[]
   /**
-   * The proof of each accepted decryption's factors (`core/election/factor-proof.ts`). Decryptions of older
-   * versions have none.
+   * The proof of each accepted decryption's factors (`core/election/factor-proof.ts`). Decryptions from
+   * before protocol version 4 have no such proof.
    */
   readonly factorProofs: readonly { readonly owner: number; readonly proof: Uint8Array }[]
-  /** The minute since 1970 that had the last ballot, and the position on the board of its first ballot. */
+  /**
+   * The minute of the latest ballot, counted from 1970, and the position on the board of that minute's first
+   * ballot.
+   */
   readonly minute: number
   readonly minuteFrom: number
   readonly agreement?: PaperAgreement
@@ -140,7 +144,7 @@ export interface ElectionRecord {
   readonly administrator: Uint8Array
   readonly phase: Phase
   readonly ceremonyRoot: Uint8Array
-  /** Rolls that registrars are publishing, in order of their first chunk; empty once one is accepted. */
+  /** Rolls that registrars are publishing, in order of their first chunk; empty once a roll is accepted. */
   readonly rolls: readonly RollProgress[]
   readonly roll?: {
     readonly registrar: Uint8Array
@@ -156,7 +160,7 @@ export interface ElectionRecord {
   readonly electionKey?: Uint8Array
   /** SHA-256 of the Belenios election JSON, from `frozen` on. */
   readonly electionHash?: Uint8Array
-  /** The end of the Belenios board; from `open` on. */
+  /** The last event of the Belenios board; from `open` on. */
   readonly board?: BoardHead
   /** SSZ root of the list of ballot ids in board order, and their number. */
   readonly ballotsRoot: Uint8Array
@@ -164,18 +168,18 @@ export interface ElectionRecord {
   /** Root of the set of ballot ids (see id-trie.ts), which can prove that a ballot is not on the board. */
   readonly idsRoot: Uint8Array
   /**
-   * SSZ root of the list of the ids of counting ballots, by place on the roll. Zeros: no ballot counts yet.
-   * STRUCK_OFF: none ever will.
+   * SSZ root of the list that has the id of each voter's counting ballot, by place on the roll. The id is
+   * zeros if the voter has no ballot yet, and STRUCK_OFF if the voter is struck off.
    */
   readonly countingRoot: Uint8Array
   /** Number of voters with a counting ballot, and their total weight. */
   readonly voted: number
   readonly votedWeight: bigint
-  /** From `encodeTally`, over the counting ballots. */
+  /** The encrypted sum of the ballots that count, from `encodeTally`. */
   readonly tally?: Uint8Array
   /**
-   * In order of arrival. `owner` counts the trustees of the Belenios structure from 1. With a mixnet,
-   * `decryption` is the hash of the decryption.
+   * The partial decryptions, in order of arrival. `owner` is the trustee's number in the Belenios structure,
+   * from 1. With a mixnet, `decryption` holds only the decryption's hash.
    */
   readonly decryptions: readonly { readonly owner: number; readonly decryption: Uint8Array }[]
   /** The counts by question and choice. The row for rankings or grades is empty; `mixing` has those votes. */
@@ -191,7 +195,10 @@ export interface ElectionRecord {
   readonly safeguards?: Safeguards
 }
 
-/** A key of the state's durable image with its new value (undefined: removed). Storage interprets neither. */
+/**
+ * A key of the state's durable image with its new value; undefined removes the key. Storage treats key and
+ * value as opaque bytes.
+ */
 export interface Change {
   readonly key: Uint8Array
   readonly value: Uint8Array | undefined

@@ -31,8 +31,8 @@ const FIELDS: ssz.Fields<Omit<BlockHeader, 'version'>> = {
 const HEADER_BYTES = 208
 const VERSIONED_HEADER_BYTES: number = HEADER_BYTES + 2
 /**
- * The offset of a versioned block's transactions. An encoded block stores its offset after the header,
- * little-endian, and the first byte of that offset shows whether the header has a version.
+ * The offset of the transactions in a block whose header has a version. SSZ stores this offset little-endian
+ * right after the header, so the offset's first byte shows whether the header has a version.
  */
 const VERSIONED_OFFSET = VERSIONED_HEADER_BYTES + 4
 
@@ -81,11 +81,14 @@ export function decodeHeaderOf(block: Uint8Array): Result<BlockHeader, Refusal<'
   return decodeHeader(block.subarray(0, isVersionedBlock(block) ? VERSIONED_HEADER_BYTES : HEADER_BYTES))
 }
 
-/** The room left in a block. Mutable: proposers fill it, validators check with it. */
+/**
+ * The room left in a block. Mutable: a proposer uses it to fill a block, a validator to check a block's
+ * limits.
+ */
 export interface BlockRoom {
   /** Whether a transaction fits. */
   fits(transaction: Transaction, bytes: Uint8Array): boolean
-  /** Takes a transaction if it fits; returns whether it did. */
+  /** Reserves room for a transaction if it fits. Returns whether it fitted. */
   takes(transaction: Transaction, bytes: Uint8Array): boolean
 }
 
@@ -94,9 +97,12 @@ export function roomAfter(state: State): BlockRoom {
   return blockRoom(nextRules(state)?.hasSafeguards === true ? state : undefined)
 }
 
-/** Returns the room of an empty block. The work on key ceremonies counts in full only if `state` is given. */
+/**
+ * Returns the room of an empty block. Without `state`, the costs that grow with the size of a key ceremony
+ * are not counted.
+ */
 export function blockRoom(state?: State): BlockRoom {
-  /** The number of members' keys in this block, by election. */
+  /** The number of `ceremonyKey` transactions in this block so far, by election. */
   const keys = new Map<string, number>()
   const costOf = (transaction: Transaction): number =>
     pointsOf(transaction) + (state === undefined ? 0 : ceremonyPointsOf(transaction, state, keys))
@@ -124,16 +130,17 @@ const STRIKE_POINTS: number = limits.MAX_BLOCK_POINTS / limits.MAX_STRIKES
 const FACTOR_BYTES = 96
 
 /**
- * Returns the cost of a transaction in checked points. Every block verifies its partial decryptions again:
- * one for two choices takes 1.5 to 2 ms.
+ * Returns the cost of a transaction in the unit of `MAX_BLOCK_POINTS`: subgroup checks of points. Partial
+ * decryptions count because block execution always verifies them again, which takes 1.5 to 2 ms for a
+ * decryption of two choices.
  */
 function pointsOf(transaction: Transaction): number {
   if (transaction.kind === 'partialDecryption') {
     const factors = Math.floor(transaction.decryption.length / FACTOR_BYTES)
     return Math.min(limits.MAX_BLOCK_POINTS, 2 * factors + 8)
   }
-  // A later part costs a whole block, because it may complete thousands of ciphertexts whose proofs are then
-  // verified.
+  // Any part after the first costs a whole block. It may complete a shuffle or decryption of thousands of
+  // ciphertexts, whose proofs are then verified.
   if (transaction.kind === 'mixingPart')
     return transaction.index > 0
       ? limits.MAX_BLOCK_POINTS
@@ -155,11 +162,13 @@ function pointsOf(transaction: Transaction): number {
 const MEMBER_POINTS = 8
 
 /**
- * Returns the part of a transaction's cost that grows with its election's ceremony. A member's key and a
- * complaint are checked against one polynomial. The first key needs all polynomials, and so does the
- * transaction that freezes the election: the last key, or a signature under the roll after it.
+ * Returns the part of a transaction's cost that grows with the size of its election's key ceremony. A
+ * member's key or a complaint is checked against one polynomial. Two transactions need all members'
+ * polynomials: the first member's key, and the transaction that freezes the election (the last key, or a
+ * later signature under the roll).
  *
- * `state` lacks the drafts and attempts that begin in this block, but their dealings cost more than this.
+ * `state` lacks the drafts and attempts that begin in this block. This does no harm, because the block must
+ * then also contain their dealings, which cost more than the part omitted here.
  */
 function ceremonyPointsOf(transaction: Transaction, state: State, keys: ReadonlyMap<string, number>): number {
   const { kind } = transaction

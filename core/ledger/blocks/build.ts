@@ -69,9 +69,9 @@ export function buildWholeBlock(
 }
 
 /**
- * Offers the candidates that fit to `isAdmitted`, without duplicates and in a block's order. Rejected
- * transactions count against a separate budget, so that they do not keep valid ones out. Once that budget is
- * used up, they count against the block's own room, which limits the work.
+ * Passes the candidates that fit to `isAdmitted`, without duplicates and in a block's order. Rejected
+ * transactions count against a separate budget, so that they do not crowd out valid ones. Once that budget is
+ * used up, rejected transactions count against the block's room, so that the proposer's work stays limited.
  */
 function offer(
   state: State,

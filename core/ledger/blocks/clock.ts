@@ -1,6 +1,6 @@
 /**
- * The changes that time alone makes to an election, at the start of each block: deadlines of its ceremony,
- * opening, closing or abandonment.
+ * Applies the changes that depend only on time to an election, at the start of each block. A deadline of the
+ * key ceremony may pass, and the election may open, close or be abandoned.
  */
 import { emptyTally } from '../../election/index.ts'
 import { atDeadline } from '../ceremony/ceremony.ts'
@@ -12,8 +12,8 @@ import type { ChangeLog } from '../state/image.ts'
 import { abandoned, afterAttempt, missingParts } from '../transactions/apply.ts'
 
 /**
- * A block's time, and the part of the time since the previous block that does not count towards deadlines.
- * Milliseconds.
+ * A block's time, and `stalledMs`: how long the network stood still since the previous block. A standstill
+ * does not count towards deadlines. Both values are in milliseconds.
  */
 export interface Moment extends CeremonyMoment {
   readonly stalledMs: number

@@ -1,7 +1,7 @@
 /**
- * Executes blocks. Time comes first (openings, closings, elections that were not ready), then the
- * transactions in order. One invalid transaction makes the whole block invalid, so every validator has
- * verified everything on the chain itself (T09).
+ * Executes blocks. First the block's time opens, closes or abandons elections. Then the transactions run in
+ * order. One invalid transaction makes the whole block invalid, so every validator has verified everything on
+ * the chain itself (T09).
  */
 import { assert, changed, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { type AnyBallot, addBallots, ballotId, type WeightedBallot } from '../../election/index.ts'
@@ -58,7 +58,10 @@ export interface Execution {
   readonly changes: readonly Change[]
 }
 
-/** The ballots of one election in a block, and their number by the voter's place on the roll. */
+/**
+ * The ballots of one election in a block. `counts` has the number of each voter's ballots, by place on the
+ * roll.
+ */
 interface Cast {
   readonly ballots: CastBallot[]
   readonly counts: Map<number, number>
@@ -74,16 +77,16 @@ export interface Workspace {
    * The state before the block, plus the elections, convictions and governance changes of this block so far.
    */
   state: State
-  /** Elections that this block has changed, by index; they are newer than those in `state`. */
+  /** The elections that this block has changed, by index. These versions supersede the ones in `state`. */
   readonly touched: Map<number, ElectionState>
   /**
-   * This block's ballots by election, in the block's order. They come last in the block and are appended to
-   * the board together at its end.
+   * This block's ballots by election, in the block's order. Ballots come last in a block, and are appended to
+   * the board together at the end of the block.
    */
   readonly cast: Map<number, Cast>
   /**
-   * Pending changes to the tallies, by election. They are applied together at the end of the block, because
-   * that is cheaper.
+   * Pending changes to the tallies, by election. They are applied together at the end of the block, which is
+   * cheaper than applying them one by one.
    */
   readonly counted: Map<number, WeightedBallot[]>
   readonly log: ChangeLog
@@ -197,7 +200,8 @@ function apply(
 }
 
 /**
- * Accepts a ballot. It joins the board at the end of the block, because later checks need only the counts.
+ * Accepts a ballot. The ballot is appended to the board only at the end of the block, because the checks of
+ * the block's later ballots need only the numbers of ballots so far.
  */
 function cast(workspace: Workspace, find: Find, one: CastBallot): Checked {
   const election = find(one.ballot.uuid)
@@ -239,7 +243,8 @@ function tallyOf({ inputs, counted }: Workspace, { index }: ElectionState): Tall
 }
 
 /**
- * Ends the execution. Returns the state with all changed records up to date; its head is still the parent.
+ * Ends the execution. Returns the state with all changed records up to date. The state's head is still the
+ * parent block.
  */
 export function closeWorkspace(workspace: Workspace): State {
   let { state } = workspace
@@ -306,8 +311,8 @@ export function executeWholeBlock(
 }
 
 /**
- * Returns the ids of the ballots that these transactions would replace, or whose voters they would strike
- * off. Execution must subtract them from the tally.
+ * Returns the ids of the ballots that execution must subtract from the tally: ballots that these transactions
+ * would replace, and ballots of voters that they would strike off.
  */
 export function neededBallots(state: State, transactions: readonly Transaction[]): readonly Uint8Array[] {
   const needed = new Map<string, Uint8Array>()
@@ -315,7 +320,7 @@ export function neededBallots(state: State, transactions: readonly Transaction[]
     const id = place === undefined ? undefined : countingBallot(election, place)
     if (id === undefined) return
     // A ballot that is already on the board will be refused, so load nothing for it. Otherwise a proposer
-    // could waste many reads.
+    // could make validators read many ballots from disk for nothing.
     if (ballot === undefined || boardPosition(election, ballotId(ballot)) === undefined)
       needed.set(toHex(id), id)
   }

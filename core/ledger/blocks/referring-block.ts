@@ -15,8 +15,9 @@ import { type WholeBlock, wholeBlock } from './whole-block.ts'
 
 const ID_BYTES = 32
 /**
- * Size of the fixed part with which a ballot begins. Evidence has a fixed size; all other transactions begin
- * with a signature.
+ * Size of the fixed part at the start of a ballot, and so a lower bound for a ballot's size. The assertion
+ * below also covers the other kinds: evidence has a fixed size, and all other transactions contain a
+ * signature.
  */
 const FIXED_BALLOT_BYTES = 136
 assert(
@@ -62,8 +63,8 @@ export function missingFrom(
 }
 
 /**
- * Inserts the transactions into the block. `find` must return every missing one. Refused if they are not the
- * transactions of the header.
+ * Replaces the ids in a block by their transactions. `find` must return a transaction for every id. Refuses
+ * the block if the transactions do not match its header.
  */
 export function resolve(
   { header, items }: ReferringBlock,

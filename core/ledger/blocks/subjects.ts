@@ -1,8 +1,9 @@
 /**
  * Finds the elections that a block acts on, for the index in a node's own database. The index maps an
- * election's uuid to the heights of its draft, ceremony, roll, signatures and decryptions. It omits ballots,
- * because there are too many and the board lists them. It also omits changes that time alone makes (opening,
- * closing), because they follow from the draft and the blocks' times. The index is neither signed nor sent.
+ * election's uuid to the heights of its draft, ceremony, roll, signatures and decryptions. The index omits
+ * ballots, because there are too many and the board lists them. It also omits changes that time alone makes
+ * (opening, closing), because they follow from the draft and the blocks' times. The index is neither signed
+ * nor sent.
  */
 import { ok, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'

@@ -2,16 +2,17 @@
  * The SSZ root of a block's transactions: List[ByteList[MAX_TRANSACTION_BYTES], MAX_BLOCK_TRANSACTIONS]
  * (SimpleSerialize, "Merkleization").
  *
- * A small ballot takes 26 hashes, half of them with zeros on the right. The library hashes the transactions
- * one after another, and most nodes one by one. This module hashes one level of all transactions in a block
- * at a time. With the library's vector instructions that is three times as fast.
+ * A small ballot takes 26 hashes, half of which have only zero padding as their right child. The library
+ * hashes the transactions one after another, and most nodes one by one. This module hashes one level of all
+ * transactions in a block at a time. The hasher can then use vector instructions, which is three times as
+ * fast.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../../base/index.ts'
 import { MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../limits.ts'
 import { hashPair, lengthChunk, parents, ROOT_BYTES } from '../proofs/merkle.ts'
 
-/** Levels above a transaction's chunks, and levels above the transactions' roots. */
+/** The depth of one transaction's Merkle tree, and the depth of the tree of a block's transactions. */
 const TRANSACTION_DEPTH = Math.log2(MAX_TRANSACTION_BYTES / ROOT_BYTES)
 const LIST_DEPTH = Math.log2(MAX_BLOCK_TRANSACTIONS)
 assert(Number.isInteger(TRANSACTION_DEPTH) && Number.isInteger(LIST_DEPTH), 'both limits are whole trees')
@@ -25,8 +26,8 @@ export function transactionsRoot(transactions: readonly Uint8Array[]): Uint8Arra
 }
 
 /**
- * Computes the roots of the transactions. Those of equal length, such as the ballots of one election, are
- * hashed together.
+ * Computes the root of each transaction. Transactions of equal length, such as the ballots of one election,
+ * are hashed together.
  */
 function rootsOf(transactions: readonly Uint8Array[]): Uint8Array {
   const byLength = new Map<number, number[]>()
@@ -57,7 +58,7 @@ function rootsOfRows(transactions: readonly Uint8Array[], length: number): Uint8
   let width = Math.max(1, Math.ceil(length / ROOT_BYTES))
   const nodes = new Uint8Array(rows * (width + (width % 2)) * ROOT_BYTES)
   for (const [row, transaction] of transactions.entries()) nodes.set(transaction, row * width * ROOT_BYTES)
-  /** Goes up one level. `neighbour` completes the last pair of a row with an odd number of nodes. */
+  /** Replaces each row by its parents. A row with an odd number of nodes first gets `neighbour` appended. */
   const rise = (neighbour: Uint8Array): void => {
     if (width % 2 === 1) widen(nodes, rows, width, neighbour)
     width = Math.ceil(width / 2)
@@ -70,8 +71,8 @@ function rootsOfRows(transactions: readonly Uint8Array[], length: number): Uint8
 }
 
 /**
- * Appends a node to each row. Copies word by word, because a call would take longer than copying so few
- * bytes.
+ * Appends a node to each row. Copies word by word, because for so few bytes a loop is faster than calling a
+ * copy method.
  */
 function widen(nodes: Uint8Array, rows: number, width: number, node: Uint8Array): void {
   const words = new Uint32Array(nodes.buffer)

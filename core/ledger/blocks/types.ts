@@ -18,7 +18,10 @@ export interface BlockHeader {
 }
 export interface Block {
   readonly header: BlockHeader
-  /** Encoded transactions: first the others in the proposer's order, then the ballots, ascending by id. */
+  /**
+   * The encoded transactions. Ballots come last, ascending by id; all other kinds come first, in the
+   * proposer's order.
+   */
   readonly transactions: readonly Uint8Array[]
 }
 export type BlockRejectionCode =
@@ -37,13 +40,13 @@ export type BlockRejectionCode =
 export type BlockRejection = Refusal<BlockRejectionCode>
 
 /**
- * The inputs of an execution besides the state. Pure code cannot read ballots, so the caller first asks
- * `neededBallots` which ones to load.
+ * The inputs of an execution besides the state. Pure code cannot read ballots from disk, so the caller first
+ * asks `neededBallots` which ones to load.
  */
 export interface ExecutionInputs {
   /**
-   * Whether this transaction was already verified, by id in hexadecimal. Execution verifies all others
-   * itself.
+   * Whether the transaction with this id, in hexadecimal, was already verified. Execution verifies every
+   * other transaction itself.
    */
   readonly isVerified: (ballotId: string) => boolean
   /** The ballots that `neededBallots` named, by id in hexadecimal. */

@@ -1,6 +1,6 @@
 /**
- * A block with its decoded transactions. {@link wholeBlock} compares them with the header, so that a node
- * does that only once.
+ * A block with its decoded transactions, which are known to match the header. {@link wholeBlock} checks the
+ * match, so that later code need not check it again.
  */
 import { equalBytes, ok, type Result, refuse, remembered, toHex } from '../../base/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../limits.ts'
@@ -17,8 +17,8 @@ export interface WholeBlock {
 }
 
 /**
- * Builds the block from a header and its transactions, in the block's order. Refused if the header names
- * others.
+ * Builds a block from a header and its transactions, in the block's order. Refuses transactions that do not
+ * match the header's `transactionsRoot`.
  */
 export function wholeBlock(
   header: BlockHeader,
@@ -46,7 +46,10 @@ function checkCount({ length }: readonly unknown[]): Result<void, BlockRejection
     : refuse('too-large', `${length} transactions, at most ${MAX_BLOCK_TRANSACTIONS}`)
 }
 
-/** Builds the block from a header that was made for these transactions, without comparing them. */
+/**
+ * Builds a block without checking that the transactions match the header. The caller must ensure that they
+ * do.
+ */
 export function joined(header: BlockHeader, transactions: readonly Decoded[]): WholeBlock {
   const bytes = encodeBlock({ header, transactions: transactions.map((one) => one.bytes) })
   return { id: toHex(blockId(header)), header, transactions, bytes }

@@ -1,10 +1,11 @@
 /**
- * From protocol version 4 on, the ceremony of an exchange waits only briefly for members that it does not
- * need. Voters cannot enrol until all exchanges have their keys. With whole steps, one trustee could use up
- * the time for enrolment by answering just before each deadline.
+ * From protocol version 4 on, the key ceremony of an exchange waits only a short *grace* for members that it
+ * does not need. Voters cannot enrol until all exchanges have their keys. If each step could last its full
+ * length, one trustee could use up the time for enrolment by answering just before each deadline.
  *
- * The grace begins when all mandatory trustees and a threshold of members have published their parts. So its
- * end never leaves too few members, and a delay that hits all trustees alike does not start it.
+ * The grace begins when all mandatory trustees and a threshold of members have published their parts. So
+ * enough members remain when the grace ends, and a delay that affects all trustees alike does not start the
+ * grace.
  */
 import { exchangeIn, exchangeUuid } from '../../election/internal.ts'
 import { exchangeFault } from '../elections/exchange.ts'
@@ -14,8 +15,8 @@ import { awaitedPlaces } from './ceremony.ts'
 import { areInTime, type CeremonyMoment, LAST_STEP, leastStepMs } from './ceremony-time.ts'
 
 /**
- * The grace is the remaining time divided by this number. A member can delay four steps before it is left
- * out, so it wastes at most an eighth of the time.
+ * The grace is the time left for enrolment divided by this number. A member can delay four steps before it is
+ * left out, so it wastes at most an eighth of that time.
  */
 const GRACE_FRACTION = 32
 /** Minimum grace, as a multiple of a step's minimum length. It allows for a restart or a lost transaction. */
@@ -23,7 +24,7 @@ const GRACE_LEAST_STEPS = 3
 
 type FindRecord = (uuid: string) => { readonly record: ElectionRecord } | undefined
 
-/** Brings the ceremony's deadline closer if the latest publication starts the grace. */
+/** Moves the ceremony's deadline to the end of the grace, if the latest publication starts the grace. */
 export function withGrace(election: ElectionState, find: FindRecord, at: CeremonyMoment): ElectionState {
   const { record, ceremony } = election
   if (record.safeguards === undefined || record.phase !== 'draft' || at.bounds === undefined) return election
@@ -43,17 +44,18 @@ export function withGrace(election: ElectionState, find: FindRecord, at: Ceremon
 /**
  * Returns the time until which voters can enrol; undefined if the record is not an exchange.
  *
- * The key of a reserve is needed before exchange 0 opens. That earlier time applies only if exchange 0 counts
- * whenever the reserve does. Otherwise the administrator could shorten the grace with an unrelated draft, and
- * get an honest trustee left out.
+ * An exchange's enrolment ends when the exchange opens. A reserve's key is needed sooner, before the
+ * election's exchange number 0 opens. This function uses the opening of exchange 0 only if exchange 0 counts
+ * for the election whenever the reserve counts. Without this condition, the administrator could shorten the
+ * grace with an unrelated draft, and get an honest trustee left out.
  */
 function endOfEnrolment({ draft, administrator }: ElectionRecord, find: FindRecord): number | undefined {
   const stated = exchangeIn(draft.questions)
   if (stated === undefined) return undefined
   const first = stated.isReserve ? find(exchangeUuid(stated.election, 0))?.record : undefined
   if (first === undefined || exchangeIn(first.draft.questions)?.isReserve !== false) return draft.opensAt
-  // The election is drafted last, so assume that it has the reserve's parties and opens when the reserve
-  // closes.
+  // The election is drafted after its exchanges and may not exist yet. Assume that it has the same
+  // administrator, registrars and trustees as the reserve, and opens when the reserve closes.
   const expected = { ...draft, uuid: stated.election, opensAt: draft.closesAt }
   if (exchangeFault(first, { ...first, administrator, draft: expected }) !== undefined) return draft.opensAt
   return Math.min(draft.opensAt, first.draft.opensAt)

@@ -1,6 +1,6 @@
 /**
- * The SSZ form of a ceremony. The election's record has its root; the durable image and answers to clients
- * have its bytes.
+ * The SSZ form of a key ceremony. The election's record contains only the ceremony's root. The durable image
+ * and answers to clients contain the encoded ceremony.
  */
 import { remembered } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'

@@ -2,13 +2,14 @@
  * When the steps of a key ceremony end, by block time.
  *
  * In the first attempt a step gets a third of the time left until the opening. From the second attempt on,
- * all steps that may still come share the remaining time evenly. So members that delay each step until its
- * last moment and then fall silent, one after the other, cannot leave the honest members without time. A step
- * lasts at most a day. A standstill of the network does not count, because no trustee is to blame for it.
+ * all steps that may still come share the remaining time evenly. So the honest members keep enough time, even
+ * if dishonest members take turns to delay each step until its deadline and then fall silent. A step lasts at
+ * most a day. A standstill of the network does not count towards a deadline, because no trustee is to blame
+ * for it.
  *
  * From protocol version 2 on, a step also has a minimum length, {@link leastStepMs}: the time that an honest
- * trustee needs. A step never takes so long that the steps after it would get less than that. In three cases
- * too little time is left for the remaining steps:
+ * trustee needs. A step's deadline leaves this minimum for each later step. In three cases too little
+ * time is left for the remaining steps:
  *
  *  - A trustee was late: members of the last attempt were left out, or a mandatory trustee missed its
  *    deadline. The ceremony ends and names the late trustees (ceremony.ts). In version 1 it continued, and
@@ -40,18 +41,19 @@ export interface StepPlace {
 }
 
 /**
- * Returns how much of the time between two blocks counts towards deadlines: a heartbeat and a dead proposer's
- * round. Any further time is a standstill.
+ * Returns the maximum time between two blocks that counts towards deadlines: a heartbeat, plus one round in
+ * case the proposer is down. Any further time is a standstill of the network.
  */
 export function countedMs({ heartbeatMs, roundTimeoutMs }: Parameters): number {
   return heartbeatMs + roundTimeoutMs
 }
 
 /**
- * Returns the time that an honest trustee needs for a step, in milliseconds: one round to receive the block
- * that began the step, one round to compute, a heartbeat and a dead proposer's round until the next block,
- * and one round for each further block that the members' dealings fill. The trustee's own computation costs
- * less than the validators' work on those blocks (docs/ceremony.md).
+ * Returns the time that an honest trustee needs for a step, in milliseconds. It allows one round to receive
+ * the block that began the step, and one round to compute. It allows a heartbeat and one more round until the
+ * next block, in case a proposer is down. It adds one round for each further block that the members' dealings
+ * fill. A round suffices to compute, because a trustee has less work than the validators have with those
+ * blocks (docs/ceremony.md).
  */
 export function leastStepMs(
   { heartbeatMs, roundTimeoutMs }: Parameters,
@@ -85,7 +87,7 @@ export function stepsAfter({ step, size }: Pick<StepPlace, 'step' | 'size'>): nu
 }
 
 /**
- * Whether this many steps with this many members can have their minimum length before the opening. Always
+ * Whether the time until the opening suffices for `steps` steps of minimum length with `size` members. Always
  * true in protocol version 1.
  */
 export function areInTime(

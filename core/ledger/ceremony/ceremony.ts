@@ -1,7 +1,7 @@
 /**
- * The threshold key ceremony as a state machine (Belenios specification 4.6, which calls it "Pedersen"), with
- * a commitment before the reveal and with complaints that anyone can check. The trustees' daemons run it by
- * transactions. No person takes part, and no party ever has the whole key.
+ * The threshold key ceremony as a state machine (Belenios specification 4.6, which calls it "Pedersen"),
+ * extended by commitments and by complaints that anyone can check. The trustees' daemons run the ceremony by
+ * sending transactions. No person takes part, and no party ever has the whole key.
  *
  *   certificates  every member publishes its keys for this attempt, signed and bound to group, size,
  *                 threshold and its own number
@@ -30,8 +30,8 @@
  * instead. Members publish no copy of the polynomial encrypted to themselves, because they do not need one
  * here.
  *
- * Limit: a dealer that has seen the other members' coefficients can still fall silent, and so reject a key
- * (docs/threat-model.md, T17).
+ * Limit: a dealer that has seen the other members' coefficients can still fall silent, and so veto an
+ * election key that it dislikes (docs/threat-model.md, T17).
  */
 import { assert, concat, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
@@ -65,7 +65,8 @@ interface StepRules {
   readonly part: 'certificate' | 'commitment' | 'dealing' | 'key'
   readonly silence: CeremonyFaultKind
   /**
-   * The part that the step expects from mandatory trustees. `delay` is the fault of publishing it too late.
+   * `mandatory` is the part that the step expects from mandatory trustees. `delay` is the fault of a
+   * mandatory trustee that publishes this part too late.
    */
   readonly mandatory?: keyof MandatoryPart
   readonly delay?: CeremonyFaultKind
@@ -215,7 +216,8 @@ export function leaveOut(
 }
 
 /**
- * The reasons of abandoned elections contain these texts, so they are part of the state and must not change.
+ * The texts for faults. They must not change, because the state contains them in the `reason` of abandoned
+ * elections.
  */
 const FAULTS: Readonly<Record<CeremonyFaultKind, (other: string) => string>> = {
   'no-certificate': () => 'published no certificate',
@@ -234,8 +236,8 @@ export function faultText(draft: ElectionDraft, { place, kind, other }: Ceremony
 }
 
 /**
- * Returns the places of the trustees that an election waits for now; empty while it waits for time, voters or
- * registrars.
+ * Returns the places of the trustees that an election waits for now; empty while it waits only for its
+ * opening, for voters or for registrars.
  */
 export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): readonly number[] {
   if (record.phase === 'draft') return awaitedPlaces(ceremony)
@@ -247,8 +249,8 @@ export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): rea
 }
 
 /**
- * Describes the present step: `step 2 of 4 (commitments)`. A ceremony of mandatory trustees alone has only
- * the two middle steps.
+ * Describes the present step: `step 2 of 4 (commitments)`. If all trustees are mandatory, the only steps are
+ * commitments and dealings.
  */
 export function stepText({ step, members }: Ceremony): string {
   const steps = members.length === 0 ? STEPS.slice(1, 3) : STEPS.slice(0, LAST_STEP)
@@ -273,8 +275,8 @@ export function missingTrusteeParts(draft: ElectionDraft, ceremony: Ceremony): r
 const COMMITMENT_DOMAIN = utf8('psephos/ceremony-commitment/1')
 
 /**
- * Computes the hash by which a trustee commits to points before it reveals them. It covers the trustee's key,
- * so that no other trustee can copy it.
+ * Computes the hash by which a trustee commits to points before it reveals them. The hash includes the
+ * trustee's key, so that no other trustee can reuse the commitment.
  */
 export function commitmentTo(
   {

@@ -59,7 +59,9 @@ export function checkCeremonyStep(election: ElectionState, transaction: Ceremony
   return transaction.kind === 'ceremonyComplaint' ? checkAccused(election, transaction, place) : ok(undefined)
 }
 
-/** Whether the trustee may send this kind. Mandatory trustees only commit to a key and reveal it. */
+/**
+ * Whether a trustee may send this kind of transaction. Mandatory trustees only commit to a key and reveal it.
+ */
 function mayDo({ kind }: CeremonyTransaction, isMandatory: boolean): boolean {
   return isMandatory ? kind === 'ceremonyCommitment' || kind === 'trusteeKey' : kind !== 'trusteeKey'
 }

@@ -4,8 +4,9 @@
 export type CeremonyStep = 'certificates' | 'commitments' | 'dealings' | 'keys' | 'done'
 
 /**
- * A member was silent or convicted by a complaint, or a mandatory trustee was so late (`late-...`) that no
- * time remained for the other steps.
+ * The kinds of fault in a key ceremony. `no-...`: a member stayed silent. `bad-share`, `false-complaint`: a
+ * complaint convicted a member. `late-...`: a mandatory trustee was so late that no time remained for the
+ * later steps.
  */
 export type CeremonyFaultKind =
   | 'no-certificate'
@@ -32,7 +33,7 @@ export interface CeremonyMember {
   readonly dealing?: {
     /** From `encodePublicPolynomial`. */
     readonly polynomial: Uint8Array
-    /** SSZ root of the list of the SHA-256 of the encrypted shares, in the order of the members. */
+    /** SSZ root of the encrypted shares' SHA-256 hashes, in the order of the members. */
     readonly sharesRoot: Uint8Array
     /** Id of the transaction that contains the shares themselves. */
     readonly transaction: Uint8Array
@@ -50,7 +51,7 @@ export interface MandatoryPart {
  * The immutable state of the ceremony that makes an election's key. The election's record contains its root.
  */
 export interface Ceremony {
-  /** From 1. Each time the ceremony leaves out a trustee, a new attempt begins. */
+  /** The number of the attempt, from 1. A new attempt begins each time the ceremony leaves out a trustee. */
   readonly attempt: number
   readonly step: CeremonyStep
   /**
@@ -58,10 +59,13 @@ export interface Ceremony {
    * `step` is `done`.
    */
   readonly deadline: number
-  /** In the order of the draft. The Belenios index of a member is its number in this list, from 1. */
+  /**
+   * The members of this attempt, in the order of the draft. A member's Belenios index is its position in this
+   * list, from 1.
+   */
   readonly members: readonly CeremonyMember[]
   /** The trustees that were left out, with the reason, oldest first. */
   readonly faults: readonly CeremonyFault[]
-  /** By place: the draft's mandatory trustees, which cannot be left out. */
+  /** The publications of the draft's mandatory trustees, by place. These trustees cannot be left out. */
   readonly mandatory: readonly MandatoryPart[]
 }

@@ -1,7 +1,7 @@
 /**
- * Verifies the proofs in the steps of a key ceremony. `check-ceremony.ts` must have accepted the step. A
- * verdict depends only on the transaction and on what members published in earlier steps of the same attempt.
- * These publications cannot change any more, so nodes may remember a verdict by the transaction's id.
+ * Verifies the proofs in the steps of a key ceremony. `check-ceremony.ts` must have accepted the step. The
+ * outcome depends only on the transaction and on what members published in earlier steps of the same attempt.
+ * These publications cannot change any more, so nodes may cache the outcome by the transaction's id.
  *
  * Only the recipient can read a share. The ledger checks everything that is public, and judges complaints.
  */
@@ -17,7 +17,7 @@ import type { Ceremony, CeremonyFault } from '../types.ts'
 import { commitmentTo, contextOf, memberNumber } from './ceremony.ts'
 import { authorNumber, type CeremonyTransaction } from './check-ceremony.ts'
 
-/** Verifies the proofs of a step. A refusal names the author (the rule of T19, for ceremonies). */
+/** Verifies the proofs of a step. A refusal names the step's author (T19). */
 export function verifyCeremonyStep(
   networkId: Uint8Array,
   election: ElectionState,
@@ -111,7 +111,10 @@ const products = new WeakMap<
   { readonly dealings: readonly unknown[]; readonly points: readonly Point[] }
 >()
 
-/** Multiplies all members' coefficients, power by power. The public key shares follow from the products. */
+/**
+ * Multiplies the members' coefficients, separately for each power of the polynomial. The public key shares
+ * are computed from these products.
+ */
 function productOf({ members }: Ceremony): readonly Point[] {
   const dealings = members.map(({ dealing }) => dealing)
   const [first] = dealings

@@ -1,7 +1,7 @@
 /**
- * An election's bulletin board as a Belenios archive has it (specification 4.4): data and events in order, up
- * to the present. Later events are appended (T25). The one exception is a closing that removes ballots of
- * voters struck off (sorting.ts).
+ * An election's bulletin board in the form of a Belenios archive (specification 4.4): all data and events so
+ * far, in order. The board only grows (T25), except that the closing removes the ballots of voters who are
+ * struck off (sorting.ts).
  */
 import { assert, equalBytes, toHex, unwrap } from '../../base/index.ts'
 import * as belenios from '../../election/index.ts'
@@ -73,8 +73,8 @@ export async function* boardEntries(
 }
 
 /**
- * Streams the entries of {@link boardEntries} to slow readers. `text` returns the JSON whose hash is a
- * ballot's id; the roll comes in pieces.
+ * Streams the entries of {@link boardEntries} to slow readers. `text` returns a ballot's JSON, given its id.
+ * The roll is yielded in pieces.
  */
 export function boardStream(
   state: State,
@@ -90,8 +90,8 @@ const NO_ENTRIES: AsyncIterable<never> = {
 }
 
 /**
- * Removes the structures that say who has voted. Each ballot replaces them, so a stream that kept them would
- * keep old copies in memory.
+ * Returns an open election without the data on who has voted. Each new ballot replaces this data, so a slow
+ * stream that referred to it would keep outdated copies in memory.
  */
 function withoutVotes(found: ElectionState): ElectionState {
   return found.record.phase === 'open'
@@ -118,7 +118,9 @@ async function* entriesOf(
   )
 }
 
-/** Yields the ballots on the Belenios board. A closed board omits those of voters who are struck off. */
+/**
+ * Yields the ballots on the Belenios board. A closed board omits the ballots of voters who are struck off.
+ */
 function* keptBallots(found: ElectionState): Iterable<Uint8Array> {
   const { record, ballots, voters } = found
   const isOpen = record.phase === 'open'

@@ -1,7 +1,8 @@
 /**
- * An administrator's share of the network, from protocol version 4 on. Every node keeps every election in
- * memory, and rewrites all live ones after a standstill. So an election takes *places* by its size, and an
- * administrator has a limited number of places at a time, in a day, and over the life of the network.
+ * Limits the elections of each administrator, from protocol version 4 on. The reason is that every node keeps
+ * every election in memory, and rewrites all live elections after a standstill. An election's size is
+ * measured in *places*. Three limits apply to an administrator's places: for live elections, for one day, and
+ * for the life of the network.
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import * as limits from '../limits.ts'
@@ -13,7 +14,8 @@ import { placesOf } from './used-places.ts'
 const DAY_MS = 86_400_000
 
 /**
- * Says why an administrator lacks the places for this draft in a block at `time`; undefined if it has enough.
+ * Returns the reason why this draft would exceed its administrator's limits in a block at `time`; undefined
+ * if it would not.
  */
 export function faultOfPlaces(
   state: State,

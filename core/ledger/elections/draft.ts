@@ -22,8 +22,8 @@ import type { ElectionDraft } from '../types.ts'
 import { allTrustees } from './trustees.ts'
 
 /**
- * Checks a draft as protocol versions 1 to 3 do. Which characters a trustee's name may have, and how deep an
- * `extra` may be, depends on this JavaScript engine.
+ * Checks a draft as protocol versions 1 to 3 do. The outcome can differ between JavaScript engines: they
+ * allow different characters in a trustee's name, and different depths of a question's `extra`.
  */
 export function checkDraft(draft: ElectionDraft): Checked {
   const checked = checkForm(draft, draft.questions)
@@ -37,8 +37,9 @@ const NAME_FAULT =
   'without control characters'
 
 /**
- * Checks a draft by the rules that give the same verdict on every JavaScript engine. It skips an `extra` that
- * {@link checkExtraDepth} refuses, because a stored draft of an older version may have one.
+ * Checks a draft by the rules that give the same outcome on every JavaScript engine. It does not parse an
+ * `extra` that is too deep for {@link checkExtraDepth}, because a stored draft from an older protocol version
+ * may contain such an `extra`.
  */
 export function checkDraftForm(draft: ElectionDraft): Checked {
   const shallow = draft.questions.map((question) =>

@@ -1,7 +1,8 @@
 /**
- * Exchanges of tickets (`core/election/exchange/exchange.ts`) as the ledger has them: ordinary elections with
- * a shorter key ceremony (ceremony-grace.ts). Devices need the key of an exchange while its roll is still
- * being made, and must not trust a registrar for it.
+ * The ledger's rules for exchanges of tickets (`core/election/exchange/exchange.ts`). To the ledger, an
+ * exchange is an ordinary election with a shorter key ceremony (ceremony-grace.ts). Voters' devices need an
+ * exchange's key before its roll is complete. They compute the key from the ceremony, so that they need not
+ * trust a registrar.
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import { type AnyElection, electionKey } from '../../election/index.ts'
@@ -25,12 +26,12 @@ export function preparedElection(record: ElectionRecord, ceremony: Ceremony): An
 type Drafted = Pick<ElectionRecord, 'draft' | 'administrator' | 'safeguards'>
 
 /**
- * Returns the exchanges that count for an election, each with the terms in its question. `numbered` has the
- * elections with the uuids of its exchanges, in the order of their numbers.
+ * Returns the exchanges that count for an election, each with the terms stated in its question. `numbered`
+ * has the candidates: the records found under the uuids for the election's exchanges 0, 1, 2 and so on.
  *
- * The administrator can draft further exchanges at any time, so lower numbers decide: the first exchange of a
- * weight fixes the number of groups, and each group has one exchange and then one reserve. A later draft
- * never changes whether an earlier one counts.
+ * The administrator can draft further exchanges at any time, so exchanges with lower numbers take precedence:
+ * the first exchange of a weight fixes the number of groups, and each group has one exchange and then one
+ * reserve. A later draft never changes whether an earlier one counts.
  */
 export function countingExchanges<T extends { readonly record: Drafted }>(
   election: Drafted,
@@ -38,8 +39,8 @@ export function countingExchanges<T extends { readonly record: Drafted }>(
 ): readonly (Exchange & { readonly found: T })[] {
   const counting: (Exchange & { readonly found: T })[] = []
   for (const found of numbered.slice(0, MAX_EXCHANGES)) {
-    // Stop here. Otherwise the administrator could hide exchanges behind a gap in the numbers, and fill the
-    // gap later.
+    // Stop at the first exchange that was drafted after the election. Otherwise the administrator could hide
+    // exchanges behind a gap in the numbers, and fill the gap later.
     if (isDraftedAfter(found.record, election)) break
     const stated = exchangeIn(found.record.draft.questions)
     if (stated === undefined || exchangeFault(found.record, election) !== undefined) continue
@@ -50,7 +51,10 @@ export function countingExchanges<T extends { readonly record: Drafted }>(
   return counting
 }
 
-/** Whether the last one of these exchanges counts. `numbered` begins with number 0, and has no gap. */
+/**
+ * Whether the last exchange in `numbered` counts for the election. `numbered` begins with exchange 0 and has
+ * no gap.
+ */
 export function isLastCounting(
   election: Drafted,
   numbered: readonly { readonly record: Drafted }[],
@@ -61,8 +65,8 @@ export function isLastCounting(
 type Found = Exchange & { readonly found: { readonly record: Drafted } }
 
 /**
- * Whether an exchange has the same times as the earlier ones; reserves are compared with reserves. With less
- * time, the voters of its weight could be shut out.
+ * Whether an exchange opens and closes at the same times as the exchanges with lower numbers. Reserves are
+ * compared only with reserves. A shorter exchange could shut out the voters with its weight.
  */
 function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]): boolean {
   const { opensAt, closesAt } = found.record.draft
@@ -71,8 +75,8 @@ function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]):
 }
 
 /**
- * Whether a reserve's times allow its voters to use it. Earlier releases drafted reserves of any length, so
- * those from before protocol version 4 always pass.
+ * Whether a reserve's times allow its voters to use it. Reserves drafted before protocol version 4 always
+ * pass, because earlier releases drafted reserves of any length.
  */
 function isUsableReserve(exchange: Found, earlier: readonly Found[]): boolean {
   const { record } = exchange.found
@@ -83,14 +87,20 @@ function isUsableReserve(exchange: Found, earlier: readonly Found[]): boolean {
 
 type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'>
 
-/** Says why an exchange with these times cannot be the reserve of the first one; undefined if it can. */
+/**
+ * Returns the reason why the times of `reserve` do not suit a reserve for the exchange `first`; undefined if
+ * they do.
+ */
 export function reserveFault(reserve: Times, first: Times): string | undefined {
   if (reserve.opensAt < first.closesAt) return 'the exchange in reserve opens before the first one has closed'
   if (2 * (reserve.closesAt - reserve.opensAt) >= first.closesAt - first.opensAt) return undefined
   return 'the exchange in reserve is open for less than half as long as the first one'
 }
 
-/** Whether the exchanges with lower numbers leave a place for this one. */
+/**
+ * Whether an exchange fits beside the exchanges with lower numbers. All exchanges of one weight must state
+ * the same number of groups, and each group has one exchange and then one reserve.
+ */
 function isVacant(exchange: Exchange, earlier: readonly Exchange[]): boolean {
   const ofWeight = earlier.filter(({ weight }) => weight === exchange.weight)
   if (ofWeight.some(({ groups }) => groups !== exchange.groups)) return false
@@ -99,15 +109,16 @@ function isVacant(exchange: Exchange, earlier: readonly Exchange[]): boolean {
 }
 
 /**
- * Says why an election cannot be an exchange for another one; undefined if it can. Any administrator can
- * draft an election that names another one. So both must have the same administrator, trustees and
- * registrars: other trustees could link voters to credentials, and other registrars could add voters.
- * {@link countingExchanges} also compares exchanges with each other.
+ * Returns the reason why `exchange` cannot be an exchange for `election`; undefined if it can. Any
+ * administrator can draft an exchange that names any election. So the exchange and the election must have the
+ * same administrator, trustees and registrars: other trustees could link voters to credentials, and other
+ * registrars could add voters. {@link countingExchanges} also compares exchanges with each other.
  */
 export function exchangeFault(exchange: Drafted, election: Drafted): string | undefined {
   const fault = exchangeFaultInVersion3(exchange, election)
   if (fault !== undefined) return fault
-  // A later exchange would let the administrator hold up the roll, after it has seen who has enrolled.
+  // With an exchange drafted after the election, the administrator could first see who has enrolled, and then
+  // delay the roll.
   if (isDraftedAfter(exchange, election)) return 'it was drafted after the election'
   if (registrarsText(exchange.draft) === registrarsText(election.draft)) return undefined
   return 'it has other registrars, or another number of them must sign'
@@ -122,7 +133,7 @@ export function exchangeFaultInVersion3(exchange: Drafted, election: Drafted): s
   return own.closesAt < other.opensAt ? undefined : 'it closes after the election has opened'
 }
 
-/** Whether `one` was drafted in a later block than `other`. If so, it has no effect on `other`. */
+/** Whether `one` was drafted in a later block than `other`. If so, `one` has no effect on `other`. */
 export function isDraftedAfter(one: Drafted, other: Drafted): boolean {
   return draftedAt(one) > draftedAt(other)
 }

@@ -15,7 +15,7 @@ import { faultOfPlaces } from './draft-places.ts'
 import { electorateUuid, isPollId } from './poll.ts'
 import { allTrustees } from './trustees.ts'
 
-// Cached, because the pool checks a waiting draft repeatedly and these verdicts do not depend on the state.
+// Cached, because the pool checks a waiting draft repeatedly and these results do not depend on the state.
 const depthOf = remembered(checkExtraDepth)
 const formOf = remembered(checkDraftForm)
 const olderFormOf = remembered(checkDraft)
@@ -67,8 +67,8 @@ function faultOfClosing({ closesAt }: ElectionDraft): string | undefined {
 }
 
 /**
- * Refuses a draft that has an exchange's question beside other questions. Terms and results would omit its
- * answer.
+ * Refuses a draft that mixes an exchange's question with other questions, because the election's displayed
+ * terms and results would omit the exchange's question.
  */
 function faultOfQuestions({ questions }: ElectionDraft): string | undefined {
   const isMixed = questions.length > 1 && questions.some((one) => exchangeIn([one]) !== undefined)
@@ -76,9 +76,9 @@ function faultOfQuestions({ questions }: ElectionDraft): string | undefined {
 }
 
 /**
- * Refuses a draft if an unrelated election has the uuid of one of the draft's exchanges, because lists would
- * then hide that election. Checks the same elections as `exchangesAmong`. Ignores elections of other
- * administrators, so that no administrator can block another's draft.
+ * Refuses a draft if an unrelated election has the uuid of one of the draft's exchanges, because lists of
+ * elections would then hide that election as an exchange. Checks the same elections as `exchangesAmong`.
+ * Ignores elections of other administrators, so that no administrator can block another's draft.
  */
 function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find: Find): string | undefined {
   for (const uuid of exchangeUuidsWhile(draft.uuid, (one) => find(one) !== undefined)) {
@@ -90,7 +90,10 @@ function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find:
   return undefined
 }
 
-/** Refuses a draft under the id of a poll. Readers would show the poll, and never this election's result. */
+/**
+ * Refuses a draft whose uuid is the id of a poll. Clients would show the poll under that id, and never this
+ * election's result.
+ */
 function faultOfPollId({ uuid }: ElectionDraft, find: Find): string | undefined {
   const first = isPollId(uuid) ? find(electorateUuid(uuid, 0))?.record : undefined
   if (first === undefined) return undefined
@@ -100,7 +103,7 @@ function faultOfPollId({ uuid }: ElectionDraft, find: Find): string | undefined 
   )
 }
 
-/** Groups the network's validators and trustees by their comparable names. */
+/** Groups the network's validators and trustees by name, normalised with `comparable`. */
 const institutionsOf = remembered(({ validators, trustees }: Genesis) => {
   const byName = new Map<string, readonly Party[]>()
   for (const party of [...validators, ...trustees]) {
@@ -126,8 +129,9 @@ function faultOfNames(draft: ElectionDraft, genesis: Genesis): string | undefine
 }
 
 /**
- * Removes spaces and lowers the case of ASCII letters. Unicode's tables differ between releases of Node.js,
- * so the ledger cannot use them. Clients recognise outside trustees by their keys, not by their names.
+ * Removes spaces and lowers the case of ASCII letters. The ledger cannot use Unicode's case tables, because
+ * they differ between releases of Node.js. This simple comparison suffices, because clients recognise outside
+ * trustees by key, not by name.
  */
 function comparable(name: string): string {
   return name.replaceAll(' ', '').replace(/[A-Z]/g, (letter) => letter.toLowerCase())

@@ -47,8 +47,8 @@ export interface IdentifiedPoll {
 }
 
 /**
- * Gives the drafts of a poll the uuids and names that identify it. All drafts must have the same questions
- * and times, and all `names` must be different.
+ * Sets the uuids and names that link these drafts to one poll. All drafts must have the same questions and
+ * times, and all `names` must be different.
  */
 export function pollDrafts(
   networkId: Uint8Array,
@@ -98,16 +98,17 @@ export function isPollId(text: string): boolean {
 }
 
 /**
- * Whether an id belongs to an ordinary election instead of a poll. It does if the election was drafted before
- * the poll's last electorate, so a later draft never changes what an id means. The arguments are indices in
- * the network's list of elections; `election` is undefined if no election has that uuid.
+ * Whether an id belongs to an ordinary election instead of a poll. This is so if the election was drafted
+ * before the poll's last electorate, so a later draft never changes what an id means. The arguments are
+ * indices in the network's list of elections; `election` is undefined if no election has that uuid.
  */
 export function isIdTaken(election: number | undefined, electorates: readonly number[]): boolean {
   return election !== undefined && electorates.some((place) => election < place)
 }
 
 /**
- * Whether these records, in the order of their numbers, hash to the poll's id. If so, the poll is complete.
+ * Whether these records, ordered by electorate number, hash to the poll's id. If so, no electorate is
+ * missing.
  */
 export function givesPollId(networkId: Uint8Array, id: string, records: readonly ElectionRecord[]): boolean {
   const [first] = records
@@ -116,8 +117,8 @@ export function givesPollId(networkId: Uint8Array, id: string, records: readonly
 }
 
 /**
- * Verifies that these records, in the order of their numbers, are a whole poll. Ignores extra records,
- * because anyone can draft an election with a matching uuid.
+ * Verifies that these records, ordered by electorate number, are a whole poll. Ignores extra records, because
+ * anyone can draft an election with a matching uuid.
  */
 export function verifyPoll(
   networkId: Uint8Array,
@@ -147,7 +148,9 @@ export function verifyPoll(
   return fault === undefined ? ok({ poll, electorates }) : refuse('no-poll', `${id} is no poll: ${fault}`)
 }
 
-/** Whether two elections have the same administrator, questions and times, as those of a poll must. */
+/**
+ * Whether two elections have the same administrator, questions and times, as all elections of one poll must.
+ */
 export function canSharePoll(record: ElectionRecord, other: ElectionRecord): boolean {
   return equalBytes(record.administrator, other.administrator) && isCommon(record.draft, other.draft)
 }

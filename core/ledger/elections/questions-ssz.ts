@@ -1,7 +1,7 @@
 /**
- * The SSZ form of a draft's questions. Homomorphic questions, the only type in protocol version 1, keep their
- * bytes. Any other question is stored as its Belenios JSON, split across the `answers` field. It is marked by
- * min 1 and max 0, which no homomorphic question can have.
+ * The SSZ form of a draft's questions. Homomorphic questions, the only type in protocol version 1, keep the
+ * encoding of that version. Any other question is stored as its Belenios JSON, split across the `answers`
+ * field. Such a question is marked by min 1 and max 0, which no homomorphic question can have.
  */
 import { equalBytes, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -16,7 +16,10 @@ import {
 import * as limits from '../limits.ts'
 
 const TEXT = ssz.textUpTo(limits.MAX_TEXT_BYTES)
-/** Maximum UTF-16 units in a piece. Each unit takes at most three bytes of UTF-8. */
+/**
+ * Maximum number of UTF-16 units in one piece of a question's JSON. Each unit takes at most three bytes of
+ * UTF-8.
+ */
 const PIECE_LENGTH: number = Math.floor(limits.MAX_TEXT_BYTES / 3)
 
 const WRITTEN: ssz.Schema<Question> = ssz.container({

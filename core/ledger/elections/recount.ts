@@ -7,7 +7,8 @@
  * An election with rankings or grades is the exception. Its record has only hashes of what the trustees
  * published, so only an audit of the archive verifies the result.
  *
- * A dishonest quorum may have certified anything, so this module refuses contradictions and asserts nothing.
+ * A dishonest quorum may have certified anything, so this module answers contradictory data with a refusal,
+ * never with a failed assertion.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { encodePoint } from '../../crypto/index.ts'

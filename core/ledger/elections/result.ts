@@ -1,4 +1,7 @@
-/** How a record stores a result: counts in one field, and the individual rankings and grades in another. */
+/**
+ * Converts a result to and from the form in a record: the counts in one field, and the individual rankings
+ * and grades in another.
+ */
 
 import type { Counts } from '../../election/index.ts'
 import { type AnyResult, isNumbers } from '../../election/internal.ts'
@@ -11,8 +14,8 @@ export function splitResult(result: AnyResult): { readonly counts: Counts; reado
 }
 
 /**
- * Returns the result in Belenios' form: counts, or each ballot's numbers for the answers. Undefined if there
- * is no result yet.
+ * Returns the result in Belenios' form: for each question either the counts, or every ballot's ranking or
+ * grades. Undefined if there is no result yet.
  */
 export function resultOf({
   draft,

@@ -4,8 +4,8 @@
  * and the counters for the limits on drafts and ballots (new-draft.ts, ballot-rate.ts).
  *
  * A new election gets its safeguards with its draft. A running election gets them in the first block of
- * version 4, and an ended one with its next statement of paper totals. So the record alone tells which rules
- * apply.
+ * version 4, and an ended election gets them with its next statement of paper totals. So the record alone
+ * tells which rules apply.
  */
 
 import { agreementOf } from '../paper/paper-totals.ts'
@@ -20,8 +20,9 @@ export function newSafeguards(draft: ElectionDraft, draftedAt: number): Safeguar
 }
 
 /**
- * Adds safeguards to an election that was drafted under an older version. Returns the same object if it has
- * them. Transactions of older versions count as step 0, so all parties go on with step 1.
+ * Adds safeguards to an election that was drafted under an older version. Returns the same object if the
+ * election already has safeguards. Transactions of older versions count as step 0, so all parties go on with
+ * step 1.
  */
 export function safeguarded(election: ElectionState): ElectionState {
   const { record } = election

@@ -3,9 +3,9 @@
  * of the archive counts every ballot on it. The list of all ballots (`ballotsRoot`) does not change, so
  * anyone can see which ballots the board lost.
  *
- * An event takes 10 to 20 microseconds, so each block sorts at most MAX_BLOCK_SORTED ballots. Until all are
- * sorted, the phase is `sorting`. It begins with a pause while trustees still open tickets of voters who
- * voted on paper (tickets.ts).
+ * The board is rebuilt ballot by ballot. Each ballot takes 10 to 20 microseconds, so a block sorts at most
+ * MAX_BLOCK_SORTED ballots. Until all ballots are sorted, the phase is `sorting`. In this phase the election
+ * first waits until the trustees have opened all tickets of voters who voted on paper (tickets.ts).
  */
 import { assert } from '../../base/index.ts'
 import { nextEvent, payloadHash, sizedTallyJson } from '../../election/index.ts'
@@ -32,14 +32,14 @@ export function closed(open: ElectionState, moment: CeremonyMoment): ElectionSta
 }
 
 /**
- * Counts the ballots sorted so far: those on the new board, whose Setup event has height 0, plus those
- * left out.
+ * Counts the ballots sorted so far: the ballots on the rebuilt board plus the ballots left out. The board's
+ * height equals its number of ballots, because the Setup event has height 0.
  */
 export function sortedBallots({ phase, ballots, board, paper }: ElectionRecord): number {
   return phase === 'sorting' ? (board?.height ?? 0) + (paper?.leftOut ?? 0) : ballots
 }
 
-/** Sorts up to `room` more ballots of the election. The last one completes the board. */
+/** Sorts up to `room` more ballots of the election, and completes the board after the last ballot. */
 export function sorted(election: ElectionState, room: number, moment: CeremonyMoment): ElectionState {
   const { record, ballots, voters } = election
   const { board, paper } = record

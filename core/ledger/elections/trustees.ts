@@ -2,10 +2,10 @@
  * The trustees of an election: their places in the draft, their names, their owner numbers in Belenios, and
  * the Belenios structure of their keys, built from what they published.
  *
- * A *place* counts the draft's mandatory trustees and then its others, from 0, and never changes. An *owner*
- * number (Belenios' word) counts the trustees in the Belenios structure from 1: the mandatory ones as
- * `Single` items, then the members of the successful ceremony as one `Pedersen` item. A trustee that the
- * ceremony left out has a place but no owner number.
+ * A trustee's *place* is its index in the draft, from 0, with the mandatory trustees first. A place never
+ * changes. An *owner* number (Belenios' word) is a trustee's index in the Belenios structure, from 1: the
+ * mandatory ones as `Single` items, then the members of the successful ceremony as one `Pedersen` item. A
+ * trustee that the ceremony left out has a place but no owner number.
  */
 import { assert, equalBytes, remembered, toHex, unwrap } from '../../base/index.ts'
 import { type Point, pointToHex } from '../../crypto/index.ts'
@@ -45,13 +45,13 @@ export function placeOfOwner(draft: ElectionDraft, ceremony: Ceremony, owner: nu
 const readCertificate = remembered((bytes: Uint8Array) => unwrap(belenios.decodeTrusteeCertificate(bytes)))
 const readPolynomial = remembered((bytes: Uint8Array) => unwrap(belenios.decodePublicPolynomial(bytes)))
 
-/** A member's certificate. It was verified when it was accepted. */
+/** Decodes a member's certificate without verifying it; the ledger verified it on arrival. */
 export function certificateOf({ certificate }: CeremonyMember): belenios.TrusteeCertificate {
   assert(certificate !== undefined, 'every member has a certificate from the second step on')
   return readCertificate(certificate)
 }
 
-/** A member's polynomial. It was verified when it was accepted. */
+/** Decodes a member's polynomial without verifying it; the ledger verified it on arrival. */
 export function polynomialOf({ dealing }: CeremonyMember): belenios.PublicPolynomial {
   assert(dealing !== undefined, 'every member has dealt')
   return readPolynomial(dealing.polynomial)
@@ -117,8 +117,8 @@ export function verificationKeyOf(draft: ElectionDraft, ceremony: Ceremony, owne
 }
 
 /**
- * The trustees that have contributed to a task, such as a decryption, that needs all mandatory trustees and a
- * threshold of the others.
+ * The trustees that have contributed to a decryption or to the shuffles. Either task needs all mandatory
+ * trustees and a threshold of the other trustees.
  */
 interface GivenParts {
   readonly draft: ElectionDraft

@@ -1,5 +1,6 @@
 /**
- * How many places an election takes, and how many each administrator has used. `draft-places.ts` limits them.
+ * Measures the size of an election in *places*, and counts the places that each administrator has used.
+ * `draft-places.ts` enforces the limits.
  */
 import { remembered, toHex } from '../../base/index.ts'
 import { choiceCount } from '../../election/index.ts'

@@ -1,10 +1,10 @@
 /**
- * How decided measures become amendments of a state, and how newcomers accept their seats.
+ * Turns decided measures into amendments, and records when new validators accept their seats.
  *
  * A newcomer must accept its seat as a validator in time. Its node does so by itself as soon as it has caught
  * up. Without this rule, a network could elect a validator that does not run, and would lack its vote from
- * then on. If the newcomer has not accepted by the time that headers must name the new set, the whole
- * amendment lapses.
+ * then on. If the newcomer has not accepted before the first header that must name the new validator set, the
+ * whole amendment lapses.
  */
 import { ok, refuse, toHex } from '../../base/index.ts'
 import { amendmentsKey, type ChangeLog } from '../state/image.ts'
@@ -37,7 +37,7 @@ export function applyAcceptance(
 export function withDecided(state: State, measure: Amending, log: ChangeLog): State {
   const amendment = { measure, decided: state.head.height + 1, isAccepted: newcomers(measure).length === 0 }
   const list = [...state.inside.amendments, amendment]
-  // The sort is stable: of two amendments for one height, the one decided first comes first.
+  // The sort is stable, so amendments for the same height stay in the order in which they were decided.
   return withAmendments(
     state,
     list.sort((one, other) => one.measure.from - other.measure.from),

@@ -50,8 +50,8 @@ export const encodeAmendments: ssz.Encode<readonly Amendment[]> = amendments.enc
 export const decodeAmendments: ssz.Decode<readonly Amendment[]> = amendments.decode
 
 /**
- * Reads the amendments from the entries of a durable image. They come first, so the rest of the image is not
- * read.
+ * Reads the amendments from the entries of a durable image. The amendments' key sorts first, so only the
+ * first entry is read.
  */
 export async function amendmentsIn(
   entries: AsyncIterable<readonly [Uint8Array, Uint8Array]>,
@@ -62,8 +62,8 @@ export async function amendmentsIn(
 }
 
 /**
- * Computes the SSZ root of the amendments. It is zeros while there are none, as if the state had no such
- * field.
+ * Computes the SSZ root of the amendments. Without amendments the root is all zeros, as if the state had no
+ * such field.
  */
 export const amendmentsRoot: (list: readonly Amendment[]) => Uint8Array = remembered((list) =>
   list.length === 0 ? ZERO_ROOT : amendments.root(list),
@@ -80,8 +80,8 @@ export interface Amended {
 const filesOf = remembered((_: readonly Amendment[]) => new Map<number, Genesis>())
 
 /**
- * Returns the amended genesis file at a height. It is final for heights from 1 to two above the state's head;
- * for later heights it has the decisions made so far.
+ * Returns the amended genesis file at a height. Up to two heights above the state's head, the result is
+ * final. For later heights, it reflects only the decisions made so far.
  */
 export function genesisAt({ genesis, inside }: Amended, height: number): Genesis {
   return amendedAt(genesis, inside.amendments, height)
@@ -154,7 +154,7 @@ export function changesValidators(measure: Amending): boolean {
   return measure.kind === 'offices' && measure.changes.some(({ office }) => office === 'validator')
 }
 
-/** Finds the amendment that offers this key a seat which it has not accepted yet. */
+/** Finds the amendment that offers this key a validator's seat, if the offer is not accepted yet. */
 export function awaitedSeat({ inside }: Amended, key: Uint8Array): Amendment | undefined {
   return inside.amendments.find(
     ({ measure, isAccepted }) =>
@@ -163,7 +163,7 @@ export function awaitedSeat({ inside }: Amended, key: Uint8Array): Amendment | u
 }
 
 /**
- * Returns the public keys, in order, of the validators that decide on a height. Valid from height 1 to two
+ * Returns the public keys, in order, of the validators that decide on a height. `height` may be at most two
  * above the state's head.
  */
 export function validatorsAt(state: Amended, height: number): readonly Uint8Array[] {
@@ -171,16 +171,16 @@ export function validatorsAt(state: Amended, height: number): readonly Uint8Arra
 }
 
 /**
- * Returns the public keys, in order, of the validators in a genesis file, amended or not. A set stays the
- * same object while it is in force.
+ * Returns the public keys, in order, of the validators in a genesis file, amended or not. The same genesis
+ * object always gives the same array.
  */
 export const validatorKeysOf: (genesis: Genesis) => readonly Uint8Array[] = remembered(({ validators }) =>
   validators.map(({ publicKey }) => publicKey),
 )
 
 /**
- * Lists the heights from `from` to `to`, both included, whose header announces a new validator set. Returns
- * at most the first `most`, ascending.
+ * Lists the heights whose headers announce a new validator set, from `from` to `to` inclusive. Returns the
+ * lowest `most` of these heights in ascending order.
  */
 export function setEnds(
   { inside }: Pick<Amended, 'inside'>,

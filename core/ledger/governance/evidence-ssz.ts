@@ -1,11 +1,12 @@
 /**
- * The bytes of evidence that a validator signed two statements of agreement for one slot, and of the
- * conviction that the state keeps.
+ * The encodings of evidence and convictions. Evidence shows that a validator signed two consensus statements
+ * for one slot. The state then keeps a conviction.
  *
  * The ledger knows only the form of the statements that validators sign (consensus/README.md, "Encodings"; a
  * test compares the two): domain tag, network id, slot (kind, height, round), and the rest, here called
  * content. The verifier inserts tag and network id, so that evidence convicts only in its own network (T15).
- * The two contents ascend, so that a contradiction has only one encoding, apart from its signatures.
+ * Evidence lists the two contents in ascending byte order, so that a contradiction has only one encoding,
+ * apart from its signatures.
  */
 import { assert, compareBytes, concat, remembered, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -101,7 +102,7 @@ export const encodeEquivocation: ssz.Encode<Equivocation> = equivocations.encode
  */
 export const decodeEquivocation: ssz.Decode<Equivocation> = equivocations.decode
 
-/** Returns the bytes that the two signatures must cover in this network, 114 each. */
+/** Returns the two statements as the validator must have signed them in this network, 114 bytes each. */
 export function signedStatements(
   networkId: Uint8Array,
   { slot, first, second }: Equivocation,

@@ -11,8 +11,8 @@ export interface OpenMotion {
   readonly height: number
   readonly measure: Measure
   /**
-   * Places of the approving validators in their set, in the order of their approvals. The first one made the
-   * motion.
+   * The approving validators' indexes in the validator set, in the order of their approvals. The first
+   * validator in the list made the motion.
    */
   readonly approvals: readonly number[]
 }
@@ -21,7 +21,7 @@ export interface OpenMotion {
 export interface Upgrade {
   readonly version: number
   readonly from: number
-  /** Height of the block that decided it. */
+  /** Height of the block that decided the upgrade. */
   readonly decided: number
 }
 
@@ -62,8 +62,8 @@ export function governanceFrom(version = 1): Governance {
 }
 
 /**
- * Computes the SSZ root of governance. It is zeros in version 1 while there is no decision and no open
- * motion, as if the state had no such field.
+ * Computes the SSZ root of governance. In protocol version 1 with no decision and no open motion, the root is
+ * all zeros, as if the state had no such field.
  */
 export const governanceRoot: (governance: Governance) => Uint8Array = remembered((governance) => {
   const { decisions, version, upgrade, motions } = governance

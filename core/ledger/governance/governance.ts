@@ -170,7 +170,7 @@ export function applyApproval(
   return approved(state, before, motion, validator, log)
 }
 
-/** Counts an approval. The one that completes a quorum decides the measure [G3]. */
+/** Counts an approval, and decides the measure if this approval completes a quorum [G3]. */
 function approved(
   state: State,
   before: Governance,

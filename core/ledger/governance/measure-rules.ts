@@ -1,5 +1,5 @@
 /**
- * The rules that a measure must satisfy on top of everything already decided, whether in force or not.
+ * The rules for a valid measure. They assume that all earlier decisions apply, even those not yet in force.
  *
  *  M1  An upgrade leads to the version after the present one. Until a decided upgrade is in force, another
  *      decision may move it to another height.

@@ -2,8 +2,8 @@
  * The measures that validators can decide, and their bytes. Every measure names the height at which it takes
  * effect, `from`.
  *
- * A measure is encoded as one list of bytes with its kind and its body, so that new kinds do not change any
- * other format.
+ * Other formats embed a measure as an opaque list of bytes (its kind, then its body), so a new kind of
+ * measure does not change them.
  */
 import { concat, ok, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -15,8 +15,8 @@ export const OFFICES = ['validator', 'administrator', 'registrar', 'trustee'] as
 export type Office = (typeof OFFICES)[number]
 
 /**
- * A change of one seat: its holder leaves, a new one joins, or both. If both, the new holder takes the same
- * place in the list.
+ * A change of one seat: its holder leaves, a new holder joins, or both. A replacement takes the old holder's
+ * position in the list.
  */
 export interface OfficeChange {
   readonly office: Office
@@ -56,7 +56,7 @@ const CHANGE: ssz.Schema<OfficeChange> = ssz.container({
   ),
 })
 
-/** Parameters are a list of numbers and values, ascending by number. */
+/** Parameters are encoded as a list of pairs (index in `PARAMETER_NAMES`, value), ascending by index. */
 const PARAMETERS: ssz.Schema<Partial<Parameters>> = ssz.converted(
   ssz.listOf(
     ssz.container<{ readonly parameter: number; readonly value: number }>({
@@ -87,8 +87,8 @@ const bodyOf = <T extends object>(fields: ssz.Fields<NoInfer<T>>): ssz.Codec<T> 
   ssz.codecOf(ssz.container<T>(fields), limits.MAX_MEASURE_BYTES - 1)
 
 /**
- * The body of each kind. The order determines the first byte of a measure, so a new kind goes to the end and
- * none is ever removed.
+ * The codec for the body of each kind of measure. The order determines a measure's first byte, so add new
+ * kinds at the end and never remove one.
  */
 const BODIES: { readonly [K in Measure['kind']]: ssz.Codec<Body<K>> } = {
   upgrade: bodyOf({ version: ssz.UINT16, from: ssz.SAFE_UINT64 }),

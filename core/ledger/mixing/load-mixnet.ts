@@ -1,6 +1,6 @@
 /**
  * Rebuilds an election's mixnet and its ciphertexts for rankings and grades from the durable image. The
- * record has only their hashes.
+ * election's record has only hashes of this data.
  */
 import { equalBytes } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'

@@ -16,24 +16,33 @@ import { createTicketDecryption, createTicketShuffle, ticketBytes } from '../tic
 import type { MixedRows } from './mixing-work.ts'
 import { mixedTally } from './mixnet.ts'
 
-/** A job for {@link mix}. `election` is the election's JSON, and `rows` are the present ciphertexts. */
+/**
+ * A job for {@link mix}. `election` is the election's JSON, and `rows` are the ciphertexts after the latest
+ * shuffle, if any.
+ */
 export type MixJob = { readonly election: string; readonly rows: MixedRows } & (
   | { readonly kind: 'shuffle' }
   /**
-   * `tally` has the sums of the other questions, `key` is the trustee's private key, big-endian. The key is
-   * wiped afterwards.
+   * Makes a partial decryption. `tally` has the sums for the questions that are not mixed. `key` is the
+   * trustee's private key, big-endian, and is wiped afterwards.
    */
   | { readonly kind: 'decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }
   /** A decryption followed by the proof of its factors, which protocol version 4 requires. */
   | { readonly kind: 'proved-decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }
   /** Verifies the JSON of a shuffle. */
   | { readonly kind: 'check'; readonly shuffle: string }
-  /** A shuffle or decryption of a batch of tickets (ticket-batches.ts), which is the only row. */
+  /**
+   * A shuffle or decryption of a batch of tickets (ticket-batches.ts). `rows` has one row: the batch's
+   * ciphertexts.
+   */
   | { readonly kind: 'ticket-shuffle' }
   | { readonly kind: 'ticket-decryption'; readonly key: Uint8Array }
 )
 
-/** Returns the compact form of a shuffle or decryption. Returns no bytes if a checked shuffle is invalid. */
+/**
+ * Runs a job, and returns the shuffle or decryption in compact form. A `check` job returns an empty array if
+ * the shuffle is invalid.
+ */
 export function mix(job: MixJob, random: Random): Uint8Array {
   const { rows } = job
   const election = parseAnyElection(job.election)

@@ -29,8 +29,8 @@ export function mixedTallyOf(state: State, uuid: string): EncryptedTally | undef
 }
 
 /**
- * Whether the trustee that the record names has signed this shuffle. An archive alone does not prove the
- * author.
+ * Whether a shuffle is signed by the trustee that the record names as its author. An archive alone does not
+ * prove who made a shuffle.
  */
 export function isTrusteesShuffle(
   networkId: Uint8Array,
@@ -46,8 +46,8 @@ export function isTrusteesShuffle(
 }
 
 /**
- * Splits the compact form of a shuffle or decryption into parts, to be sent one after the other. Each needs
- * `withStep` before it is signed.
+ * Splits the compact form of a shuffle or decryption into parts, to be sent one after the other. Call
+ * `withStep` on each part before signing it.
  */
 export function splitMixing(
   uuid: string,
@@ -62,8 +62,8 @@ export function splitMixing(
 }
 
 /**
- * Splits the outcome of a job `proved-decryption` (mix.ts) into parts. The last one has the proof of the
- * factors.
+ * Splits the output of a `proved-decryption` job (mix.ts) into parts. The last part carries the proof of the
+ * decryption's factors.
  */
 export function splitProvedDecryption(
   uuid: string,

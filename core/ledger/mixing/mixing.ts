@@ -1,7 +1,7 @@
 /**
  * The mixnet of an election with rankings or grades (Belenios specification 4.19). After the closing, the
- * trustees shuffle the ballots one after the other. Every validator verifies each shuffle. Only then is every
- * ballot decrypted, when it can no longer be linked to its voter.
+ * trustees shuffle the ballots one after the other. Every validator verifies each shuffle. The ballots are
+ * decrypted only after the shuffles, when they can no longer be linked to their voters.
  *
  *  - The trustees take turns: first the one with the fewest faults, then the one with the lowest number. A
  *    trustee that publishes nothing until the end of its turn, in block time, or publishes a false shuffle is
@@ -12,7 +12,7 @@
  *  - A shuffle or decryption can be larger than a transaction. Its parts come in order. A trustee that begins
  *    anew with a first part replaces its earlier parts.
  *
- * Partial decryptions have the same form as shuffles here, because they have a factor for each ballot. From
+ * Partial decryptions are split into parts like shuffles, because they have a factor for each ballot. From
  * protocol version 4 on, parts name their step (steps.ts), and the last part of a decryption has the proof of
  * its factors.
  */
@@ -89,7 +89,7 @@ export function newMixing(election: ElectionState): Mixing | undefined {
       }
 }
 
-/** Begins the first turn when the ballots are complete. */
+/** Begins the first trustee's turn to shuffle, once the board has all its ballots. */
 export function mixingBegun(election: ElectionState, moment: CeremonyMoment): ElectionState {
   const { mixing } = election.record
   if (mixing === undefined) return election
@@ -127,7 +127,7 @@ export function mixingTurnMs(
   return heartbeatMs + (4 + parts) * roundTimeoutMs + questions * ballots * MIXING_MS
 }
 
-/** Passes over a trustee whose turn is over. Returns the same object if nothing changes. */
+/** Skips a trustee whose turn has run out. Returns the same object if nothing changes. */
 export function atTurnEnd(
   election: ElectionState,
   moment: CeremonyMoment & { readonly stalledMs: number },
@@ -164,8 +164,8 @@ export const NO_FACTOR_PROOF =
   'the decryption has no proof of its factors; the trustee needs a newer release of psephos'
 
 /**
- * Checks that this part comes next. Its signature is verified later, and the proofs when all parts have
- * arrived.
+ * Checks that this part of a shuffle or decryption comes next. The part's signature is verified later, and
+ * the proofs are verified when all parts have arrived.
  */
 export function checkMixingPart(election: ElectionState, part: Part): Checked {
   const { trustee, hash, index } = part
@@ -201,8 +201,8 @@ function checkContent(election: ElectionState, { index, content, factorProof }: 
   const { mixing, safeguards } = election.record
   const left = wholeBytes(election) - index * MAX_MIXING_PART_BYTES
   const expected = Math.min(MAX_MIXING_PART_BYTES, left)
-  // The code is not `malformed`, because the length depends on the state: a peer at another height may expect
-  // another.
+  // Refuse with `wrong-step`, not `malformed`: the expected length depends on the state, so the part may be
+  // valid for a peer at another height.
   if (content.length !== expected)
     return refuse('wrong-step', `part ${index + 1} has ${content.length} bytes, not ${expected}`)
   const needsProof = safeguards !== undefined && mixing?.turn === 0 && expected === left
@@ -226,7 +226,7 @@ function lengthsOf({ ciphertexts }: EncryptedTally): readonly number[] {
   return ciphertexts.map(({ length }) => length)
 }
 
-/** Adds a part. The last one completes a shuffle or a decryption, which counts if its proofs verify. */
+/** Adds a part. A completed shuffle or decryption is accepted if its proofs verify. */
 export function applyMixingPart(
   election: ElectionState,
   { trustee, hash, index, content, signature, step = 0, factorProof }: Part,
@@ -269,7 +269,7 @@ export function nextDigest(before: Uint8Array | undefined, part: Uint8Array): Ui
   return sha256(concat(before ?? ZERO_ROOT, sha256(part)))
 }
 
-/** Drops the parts of a trustee. */
+/** Drops the parts of a trustee's incomplete shuffle or decryption. */
 function withoutParts(election: ElectionState, owner: number, log: ChangeLog): ElectionState {
   const { mixing, mixnet } = mixedOf(election)
   const dropped = mixnet.parts.get(owner)
@@ -374,8 +374,8 @@ function withMixedResult(election: ElectionState, tally: EncryptedTally): Electi
   const { questions } = record.draft
   const trustees = trusteesOf(record.draft, ceremony)
   const result = computeAnyResult(questions, trustees, tally, ownedDecryptions(election), record.votedWeight)
-  // Only a false factor from before protocol version 4 can cause this. The election ends, and the network
-  // continues.
+  // A result can fail only because of a false decryption factor that was accepted before protocol version 4.
+  // Abandon the election instead of stopping the network.
   if (!result.ok)
     return withRecord(election, { phase: 'abandoned', reason: `no result: ${result.error.detail}` })
   const { counts, votes } = splitResult(result.value)

@@ -1,7 +1,7 @@
 /**
- * The ciphertexts of questions for rankings and grades (`NonHomomorphic`). They are not added up: each
- * ballot's are kept until the closing, and then the trustees shuffle them (mixing.ts). The record has only
- * their hashes, because they can take megabytes.
+ * The ciphertexts of questions for rankings and grades (`NonHomomorphic`). These ciphertexts are not added
+ * up. The ledger keeps them until the closing, and then the trustees shuffle them (mixing.ts). The record has
+ * only hashes, because the ciphertexts can take megabytes.
  */
 import { assert, concatAll } from '../../base/index.ts'
 import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
@@ -26,7 +26,8 @@ export function mixedQuestions({ questions }: Pick<ElectionDraft, 'questions'>):
 }
 
 /**
- * Stores the encrypted numbers of a block's ballots by the voter's place on the roll, replacing earlier ones.
+ * Stores the encrypted rankings and grades of a block's ballots, by the voter's place on the roll. They
+ * replace those of the voter's previous ballot.
  */
 export function withBallotNumbers(
   election: ElectionState,
@@ -34,7 +35,7 @@ export function withBallotNumbers(
   log: ChangeLog,
 ): ElectionState {
   if (election.record.mixing === undefined) return election
-  // Copy once for each block. Copying for each ballot takes half a minute for 10,000 ballots.
+  // Copy the map once for each block. A copy for each ballot would take half a minute for 10,000 ballots.
   const numbers = new Map(election.numbers)
   const hashes: (readonly [number, Uint8Array])[] = []
   for (const [place, { ballot }] of cast) {
@@ -52,8 +53,8 @@ export function withBallotNumbers(
 }
 
 /**
- * Returns the encrypted numbers of all counting ballots: a row for each question, sorted as Belenios
- * requires.
+ * Returns the encrypted rankings and grades of all ballots that count: a row for each question, sorted as
+ * Belenios requires.
  */
 export function castRows(election: ElectionState): Mixnet['rows'] {
   const { numbers, record } = election
@@ -68,7 +69,10 @@ export function castRows(election: ElectionState): Mixnet['rows'] {
   })
 }
 
-/** Fills the tally's empty rows with these rows of ciphertexts. */
+/**
+ * Inserts `rows` into the tally, one for each question for rankings or grades. The tally has empty rows for
+ * these questions.
+ */
 export function mixedTally(
   questions: readonly AnyQuestion[],
   tally: EncryptedTally,
@@ -93,7 +97,9 @@ export function castTallyJson(election: ElectionState): string {
   )
 }
 
-/** Returns the ciphertexts of the last shuffle, or those of the ballots before the first shuffle. */
+/**
+ * Returns the ciphertexts of the last shuffle, or the ballots' own ciphertexts if there is no shuffle yet.
+ */
 export function presentRows({ rows, shuffles }: Mixnet): Mixnet['rows'] {
   return shuffles.at(-1)?.ciphertexts ?? rows
 }

@@ -9,8 +9,8 @@ export type MixingFaultKind = 'silent' | 'false-shuffle' | 'false-decryption'
  */
 export interface Mixing {
   /**
-   * SSZ root of the list of the SHA-256 of each voter's encrypted numbers, by place on the roll; zeros for no
-   * ballot.
+   * SSZ root of a list with one hash for each place on the roll: the SHA-256 of the voter's encrypted
+   * rankings and grades, or zeros if the voter has no ballot.
    */
   readonly numbersRoot: Uint8Array
   /** The trustee that has to shuffle next; 0 before the closing, and once enough trustees have shuffled. */
@@ -37,7 +37,9 @@ export interface AcceptedShuffle {
   readonly owner: number
   /** SHA-256 of the compact form. */
   readonly hash: Uint8Array
-  /** The trustee's signature of the last part, which proves whose shuffle it is (mixing-work.ts). */
+  /**
+   * The trustee's signature on the shuffle's last part, which proves who made the shuffle (mixing-work.ts).
+   */
   readonly signature: Uint8Array
 }
 

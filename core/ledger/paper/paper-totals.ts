@@ -2,9 +2,9 @@
  * The totals of the paper ballots, which registrars state after the closing. They become the result on paper
  * once `registrarThreshold` registrars agree. Nothing else in the election depends on them.
  *
- * From protocol version 4 on, agreed totals stand until as many registrars agree on others. Only statements
- * made since the last agreement count for that. Otherwise one registrar could change the result by repeating
- * another registrar's old mistake.
+ * From protocol version 4 on, agreed totals stand until `registrarThreshold` registrars agree on different
+ * totals. Only statements made since the last agreement count towards a new agreement. Otherwise one
+ * registrar could change the result by repeating another registrar's old mistake.
  */
 import { ok, refuse } from '../../base/index.ts'
 import { type AnyQuestion, choiceCount, isLists, isNumbers } from '../../election/index.ts'
@@ -15,8 +15,8 @@ import type { ElectionRecord, Paper, PaperAgreement, PaperTotals } from '../type
 import { numberOf, paperOf } from './paper.ts'
 
 /**
- * Checks a statement, except for its signature and the phase. With `hasLimits`, the totals must not exceed
- * the roll, and a registrar can make only a limited number of statements.
+ * Checks a registrar's statement of paper totals, except for its signature and the phase. With `hasLimits`,
+ * the totals must not exceed the roll, and a registrar can make only a limited number of statements.
  */
 export function checkPaperTotals(
   { record }: ElectionState,
@@ -39,7 +39,7 @@ function votesOf(question: AnyQuestion): bigint {
   return BigInt(isLists(question) ? choiceCount(question) : Math.max(1, question.max))
 }
 
-/** Whether these counts are more than voters with a total weight of `votes` can give. */
+/** Whether the counts in `row` exceed what voters with a total weight of `votes` can cast. */
 function exceeds(row: readonly bigint[], question: AnyQuestion, votes: bigint): boolean {
   const sum = row.reduce((before, count) => before + count, 0n)
   return row.some((count) => count > votes) || sum > votes * votesOf(question)
@@ -61,8 +61,8 @@ function formFault({ draft, roll }: ElectionRecord, { ballots, counts }: PaperTo
 }
 
 /**
- * Says how totals exceed the roll; undefined if they do not. A ticket may stand for a voter who is not on the
- * roll.
+ * Describes how the totals exceed the roll; undefined if they do not. Tickets raise the allowed number of
+ * ballots, because a ticket's voter may be missing from the roll.
  */
 export function excessOverRoll(
   { draft, roll, tickets }: ElectionRecord,
@@ -98,8 +98,8 @@ export function applyPaperTotals(
 }
 
 /**
- * Returns the registrars' latest statements made since the last agreement. Only these count towards a new
- * one.
+ * Returns each registrar's latest statement, if it was made after the last agreement. Only these statements
+ * count towards a new agreement.
  */
 export function unspentStatements({ paper, safeguards }: ElectionRecord): Paper['totals'] {
   const spent = safeguards?.agreement?.numbers ?? []
@@ -114,8 +114,8 @@ export function agreedTotals(record: ElectionRecord): PaperTotals | undefined {
 }
 
 /**
- * Returns the agreement by the rule before version 4: enough latest statements agree on exactly one set of
- * totals.
+ * Returns the agreed paper totals by the rule before protocol version 4: exactly one set of totals must
+ * appear in the latest statements of `registrarThreshold` or more registrars.
  */
 export function agreementOf(record: ElectionRecord): PaperAgreement | undefined {
   const all = (record.paper?.totals ?? []).map(({ totals }) => totals)

@@ -2,12 +2,12 @@
  * Votes on paper beside electronic ballots. A voter who votes on paper is struck off. From then on none of
  * that voter's electronic ballots counts, whether cast before or after.
  *
- * Each registrar submits its own lists of voters, in any order. A voter is struck off when as many registrars
- * have named the voter as must sign the roll. No entry can be taken back.
+ * Each registrar submits its own lists of voters, in any order. A voter is struck off once
+ * `registrarThreshold` registrars have listed the voter. A registrar cannot withdraw a voter from its lists.
  *
- * In the list of counting ballots, such a voter has the value {@link STRUCK_OFF}, so the usual proof of the
- * counting ballot also shows the strike. A ballot that had counted is subtracted from the tally at once, and
- * never decrypted on its own. sorting.ts removes it from the board.
+ * In the list of counting ballots, a voter who is struck off has the value {@link STRUCK_OFF}, so the usual
+ * proof of the counting ballot also shows the strike. A ballot that had counted is subtracted from the tally
+ * at once, and never decrypted on its own. sorting.ts removes that ballot from the board.
  */
 import { equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
@@ -27,7 +27,10 @@ import type { Checked, Rejection, TransactionOf } from '../transactions/transact
 import type { Unsigned } from '../transactions/transaction-ssz.ts'
 import type { ElectionDraft, ElectionRecord, Paper } from '../types.ts'
 
-/** Returns the record's figures about paper, which are all zero before the first strike or statement. */
+/**
+ * Returns the record's figures about paper votes. All are zero until a registrar strikes off a voter or
+ * states totals.
+ */
 export function paperOf({ draft, paper }: ElectionRecord): Paper {
   const none = { named: 0, struck: 0, withdrawn: 0, leftOut: 0, totals: [] }
   return paper ?? { strikesRoot: ZERO_ROOT, lists: draft.registrars.map(() => 0), ...none }
@@ -43,8 +46,8 @@ function strikersAt(strikes: ListTree, place: number): number {
 }
 
 /**
- * Encodes the registrars that struck off a voter: bit n is registrar n of the draft. The durable image has
- * the first four bytes.
+ * Encodes the registrars that struck off a voter: bit n is registrar n of the draft. The durable image stores
+ * only the first four of the 32 bytes.
  */
 export function strikersValue(strikers: number): Uint8Array {
   const value = new Uint8Array(32)
@@ -58,7 +61,10 @@ export function strikersCount(strikers: number): number {
   return count
 }
 
-/** Checks a list of voters to strike off, without its signature. The phase must be checked before. */
+/**
+ * Checks a list of voters to strike off, but not its signature. The caller must have checked the election's
+ * phase.
+ */
 export function checkRollStrike(
   { roll, strikes, record }: ElectionState,
   { registrar, credentials }: TransactionOf<'rollStrike'>,
@@ -94,8 +100,9 @@ export function applyRollStrike(
 }
 
 /**
- * Notes that these registrars (bit n is registrar n of the draft) have struck off voters. A voter's ballot is
- * withdrawn once enough registrars have done so. Skips credentials that are not on the roll.
+ * Records that the registrars in `by` (bit n is registrar n of the draft) have struck off these credentials.
+ * A voter's ballot is withdrawn once enough registrars have done so. Skips credentials that are not on the
+ * roll.
  */
 export function struckOff(
   election: ElectionState,

@@ -10,8 +10,8 @@ export interface PaperTotals {
 
 export interface Paper {
   /**
-   * SSZ root of the list of the registrars that have struck off each voter, by place on the roll: bit n is
-   * registrar n of the draft.
+   * SSZ root of a list with a bit mask for each place on the roll. Bit n is set if registrar n of the draft
+   * has struck off the voter.
    */
   readonly strikesRoot: Uint8Array
   /** Number of lists of voters that each registrar has submitted, in the order of the draft. */
@@ -22,7 +22,7 @@ export interface Paper {
    */
   readonly named: number
   readonly struck: number
-  /** Number of voters struck off whose ballot had counted until then. */
+  /** Number of voters whose ballot was subtracted from the tally because they were struck off. */
   readonly withdrawn: number
   /**
    * Number of ballots that the closing removed from the board because their voters are struck off, including
@@ -41,8 +41,8 @@ export interface Paper {
 export interface PaperAgreement {
   readonly totals: PaperTotals
   /**
-   * The number of each registrar's latest statement at that moment, or 0. Only later statements can replace
-   * the totals.
+   * The number of each registrar's latest statement at the time of the agreement, or 0. Only later statements
+   * can replace the agreed totals.
    */
   readonly numbers: readonly number[]
 }

@@ -1,7 +1,7 @@
 /**
- * Proofs of absence against a certified state root (T26): no election has a uuid, a board has no ballot with
- * an id, a roll has no credential. A client can believe one peer that sends such a proof, because no peer can
- * prove a false absence. Verifiers accept hostile values.
+ * Proofs against a certified state root (T26) that an election does not exist, that a ballot is not on a
+ * board, or that a credential is not on a roll. A client can believe one peer that sends such a proof,
+ * because no peer can prove a false absence. The verifiers are safe to call with hostile input.
  */
 import { equalBytes, refuse } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
@@ -21,8 +21,8 @@ import type { ElectionRecord } from '../types.ts'
 import { isUnder, ROOT_BYTES, type Verified, verdict } from './merkle.ts'
 
 /**
- * Proof that no election has a uuid: the uuid's path in the set of uuids, and the branch from that set to the
- * state root.
+ * Proof that no election has a given uuid: the uuid's path in the set of uuids, and the branch from that set
+ * to the state root.
  */
 export interface NoElectionProof extends AbsenceProof {
   readonly branch: readonly Uint8Array[]
@@ -33,8 +33,8 @@ export interface ProvedEntry extends RollEntry {
 }
 
 /**
- * Proof that a roll lacks a credential: its neighbours among the ascending entries. At either end of the roll
- * there is only one neighbour, and without a roll there is none.
+ * Proof that a roll lacks a credential: the two adjacent entries between which the credential would be
+ * sorted. At either end of the roll there is only one neighbour, and without a roll there is none.
  */
 export interface NotOnRollProof {
   readonly place: number
@@ -61,8 +61,8 @@ export function verifyNoElection(
 }
 
 /**
- * Verifies that this state root commits to an empty set of elections. The proof of absence of any uuid shows
- * that, if its path is empty.
+ * Verifies that this state root commits to an empty set of elections. A proof of absence for any uuid shows
+ * this if the proof's path is empty.
  */
 export function verifyNoElections(stateRoot: Uint8Array, proof: NoElectionProof): Verified {
   return proof.siblings.length === 0 && proof.bucket.length === 0
@@ -123,7 +123,7 @@ export function verifyNotOnRoll(
   )
 }
 
-/** Whether the proved neighbours of a place on the roll leave no room for the credential. */
+/** Whether the proof shows adjacent entries of the roll between which the credential would be sorted. */
 function isBetween(
   { root, voters }: NonNullable<ElectionRecord['roll']>,
   credential: Uint8Array,

@@ -1,8 +1,9 @@
 /**
  * The questions that a client can ask about elections, and the proofs that answer them. A proof shows either
- * the value or its absence. Each one rests on a single certified state root and names the election in
- * question. Proofs stay small, because they outline a record if only some of its fields matter. Verifiers
- * accept hostile values. They return undefined if there is proof that the election does not exist.
+ * the value or its absence. Each proof rests on a single certified state root and names its election. If only
+ * some fields of a record matter, the proof contains only those fields (outline.ts), so that it stays small.
+ * The verifiers are safe to call with hostile input. They return undefined if there is proof that the
+ * election does not exist.
  */
 import { equalBytes, ok, present, refuse } from '../../base/index.ts'
 import type { AbsenceProof } from '../state/id-trie.ts'
@@ -219,8 +220,8 @@ function presence<P, A>(
 const BOARD_FIELDS: readonly ('uuid' | keyof BoardSize)[] = ['uuid', 'ballotsRoot', 'ballots']
 
 /**
- * The present size of a board, and the proof whether it begins with an earlier board. `growth` is missing if
- * the board is not longer than the earlier one.
+ * The present size of a board, with a proof that shows whether the board extends an earlier version of
+ * itself. `growth` is absent unless the board is longer than that version.
  */
 export interface BoardGrowthProof extends SummaryProof {
   readonly growth?: GrowthProof
@@ -235,7 +236,10 @@ export interface BoardGrowth {
   readonly doesExtend: boolean
 }
 
-/** Verifies how a board relates to an earlier one. The state must not be older than the earlier board. */
+/**
+ * Verifies whether a board extends an earlier version of itself. `stateRoot` must not be older than
+ * `earlier`.
+ */
 export function verifyBoardGrowth(
   stateRoot: Uint8Array,
   uuid: string,

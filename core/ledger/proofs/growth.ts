@@ -23,7 +23,9 @@ export interface GrowthProof {
   readonly branch: readonly Uint8Array[]
 }
 
-/** Proves that the board extends its first `ballots` ballots; undefined if it is no longer than that. */
+/**
+ * Proves that the board extends its first `ballots` ballots; undefined if the board has no further ballots.
+ */
 export function proveExtends(state: State, uuid: string, ballots: number): GrowthProof | undefined {
   const board = findElection(state, uuid)?.ballots
   if (board === undefined || !Number.isSafeInteger(ballots) || ballots < 0 || ballots >= board.length)
@@ -32,8 +34,8 @@ export function proveExtends(state: State, uuid: string, ballots: number): Growt
 }
 
 /**
- * Whether the later board begins with the whole earlier one. Both must come from verified records, but the
- * proof may be hostile.
+ * Whether the later board begins with all ballots of the earlier board. `earlier` and `later` must come from
+ * verified records, but the proof may be hostile.
  */
 export function verifyExtends(
   earlier: BoardSize,

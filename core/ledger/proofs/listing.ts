@@ -1,7 +1,7 @@
 /**
- * The list of all elections of a network. The branch of each summary proves its place and the length of the
- * list. So a peer cannot leave out an election, and clients can read the list in pieces. The empty set of
- * uuids proves that there are none.
+ * The list of all elections of a network. The Merkle branch of each election's summary proves the election's
+ * position and the length of the list. So a peer cannot leave out an election, and clients can read the list
+ * in pieces. An empty set of uuids proves that the network has no elections.
  *
  * The state does not commit to the set of live elections. So a peer can prove each live election that it
  * lists, but not that the list is complete.
@@ -25,24 +25,27 @@ export interface Listed {
 }
 
 /**
- * A client adds this to a place to ask only for the live elections from there on. Earlier releases refuse
- * such a place.
+ * A client adds this number to its start position in the list of elections to ask only for live elections.
+ * Earlier releases refuse such a request.
  */
 export const LIVE_FROM: number = 2 ** 32
 
 /**
- * The index of the administrator among a record's roots. A key is its own root, so every outline shows it.
+ * The index of `administrator` among a record's fields. The SSZ root of a 32-byte key is the key itself, so
+ * every outline reveals the administrator's key.
  */
 const ADMINISTRATOR_FIELD = Object.keys(RECORD_FIELDS).indexOf('administrator')
 
-/** Returns the elections that are neither tallied nor abandoned, without visiting the others. */
+/**
+ * Returns the live elections, which are neither tallied nor abandoned, without reading any ended election.
+ */
 export function liveElections({ inside: { elections, live } }: State): readonly ElectionRecord[] {
   return live.map((place) => elementAt(elections, place).record)
 }
 
 /**
- * Proves the elections from this place on, or that there are none. Yields nothing for a place after the last
- * one.
+ * Yields a proof for each election from position `from` on, or one proof that the network has no elections.
+ * Yields nothing if `from` is past the last election.
  */
 export function* proveListing(state: State, from: number): Generator<SummaryProof> {
   const { elections } = state.inside
@@ -55,8 +58,8 @@ export function* proveListing(state: State, from: number): Generator<SummaryProo
 }
 
 /**
- * Yields the places to list. A list of live elections always ends with the network's last election, which
- * marks the end of the answer.
+ * Yields the positions of the elections to list. A list of live elections always ends with the network's last
+ * election, even if it is not live, to mark the end of the answer.
  */
 function* placesFrom({ inside: { elections, live } }: State, from: number): Generator<number> {
   const last = elections.length - 1

@@ -20,8 +20,8 @@ export function hashPair(left: Uint8Array, right: Uint8Array): Uint8Array {
 }
 
 /**
- * Computes the parents of `nodes`, which are `level` levels above the leaves. A missing last neighbour counts
- * as the root of a tree of zeros.
+ * Computes the parents of `nodes`, which are `level` levels above the leaves. An odd number of nodes is
+ * padded with the root of a tree of zeros.
  */
 export function parents(nodes: Uint8Array, level: number): Uint8Array {
   const count = nodes.length / ROOT_BYTES
@@ -53,8 +53,8 @@ export function rootOfBranch(leaf: Uint8Array, index: number, branch: readonly U
 }
 
 /**
- * Whether `leaf` is element `index` of an SSZ list of up to 2^depth elements with that root. Accepts any
- * values, including hostile ones.
+ * Whether `leaf` is element `index` of an SSZ list of up to 2^depth elements with that root. Safe to call
+ * with hostile input.
  */
 export function isInList(
   root: Uint8Array,
@@ -68,8 +68,8 @@ export function isInList(
 }
 
 /**
- * Whether a branch of `depth` siblings leads from the node at a valid index to this root. Accepts any node
- * and branch.
+ * Whether a branch of `depth` siblings leads from `node` to `root`. `index` must be valid; `node` and
+ * `branch` may be hostile.
  */
 export function isUnder(
   root: Uint8Array,

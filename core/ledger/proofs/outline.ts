@@ -1,8 +1,8 @@
 /**
  * Proofs of selected fields of an election's record and its draft. They stay small even if the other fields
  * (drafts, tallies, decryptions) are large. The roots of all fields make the record's root, and one branch
- * leads from there to the state root. The proof also contains the values of the selected fields. Verifiers
- * accept hostile values and return only what is proved.
+ * leads from there to the state root. The proof also contains the values of the selected fields. The
+ * verifiers are safe to call with hostile input, and return only proved values.
  */
 import { hashInto } from '@chainsafe/persistent-merkle-tree'
 import { assert, equalBytes, ok, refuse, remembered } from '../../base/index.ts'
@@ -14,7 +14,8 @@ import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { isBranch, isZero, ROOT_BYTES, type Verified } from './merkle.ts'
 
 /**
- * Every field that an outline can prove: those of the record and those of its draft. All their names differ.
+ * Every field that an outline can prove: the fields of the record and of its draft. No two fields have the
+ * same name.
  */
 export type OutlineValues = ElectionRecord & ElectionDraft
 export type OutlineField = keyof OutlineValues & string
@@ -43,11 +44,12 @@ export interface OutlineProof {
   /** `hash_tree_root` of each field of the record, in order. */
   readonly roots: readonly Uint8Array[]
   /**
-   * `hash_tree_root` of each field of the draft, in order; empty if the outline proves no single field of the
-   * draft.
+   * `hash_tree_root` of each field of the draft, in order; empty if no field inside the draft is selected.
    */
   readonly draftRoots: readonly Uint8Array[]
-  /** SSZ of the selected fields: those of the record in its order, then those of the draft. */
+  /**
+   * SSZ of the selected fields: first the record's fields, then the draft's, each in their declared order.
+   */
   readonly values: readonly Uint8Array[]
   readonly index: number
   readonly branch: readonly Uint8Array[]
@@ -132,8 +134,8 @@ export function verifyOutline<F extends OutlineField>(
 }
 
 /**
- * Whether these can be the roots of a record's fields. Absent last fields must be left out, so a last
- * optional root of zeros is refused.
+ * Whether these can be the roots of a record's fields. A record omits absent optional fields at its end, so
+ * the last root must not be zeros if it belongs to such a field.
  */
 function isRecord(roots: readonly Uint8Array[]): boolean {
   const { length } = roots
@@ -168,7 +170,7 @@ function decoded<T>(
   return ok(found)
 }
 
-/** Returns `hash_tree_root` of each field, in order. A record may lack the last ones. */
+/** Makes a cached function that returns the `hash_tree_root` of a value's first `countOf(value)` fields. */
 function rootsBy<T extends object>(
   codecs: FieldCodecs<T>,
   countOf: (value: T) => number,

@@ -1,4 +1,7 @@
-/** Proofs for a client that trusts only a certified state root (T26). Verifiers accept hostile values. */
+/**
+ * Proofs for a client that trusts only a certified state root (T26). The verifiers are safe to call with
+ * hostile input.
+ */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../ceremony/ceremony-ssz.ts'
 import {
@@ -102,8 +105,8 @@ export function verifyValidators(
 }
 
 /**
- * Governance and amendments with their branch to the state root, and the keys of the validators, whose places
- * the approvals name.
+ * Governance and amendments with their branch to the state root. The validators' keys are included because
+ * approvals refer to validators by index.
  */
 export interface GovernanceProof {
   readonly keys: readonly Uint8Array[]
@@ -149,7 +152,7 @@ export function proveCeremony(state: State, uuid: string): Uint8Array | undefine
   return election === undefined ? undefined : encodeCeremony(election.ceremony)
 }
 
-/** Verifies that a verified record commits to the ceremony, and returns it. */
+/** Verifies that a verified record commits to this ceremony, and returns the decoded ceremony. */
 export function verifyCeremony(record: ElectionRecord, bytes: Uint8Array): Verified<Ceremony> {
   const ceremony = decodeCeremony(bytes)
   if (!ceremony.ok) return refuse('bad-proof', `the ceremony is malformed: ${ceremony.error.detail}`)
@@ -199,8 +202,8 @@ export function proveCounting(state: State, uuid: string, credential: Uint8Array
 }
 
 /**
- * Verifies that a verified record commits to this entry of the roll, and to this ballot as the one that
- * counts for it (zeros: none).
+ * Verifies that a verified record commits to this entry of the roll, and that this ballot counts for the
+ * entry's voter. A ballot id of zeros means that no ballot counts.
  */
 export function verifyCounting(
   record: Pick<ElectionRecord, 'roll' | 'countingRoot'>,

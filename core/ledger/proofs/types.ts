@@ -18,8 +18,8 @@ export interface BoardProof {
   readonly branch: readonly Uint8Array[]
 }
 /**
- * Proof of a credential's weight on the roll and of the ballot that counts for it (zeros: none; or
- * STRUCK_OFF), under the record's roots.
+ * Proof of a credential's weight on the roll, and of the ballot that counts for the credential. `ballotId` is
+ * zeros if no ballot counts, and STRUCK_OFF if the voter is struck off.
  */
 export interface CountingProof {
   readonly entry: RollEntry

@@ -1,10 +1,11 @@
 /**
- * A roll while its registrar publishes it. Its chunks have one common hash and may come in any order. The
- * roll is complete when all chunks are there, and accepted when enough registrars have signed it (T11).
+ * A roll while its registrar publishes it. Its chunks all name the hash of the whole roll, and may come in
+ * any order. The roll is complete when all chunks are there, and accepted when enough registrars have signed
+ * it (T11).
  *
  * A roll of a million voters must not slow down a single block. So each chunk, when it arrives, adds its part
- * of the Merkle tree and of the hash of Belenios' list. The last chunk then causes little more work than the
- * others.
+ * of the Merkle tree and of the hash of Belenios' list. The last chunk then causes little more work than any
+ * other chunk.
  */
 import { sha256 as nobleSha256 } from '@noble/hashes/sha2.js'
 import { equalBytes, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
@@ -37,8 +38,8 @@ export interface PendingRoll {
 }
 
 /**
- * The hash of the first part of Belenios' list, up to the first missing chunk. Every change makes a new
- * object.
+ * The running hash of Belenios' list of credentials, up to the first missing chunk. Immutable: each change
+ * makes a new object.
  */
 interface ListPrefix {
   readonly next: number
@@ -95,7 +96,10 @@ function lastOf({ bytes }: HashedChunk): Uint8Array {
   return entryAt(bytes, bytes.length / ENTRY_BYTES - 1).credential
 }
 
-/** Adds a checked chunk. The last one completes the roll, which must then have the promised hash. */
+/**
+ * Adds a checked chunk. The last missing chunk completes the roll, which must then have the hash that its
+ * chunks name.
+ */
 export function withChunk(
   pending: PendingRoll,
   index: number,
@@ -143,8 +147,8 @@ export function progressOf(pending: PendingRoll): RollProgress {
 }
 
 /**
- * Splits a roll into unsigned chunks within the limits. `entries` may have any order. A roll that replaces
- * another needs `withStep`.
+ * Splits a roll into unsigned chunks within the limits. `entries` may have any order. If the roll replaces an
+ * earlier roll, call `withStep` on each chunk before signing it.
  */
 export function splitRoll(
   uuid: string,

@@ -1,13 +1,13 @@
 /**
- * A persistent set of places on a roll, with one bit for each. It is not hashed. It is small enough for the
- * processor's cache, so it answers much sooner than the long lists of an election do.
+ * A persistent set of places on a roll, with one bit for each place. The set is not part of any state root.
+ * It fits into the processor's cache, so a lookup is much faster than in an election's Merkle lists.
  */
 
 /** Size of one part of the set. A new version of the set copies only the parts that change. */
 const PART_BYTES = 512
 const PART_PLACES: number = 8 * PART_BYTES
 
-/** A part is missing if the set has none of its places. */
+/** The parts of the set, in order. A part is undefined if none of its places is in the set. */
 export type PlaceSet = readonly (Uint8Array | undefined)[]
 
 export const NO_PLACES: PlaceSet = []

@@ -19,7 +19,10 @@ const pendingChunks = remembered(({ elections, live }: Inside): ReadonlyMap<stri
   return counts
 })
 
-/** Checks that a registrar has room for another chunk. Chunks of the present block do not count yet. */
+/**
+ * Checks that a registrar's pending rolls have room for another chunk. Chunks in the present block are not
+ * counted yet.
+ */
 export function checkRollShare({ inside }: State, registrar: Uint8Array): Checked {
   if ((pendingChunks(inside).get(toHex(registrar)) ?? 0) < MAX_PENDING_CHUNKS) return ok(undefined)
   return refuse(

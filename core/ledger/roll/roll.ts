@@ -3,8 +3,8 @@
  * list (`compareCredentials`). So a place on the roll is a line of that list. The roll never changes, so all
  * versions of the state share it.
  *
- * The Merkle tree is stored only above groups of entries, which takes 45 bytes a voter in total. A branch
- * hashes one group again.
+ * Only the part of the Merkle tree above groups of 16 entries is stored, so that entries and tree together
+ * take 45 bytes a voter. Building a branch requires hashing one group again.
  *
  * The root is the SSZ root of List[RollEntry{credential: Bytes32, weight: uint64}, 2^20].
  */
@@ -23,13 +23,16 @@ import { hashPair, isInList, lengthChunk, parents, ROOT_BYTES } from '../proofs/
 /** Size of a flat entry: the credential, then the weight, little-endian. */
 export const ENTRY_BYTES = 40
 const CREDENTIAL_BYTES = 32
-/** Levels inside a group, which are not stored: 2^4 entries, hashed in about 10 microseconds. */
+/**
+ * Depth of the subtree of one group of entries. The subtree is not stored, because hashing its 16 entries
+ * takes only about 10 microseconds.
+ */
 const GROUP_DEPTH = 4
 const GROUP_ENTRIES: number = 2 ** GROUP_DEPTH
 const GROUPS: number = CHUNK_ENTRIES / GROUP_ENTRIES
 /**
- * Average number of entries in a section. A search covers only one section, because a search of the whole
- * roll would miss the processor's cache at each step.
+ * Average number of entries in a section of the roll (`sectionOf`). The binary search for a credential covers
+ * only one section, because a search of the whole roll would miss the processor's cache at each step.
  */
 const SECTION_ENTRIES = 4
 
@@ -44,11 +47,11 @@ export interface HashedChunk {
 export interface Roll {
   readonly voters: number
   readonly totalWeight: bigint
-  /** In order; all but the last one are full. */
+  /** The chunks in order. All chunks but the last are full. */
   readonly chunks: readonly HashedChunk[]
   /**
-   * The tree above the chunks. tops[0] has their roots, and each further element has the parents of the one
-   * before. The last element has one node.
+   * The levels of the tree above the chunks. `tops[0]` has the chunks' roots, and each further level has the
+   * parents of the previous level. The last level has one node.
    */
   readonly tops: readonly Uint8Array[]
   readonly root: Uint8Array
@@ -86,8 +89,8 @@ export function linesOf(bytes: Uint8Array, isWeighted: boolean): string {
 }
 
 /**
- * Number of entries in a piece of text. A piece takes about a millisecond, so that other work can run in
- * between.
+ * Number of entries in one piece of the roll's text. Writing a piece takes about a millisecond, so other work
+ * can run between the pieces.
  */
 const TEXT_ENTRIES = 1024
 
@@ -139,16 +142,16 @@ export function voterOf(roll: Roll, ballot: AnyBallot): number | undefined {
 }
 
 /**
- * Compares the credential at a place with another one. Makes no view of the bytes, because searches call it
- * very often.
+ * Compares the credential at a place on the roll with `credential`. It creates no view of the roll's bytes,
+ * because searches call it very often.
  */
 function compareAt(roll: Roll, place: number, credential: Uint8Array): number {
   return compareCredentials(chunkOf(roll, place).bytes, credential, (place % CHUNK_ENTRIES) * ENTRY_BYTES)
 }
 
 /**
- * Finds the first place whose credential does not sort before this one; the number of voters if there is
- * none.
+ * Finds the first place on the roll whose credential does not sort before `credential`. Returns the number of
+ * voters if there is no such place.
  */
 export function placeFor(roll: Roll, credential: Uint8Array): number {
   const section = sectionOf(credential, 0, roll.sections.length - 1)
@@ -163,7 +166,8 @@ export function placeFor(roll: Roll, credential: Uint8Array): number {
 }
 
 /**
- * Returns a credential's section. The `count` sections have equal width, by the three bytes that sort first.
+ * Returns a credential's section. The range of a credential's three most significant bytes is divided into
+ * `count` sections of equal width.
  */
 function sectionOf(bytes: Uint8Array, at: number, count: number): number {
   const last = at + CREDENTIAL_BYTES - 1
@@ -191,8 +195,8 @@ export function hashedChunk(bytes: Uint8Array): HashedChunk {
 }
 
 /**
- * Builds a roll from its chunks in order. All but the last one must be full, and the entries must ascend
- * across all chunks. The roll shares their bytes.
+ * Builds a roll from its chunks in order, without copying their bytes. All chunks but the last must be full,
+ * and the entries must ascend across all chunks.
  */
 export function buildRoll(chunks: readonly HashedChunk[]): Roll {
   assert(
@@ -216,8 +220,8 @@ function sumOfWeights(bytes: Uint8Array): bigint {
 }
 
 /**
- * Computes the `hash_tree_root` of each entry, which is the hash of the credential and of the weight's chunk.
- * Zeros fill the rest, up to `length` roots.
+ * Computes the `hash_tree_root` of each entry, which is the hash of the credential and the weight padded to
+ * 32 bytes. The result is padded with zeros to `length` roots.
  */
 function entryRoots(bytes: Uint8Array, length: number): Uint8Array {
   const voters = bytes.length / ENTRY_BYTES
@@ -252,7 +256,7 @@ export function rollBranch(roll: Roll, place: number): readonly Uint8Array[] {
   return [...branch, lengthChunk(roll.voters)]
 }
 
-/** Whether the roll with this root has the entry at that place. Accepts any values. */
+/** Whether the roll with this root has the entry at that place. Safe to call with hostile input. */
 export function isOnRoll(
   root: Uint8Array,
   entry: RollEntry,

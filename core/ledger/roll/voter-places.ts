@@ -1,7 +1,7 @@
 /**
- * Maps each position on a board to the voter's place on the roll. Eight
- * places of four bytes share one value of a persistent list, so a ballot takes little more than four bytes.
- * This list is not hashed, because it follows from the ballots.
+ * Maps each position on a board to the voter's place on the roll. Each 32-byte value of a persistent list
+ * holds eight places, so a ballot takes little more than four bytes. The list is not hashed, because it can
+ * be derived from the ballots.
  */
 import { BOARD_DEPTH } from '../limits.ts'
 import { ROOT_BYTES } from '../proofs/merkle.ts'
@@ -11,7 +11,10 @@ const PLACES = 8
 const PLACES_DEPTH = 3
 const PLACE_BYTES: number = ROOT_BYTES / PLACES
 
-/** Scratch space for a value. Making a view of each new array would move it off the heap, which is slow. */
+/**
+ * Scratch space for building a value. A `DataView` on each new array would move the array off V8's heap,
+ * which is slow.
+ */
 const VALUE: Uint8Array = new Uint8Array(ROOT_BYTES)
 const VALUE_VIEW: DataView = new DataView(VALUE.buffer)
 

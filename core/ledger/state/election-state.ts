@@ -1,7 +1,7 @@
 /**
- * One election inside the state: its record, and the data of which the record has only the roots. Immutable;
- * a new version shares everything that did not change. During a block, the roots, counts and tally of the
- * record are out of date. `sealed` updates them once, at the end of the block.
+ * One election inside the state: its record, and the full data behind the record's roots. Immutable; a new
+ * version shares everything that did not change. During a block, the roots, counts and tally of the record
+ * are out of date. `sealed` updates them once, at the end of the block.
  */
 import { assert, changed, equalBytes, present } from '../../base/index.ts'
 import { decodePoint, type Point } from '../../crypto/index.ts'
@@ -34,12 +34,12 @@ import {
 /** The value in the list of counting ballots for a voter who is struck off. No ballot has this id. */
 export const STRUCK_OFF: Uint8Array = new Uint8Array(32).fill(255)
 
-/** The contents of a mixnet, of which the record has only hashes. */
+/** The full contents of a mixnet. The record has only their hashes. */
 export interface Mixnet {
-  /** The ciphertexts at the closing: a row for each question for numbers. */
+  /** The ciphertexts at the closing: a row for each question for rankings or grades. */
   readonly rows: readonly (readonly belenios.EncodedCiphertext[])[]
   readonly shuffles: readonly Shuffle[]
-  /** The first parts of a shuffle or decryption, by the trustee's owner number. */
+  /** The parts received so far of incomplete shuffles and decryptions, by the trustee's owner number. */
   readonly parts: ReadonlyMap<number, readonly Uint8Array[]>
   /** In the same order as the record's `decryptions`. */
   readonly decryptions: readonly belenios.PartialDecryption[]
@@ -50,7 +50,7 @@ export interface ElectionState {
   readonly index: number
   readonly record: ElectionRecord
   readonly ceremony: Ceremony
-  /** Rolls that registrars are publishing, in order of their first chunk; empty once one is accepted. */
+  /** Rolls that registrars are publishing, in order of their first chunk; empty once a roll is accepted. */
   readonly rolls: readonly PendingRoll[]
   readonly roll?: Roll
   /** The Belenios election; from `frozen` on. */
@@ -64,32 +64,32 @@ export interface ElectionState {
   /** The voter's place on the roll, by position on the board; see voter-places.ts. */
   readonly voters: ListTree
   /**
-   * The places of all voters with a ballot on the board. Most ballots are a voter's first, and for those this
-   * saves the search in `seen` and `counting`.
+   * The places of all voters with a ballot on the board. Most ballots are a voter's first ballot, and for a
+   * first ballot this set avoids the lookups in `seen` and `counting`.
    */
   readonly voted: PlaceSet
-  /** The voters' ballots in the last minute that had any; see ballot-rate.ts. */
+  /** The numbers of ballots by voter in the latest minute in which a ballot was cast; see ballot-rate.ts. */
   readonly recent: RecentBallots
   /** The registrars that have struck off the voter, by place on the roll; see paper.ts. */
   readonly strikes: ListTree
   /** Sum of the ballots that count; from `open` on. */
   readonly tally?: belenios.EncryptedTally
   /**
-   * By the voter's place on the roll: the ciphertexts for rankings and grades of the last ballot. Empty if no
-   * question asks for them.
+   * The encrypted rankings and grades of each voter's last ballot, by place on the roll. Empty if no question
+   * asks for rankings or grades.
    */
   readonly numbers: ReadonlyMap<number, Uint8Array>
   /** The SHA-256 of each entry of `numbers`, by place. */
   readonly numbersHashes: ListTree
-  /** From the closing on, if the ballots are mixed. */
+  /** The mixnet. Present from the closing on, if a question asks for rankings or grades. */
   readonly mixnet?: Mixnet
   /** The tickets that registrars have struck off; see tickets.ts. */
   readonly tickets: TicketBook
 }
 
 /**
- * The changes that a block makes to an election's tally, collected because one addition for all of them is
- * cheaper.
+ * The changes that a block makes to an election's tally. They are collected and applied together, which is
+ * cheaper than applying them one by one.
  */
 export interface TallyChanges {
   add(ballot: belenios.AnyBallot, weight: bigint, accelerator?: Uint8Array): void
@@ -167,7 +167,10 @@ export function setupHead({ record, ceremony, election }: ElectionState): beleni
   return belenios.nextEvent(undefined, 'Setup', belenios.payloadHash(setup)).head
 }
 
-/** Cache by draft, because all later versions of a record share the draft. */
+/**
+ * Caches Belenios elections by draft, because all versions of an election's record share the same draft
+ * object.
+ */
 const electionsByDraft = new WeakMap<ElectionDraft, belenios.AnyElection>()
 
 /**
@@ -208,13 +211,11 @@ export function countingBallot(election: ElectionState, place: number): Uint8Arr
 }
 
 export function isStruckOff({ counting, strikes }: ElectionState, place: number): boolean {
-  // Without any strike, the long list need not be read.
+  // If no voter was ever struck off, skip the slow lookup in `counting`.
   return strikes.tree !== undefined && equalBytes(viewAt(counting, place), STRUCK_OFF)
 }
 
-/**
- * Appends ballots to the election's board. For each place on the roll, the last of them counts from now on.
- */
+/** Appends ballots to the election's board. Each voter's last ballot counts from now on. */
 export function withBallots(
   election: ElectionState,
   ids: readonly Uint8Array[],

@@ -1,13 +1,13 @@
 /**
  * A persistent map from 32-byte ids to their positions in a list, which also commits to the set of ids. It is
  * a radix trie over the nibbles of the ids. Its leaves are buckets of up to fifteen positions; the ids
- * themselves are read from the list. The shape depends only on the set: sixteen or more ids with the same
- * beginning get a branch. Ids are SHA-256 hashes, so the depth stays near log16(n). An attacker who wants ids
- * that share k leading bits must compute 2^k hashes, and costs us only k/4 levels.
+ * themselves are read from the list. The shape depends only on the set: sixteen or more ids with a common
+ * prefix get a branch. Ids are SHA-256 hashes, so the depth stays near log16(n). An attacker who wants ids
+ * that share k leading bits must compute 2^k hashes, and adds only k/4 levels to the trie.
  *
- * Each position is stored in one number with a mark, the last 16 bits of its id. Reading an id from a long
- * list takes longer than all other work here. The marks avoid nearly all reads for ids that are not in the
- * map.
+ * A bucket stores each position in one number together with a *mark*: the last 16 bits of the position's id.
+ * Reading an id from a long list takes longer than all other work here. The marks avoid nearly all reads for
+ * ids that are not in the map.
  *
  * An empty node has the hash zero (32 bytes). The hash of a bucket is SHA-256 over a tag and its ids,
  * ascending. The hash of a branch is SHA-256 over another tag and the hashes of its sixteen children. Hashes
@@ -23,16 +23,19 @@ const ALL_CHILDREN: number = 2 ** WIDTH - 1
 const NIBBLES = 64
 const BUCKET_TAG: Uint8Array = utf8('psephos/id-bucket/1')
 const BRANCH_TAG: Uint8Array = utf8('psephos/id-branch/1')
-/** Buffer for hashing a bucket. It is shared, because allocating one takes longer than the hashing. */
+/**
+ * Buffer for hashing a bucket. All buckets share it, because allocating a buffer takes longer than hashing
+ * it.
+ */
 const BUCKET: Uint8Array = concat(BUCKET_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
 
-/** Fewer than sixteen marked positions. Their ids have the same beginning. */
+/** Up to fifteen positions, each with its mark. The ids at these positions have a common prefix. */
 type Bucket = readonly number[]
 
 /** Sixteen children, by the next nibble. */
 interface Branch {
   readonly children: readonly (TrieNode | undefined)[]
-  /** Whether a child is a branch. */
+  /** Whether any child is a branch. */
   readonly hasBranches: boolean
   /**
    * The hashed bytes: the tag and the children's hashes. A set bit in `stale` marks a child whose hash is out
@@ -40,7 +43,10 @@ interface Branch {
    */
   content: Uint8Array | undefined
   stale: number
-  /** Whether another version may have the same `content`, so that it must be copied before it changes. */
+  /**
+   * Whether another version of this branch may share `content`. If so, `content` must be copied before it is
+   * changed.
+   */
   isShared: boolean
 }
 
@@ -69,7 +75,10 @@ export interface AbsenceProof {
 export const MAX_TRIE_SIBLINGS: number = NIBBLES * (WIDTH - 1)
 export const MAX_BUCKET_IDS: number = WIDTH - 1
 
-/** All positions are below this value. With the 16 bits of the mark above them, the numbers stay exact. */
+/**
+ * A mark is multiplied by this value and added to its position. All positions are below this value, so the
+ * sum has at most 48 bits and is exact.
+ */
 const MARK_UNIT = 2 ** 32
 
 function markOf(id: Uint8Array): number {
@@ -116,7 +125,9 @@ export function withId(trie: IdTrie, id: Uint8Array, position: number, idAt: IdA
   return withIds(trie, [id], position, idAt)
 }
 
-/** Adds ids at the positions from `first` on. They must be different, and none may be in the map. */
+/**
+ * Adds ids at the positions from `first` on. The ids must differ from each other and from all ids in the map.
+ */
 export function withIds(trie: IdTrie, ids: readonly Uint8Array[], first: number, idAt: IdAt): IdTrie {
   if (ids.length === 0) return trie
   assert(first >= 0 && first + ids.length <= MARK_UNIT, 'a position leaves room for the mark')
@@ -158,9 +169,10 @@ function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: Id
     stale |= 1 << at
   }
   const { content } = branch
-  // Copying `content` for nearly every id would cost more than the hashing. So a branch directly above
-  // buckets hands its content over to the new version; the old version hashes its buckets again if needed.
-  // Higher branches share their content with the new version, because they would have to hash far more.
+  // Copying `content` for nearly every new id would cost more than the hashing. So a branch directly above
+  // buckets gives its `content` away to its new version, and hashes its buckets again if the old version is
+  // still needed. A higher branch shares its `content` with its new version instead, because hashing its
+  // whole subtree again would cost far more.
   const isShared = branch.isShared || hasBranches
   if (isShared) branch.isShared = true
   else {
@@ -207,7 +219,7 @@ function hashPlace(at: number): number {
   return BRANCH_TAG.length + at * ROOT_BYTES
 }
 
-/** Proves that an id is not in the set. The id must not be in it. */
+/** Proves that an id is not in the set. The caller must have checked that the id is absent. */
 export function proveAbsence(trie: IdTrie, id: Uint8Array, idAt: IdAt): AbsenceProof {
   assert(id.length === NIBBLES / 2, 'an id has 32 bytes')
   assert(positionOf(trie, id, idAt) === undefined, 'what is there is not proved to be absent')
@@ -223,15 +235,15 @@ export function proveAbsence(trie: IdTrie, id: Uint8Array, idAt: IdAt): AbsenceP
   return { siblings, bucket: node === undefined ? [] : idsOf(node, idAt).map((other) => other.slice()) }
 }
 
-/** Verifies that the set with this root does not have the id. Accepts any values. */
+/** Verifies that the set with this root does not have the id. Safe to call with hostile input. */
 export function isAbsent(root: Uint8Array, id: Uint8Array, proof: AbsenceProof): boolean {
   const found = rootOfAbsence(proof, id)
   return found !== undefined && equalBytes(found, root)
 }
 
 /**
- * Computes the root of the set that this proof of absence describes; undefined if the proof is invalid.
- * Accepts any values.
+ * Computes the root of the set that this proof of absence describes; undefined if the proof is invalid. Safe
+ * to call with hostile input.
  */
 export function rootOfAbsence({ siblings, bucket }: AbsenceProof, id: Uint8Array): Uint8Array | undefined {
   const levels = siblings.length / (WIDTH - 1)

@@ -1,6 +1,6 @@
 /**
- * Collects the entries of a durable image by kind. Boards are flat, so that a long one does not need many
- * times its size in memory.
+ * Collects the entries of a durable image by kind. Boards are collected in flat byte arrays, because an
+ * object for each ballot would take many times the board's size in memory.
  */
 import { type Refusal, type Result, toHex } from '../../base/index.ts'
 import { BOARD_ENTRY_BYTES, type Head, headCodec } from './image.ts'
@@ -36,7 +36,10 @@ export interface ElectionParts {
   readonly tickets: Map<number, Uint8Array>
 }
 
-/** Size of a slot: a byte that marks it as used, a ballot's id and its voter's place. */
+/**
+ * Size of one ballot's slot in a page: a byte that marks the slot as used, the ballot's id and the voter's
+ * place.
+ */
 const SLOT_BYTES: number = BOARD_ENTRY_BYTES + 1
 const PAGE_SLOTS = 1024
 
@@ -83,7 +86,7 @@ export class ImageParts {
   governance: Uint8Array | undefined
   amendments: Uint8Array | undefined
 
-  /** Adds an entry. Throws {@link Damage} if no image can contain it. */
+  /** Adds an entry. Throws {@link Damage} if the entry cannot occur in a valid image. */
   take(key: Uint8Array, value: Uint8Array): void {
     const kind = String.fromCharCode(key[0] ?? 0)
     const view = new DataView(key.buffer, key.byteOffset, key.length)

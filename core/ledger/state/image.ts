@@ -1,7 +1,7 @@
 /**
- * The durable image of a state: a map with small entries, of which each block changes only those that it
- * affects. Storage keeps the last value of each key, and `load.ts` rebuilds the state from them. Keys by
- * their first byte (numbers are big-endian):
+ * The durable image of a state: a map with many small entries, so that a block rewrites only the entries that
+ * it affects. Storage keeps the last value of each key, and `load.ts` rebuilds the state from these values.
+ * Keys by their first byte (numbers are big-endian):
  *
  *   a                                           amendments, SSZ; absent until a measure amends the genesis
  *                                               file
@@ -58,7 +58,10 @@ function keyOf(kind: string, ...parts: readonly (number | Uint8Array)[]): Uint8A
 
 export const headKey = (): Uint8Array => keyOf('h')
 export const governanceKey = (): Uint8Array => keyOf('g')
-/** Sorts before all other keys, so that a reader can find it without the rest. */
+/**
+ * This key sorts before all other keys, so that a reader finds the amendments without reading the whole
+ * image.
+ */
 export const amendmentsKey = (): Uint8Array => keyOf('a')
 export const recordKey = (election: number): Uint8Array => keyOf('r', election)
 export const ceremonyKey = (election: number): Uint8Array => keyOf('k', election)

@@ -3,8 +3,8 @@ import { assert } from '../../base/index.ts'
 import { ROOT_BYTES, ZERO_ROOT } from '../proofs/merkle.ts'
 
 /**
- * Levels of the tree below a page's root. A page has at most 32 places, so that one number has a bit for
- * each.
+ * Levels of the tree below a page's root. A page has at most 32 values, so that a 32-bit number can mark
+ * which values are set.
  */
 export const PAGE_DEPTH = 5
 /** Buffer for hashing many nodes in one call, which lets the library use vector instructions. */
@@ -12,7 +12,10 @@ export const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
 const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
 const ROOT_WORDS: number = ROOT_BYTES / 4
 
-/** A node that stores its root as eight numbers. An array would add three objects, each with a cache miss. */
+/**
+ * A node that stores its root as eight numbers. A `Uint8Array` would add three heap objects to each node, and
+ * reading each object would miss the processor's cache.
+ */
 class Rooted {
   hasRoot = false
   #w0 = 0
@@ -52,9 +55,9 @@ class Rooted {
 }
 
 /**
- * The values of a page. Versions of a page share their bytes as long as each one only fills places that were
- * empty in the one before. Most changes do that: a list grows, or a voter casts a first ballot. A filled
- * place never changes, and each version knows which places it has.
+ * The values of a page. A new version of a page shares the previous version's bytes if it only fills empty
+ * places. Most changes do so: a list grows, or a voter casts a first ballot. Sharing is safe because a filled
+ * place is never overwritten, and each version knows which places it has filled.
  */
 export class Page extends Rooted {
   readonly #bytes: Uint8Array
@@ -63,7 +66,7 @@ export class Page extends Rooted {
    * contain.
    */
   #filled: number
-  /** Whether a later version has taken the bytes to fill more places. */
+  /** Whether a later version of this page shares the bytes, and may have filled more places in them. */
   #isHandedOn = false
 
   constructor(bytes: Uint8Array, filled = 0) {

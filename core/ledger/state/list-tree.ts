@@ -3,8 +3,8 @@
  * new version copies at most the changed pages and the paths to them, and shares the rest. Pages and subtrees
  * of zeros take no memory. Each root is computed once, when it is first needed.
  *
- * A long list takes about 60 bytes a value (`npm run bench -- storage`). A tree down to the single values
- * took 190.
+ * A long list takes about 60 bytes a value (`npm run bench -- storage`). A tree with a node for each value
+ * took 190 bytes.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../../base/index.ts'
@@ -68,8 +68,8 @@ export function valueAt(list: ListTree, index: number): Uint8Array {
 }
 
 /**
- * Returns the value at an index without copying it. Callers must not change it. It keeps its whole page in
- * memory, so use it only for a short time.
+ * Returns the value at an index without copying it. Callers must not change the value. They should not store
+ * it either, because it keeps its whole page in memory.
  */
 export function viewAt(list: ListTree, index: number): Uint8Array {
   return pageOf(list, index)?.view(placeIn(PAGE_DEPTH, index)) ?? ZERO_ROOT
@@ -100,8 +100,8 @@ export function withValue(list: ListTree, index: number, value: Uint8Array): Lis
 }
 
 /**
- * Replaces the values at several indexes, which must be different and ascending. Nodes above more than one of
- * them are copied only once.
+ * Replaces the values at several indexes, which must be different and ascending. A node above several changed
+ * values is copied only once.
  */
 export function withValues(list: ListTree, changes: Changes): ListTree {
   const [first, last] = [changes[0], changes.at(-1)]
@@ -111,7 +111,7 @@ export function withValues(list: ListTree, changes: Changes): ListTree {
   return { depth, length, tree: replaced(tree, depth, changes, 0, changes.length) }
 }
 
-/** Applies the changes from `from` up to `to`. */
+/** Applies `changes[from]` to `changes[to - 1]` to a subtree. */
 function replaced(tree: Tree, level: number, changes: Changes, from: number, to: number): Tree {
   if (from === to) return tree
   if (level <= PAGE_DEPTH) {
@@ -160,7 +160,9 @@ function rootOf(tree: Tree, level: number): Uint8Array {
   return HASHED.slice(0, ROOT_BYTES)
 }
 
-/** Computes the roots of nodes of one level, after the missing roots below them. */
+/**
+ * Computes the roots of these nodes, which are all on one level. First computes any missing roots below them.
+ */
 function addRoots(nodes: readonly (Page | Branch)[], level: number): void {
   if (level <= PAGE_DEPTH) {
     hashEach(nodes as readonly Page[], level, (page, place) => HASHED.set(page.values(), place * ROOT_BYTES))

@@ -1,7 +1,7 @@
 /**
  * Rebuilds the state from its durable image. It trusts nothing in the image: it computes every root again,
- * and compares the roots of the lists with the record's and the state root with the head's. Any difference is
- * refused as `state-damaged`.
+ * and compares it with the root stored in the election's record or, for the state root, in the head entry.
+ * Any difference is refused as `state-damaged`.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { decodeTally } from '../../election/index.ts'
@@ -145,8 +145,8 @@ function loadElection(index: number, parts: ElectionParts): ElectionState {
       : { ...keyed, tally: sound('the tally', decodeTally(draft.questions, record.tally)) }
   const loaded = withMixnet(counted, parts)
   if (record.tickets === undefined && parts.tickets.size > 0) damaged('tickets are named by nobody')
-  // The record of a sealed election follows from the other data, so this one comparison covers every root and
-  // count.
+  // `sealed` recomputes the record's roots and counts from the loaded data, so this one comparison checks
+  // them all.
   if (!equalBytes(recordRoot(sealed(loaded).record), recordRoot(record)))
     damaged('the record does not follow from the lists')
   return loaded
@@ -181,8 +181,8 @@ function loadRolls(
 }
 
 /**
- * Checks that chunk `index` of `count` is full, or is the last one and not empty, and that the ledger could
- * have accepted its weights.
+ * Checks the size and the weights of a roll's chunk. Every chunk must be full, except that the last may be
+ * shorter but not empty. Each weight must be one that the ledger accepts.
  */
 function checkChunk(
   bytes: Uint8Array,

@@ -29,7 +29,7 @@ const PARTIES: ssz.Schema<readonly Party[]> = ssz.listOf(
   limits.MAX_TRUSTEES,
 )
 
-/** The fields of a draft. `checkDraft` must have accepted a draft that is encoded. */
+/** The fields of a draft. Encode only drafts that `checkDraft` has accepted. */
 export const DRAFT_FIELDS: ssz.Fields<ElectionDraft> = {
   uuid: ssz.textUpTo(limits.MAX_UUID_LENGTH),
   name: TEXT,
@@ -190,8 +190,8 @@ export const RECORD_FIELDS: ssz.Fields<ElectionRecord> = {
   safeguards: ssz.optional(SAFEGUARDS),
 }
 /**
- * Optional fields that later releases added. The encoding ends with the last one that is present, so older
- * records keep their bytes.
+ * Optional fields that later releases added. The encoding omits absent fields at its end, so the encoding of
+ * older records is unchanged.
  */
 const LATER_FIELDS = ['paper', 'mixing', 'tickets', 'safeguards'] as const
 type LaterField = (typeof LATER_FIELDS)[number]
@@ -205,13 +205,13 @@ export function fieldCount(record: Pick<ElectionRecord, LaterField>): number {
 interface Form {
   readonly codec: ssz.Codec<ElectionRecord>
   /**
-   * The first byte of every record in this form. It is the size of the form's fixed part, because the draft
-   * comes first and has a variable size.
+   * The first byte of every record in this form. The draft comes first and has a variable size, so SSZ begins
+   * with the draft's offset, which equals the size of the form's fixed part.
    */
   readonly firstByte: number
 }
 
-/** The forms with none, some and all of the later fields. */
+/** The forms of a record. Form n has the first n of `LATER_FIELDS`. */
 const FORMS: readonly Form[] = [0, ...LATER_FIELDS.keys()].map((_, later) => {
   const fields = Object.entries(RECORD_FIELDS).slice(0, FIRST_FIELDS + later)
   const schema: ssz.Schema<ElectionRecord> = ssz.container(

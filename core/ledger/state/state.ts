@@ -11,8 +11,8 @@
  *           amendments: List[Amendment, 512] }
  * The first three lists have the keys of the office holders at the next height. One branch proves a record.
  * `uuidsRoot` commits to the set of uuids (the SHA-256 of each; see id-trie.ts), so that one path proves that
- * no election has a given uuid. Governance counts as zeros in version 1 while there are no decisions and no
- * open motions, amendments while there are none.
+ * no election has a given uuid. The root of `governance` is all zeros in version 1 while there are no
+ * decisions and no open motions. The root of `amendments` is all zeros while there are no amendments.
  */
 import { assert, changed, equalBytes, remembered } from '../../base/index.ts'
 import { BYTES32, type Codec, codecOf, listOf } from '../../base/ssz/index.ts'
@@ -60,11 +60,14 @@ export interface Inside {
   readonly places: IdTrie
   readonly records: ListTree
   /**
-   * Places of the elections that are neither tallied nor abandoned, ascending. Only these can change with
-   * time.
+   * Indexes of the elections that are neither tallied nor abandoned, ascending. The passing of time changes
+   * only these elections.
    */
   readonly live: readonly number[]
-  /** Derived from the records, so it is neither stored nor part of the root. */
+  /**
+   * The places that each administrator has used. Derived from the records, so it is neither stored nor part
+   * of the state root.
+   */
   readonly usedPlaces: UsedPlaces
   readonly keyRoots: KeyRoots
   readonly convictions: readonly Conviction[]
@@ -73,8 +76,8 @@ export interface Inside {
 }
 
 /**
- * Roots of the three lists of keys for the next block: hash(validators, administrators), and the registrars'
- * root.
+ * The roots of the office holders' keys for the next block. `left` is the hash of the validators' root and
+ * the administrators' root.
  */
 export interface KeyRoots {
   readonly left: Uint8Array
@@ -87,12 +90,13 @@ const ELECTIONS_FIELD = 3
 export const CONVICTIONS_FIELD = 4
 export const UUIDS_FIELD = 5
 /**
- * Governance and amendments are proved together. This is the index of the node above both, among the four
- * nodes of its level.
+ * The index of the tree node above governance and amendments, among the four nodes of its level. One branch
+ * from this node proves both fields.
  */
 export const GOVERNANCE_NODE = 3
 /**
- * Number of siblings from a record's root to the state root: in the list, the list's length, above the field.
+ * Number of siblings from a record's root to the state root: the levels of the list of elections, one sibling
+ * for the list's length, and the levels above the state's fields.
  */
 export const RECORD_BRANCH_LENGTH: number = ELECTIONS_DEPTH + 1 + STATE_DEPTH
 
@@ -145,15 +149,16 @@ export function stateRoot(state: State): Uint8Array {
 }
 
 /**
- * Returns the branch from a record's root to the state root: siblings in the list, the list's length, the
- * registrars, the other keys, the last four fields.
+ * Returns the branch from a record's root to the state root. In order, it has the siblings in the list of
+ * elections, the list's length, the registrars' root, the node above validators and administrators, and the
+ * node above the state's last four fields.
  */
 export function recordBranch(state: State, index: number): readonly Uint8Array[] {
   const { keyRoots, records } = state.inside
   return [...listBranch(records, index), keyRoots.registrars, keyRoots.left, lastFields(state)]
 }
 
-/** Whether a state root commits to a record with this root. Accepts any place and branch. */
+/** Whether a state root commits to a record with this root. `index` and `branch` may be hostile. */
 export function isRecordIn(
   stateRoot: Uint8Array,
   root: Uint8Array,
@@ -197,7 +202,7 @@ function governanceNode({ inside }: State): Uint8Array {
   return hashPair(governanceRoot(inside.governance), amendmentsRoot(inside.amendments))
 }
 
-/** Cache of uuid keys, which every ballot needs several times. Emptied when it is full. */
+/** Caches the SHA-256 of uuids, which each ballot needs several times. Emptied when it is full. */
 const uuidKeys = new Map<string, Uint8Array>()
 
 export function uuidKey(uuid: string): Uint8Array {
@@ -214,7 +219,8 @@ export function uuidAt({ inside: { elections } }: State): IdAt {
 }
 
 /**
- * Index of the election that was found last, in any state. The next search is nearly always for the same one.
+ * Index of the election that was found last, in any state. The next search is nearly always for the same
+ * election.
  */
 let lastFound = 0
 

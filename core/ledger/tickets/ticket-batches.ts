@@ -1,21 +1,22 @@
 /**
  * The trustees of an exchange open tickets that registrars have struck off (tickets.ts).
  *
- *  - **A batch** has at least MIN_BATCH_TICKETS tickets of an exchange, and after the closing any number. An
- *    exchange has one batch at a time, so the tickets that are named meanwhile make the next one larger. A
- *    voter is anonymous only within the batch. **A batch of one shows which credential was that voter's.**
+ *  - **A batch** has tickets of one exchange: at least MIN_BATCH_TICKETS before the closing, and any number
+ *    after it. An exchange has one batch at a time, so the tickets that are named meanwhile make the next one
+ *    larger. A voter is anonymous only within the batch. **A batch of one shows which credential was that
+ *    voter's.**
  *  - **From protocol version 4 on**, a batch before the closing leaves MIN_BATCH_TICKETS tickets waiting.
  *    Otherwise a registrar could leave one voter out of a list, and have that ticket opened alone at the end.
  *  - **No deadlines and no turns.** Any trustee that is still needed may publish the next shuffle, which fits
- *    one transaction. If two do so at the same time, the second one makes a new shuffle, of the first one's
- *    ciphertexts. The shuffles end when the trustees that have shuffled could also decrypt together, as in
- *    mixing.ts. Then the same number of trustees decrypt. So an absent trustee causes no delay, unless it is
- *    mandatory.
+ *    one transaction. If two trustees publish at the same time, the slower one shuffles again, using the
+ *    faster one's output. The shuffles end when the trustees that have shuffled could also decrypt together,
+ *    as in mixing.ts. Then the same number of trustees decrypt. So an absent trustee causes no delay, unless
+ *    it is mandatory.
  *  - **A false shuffle or decryption** is refused like a ballot with a false proof, and never gets into a
  *    block.
- *  - **The last decryption names the credentials** in the batch, and every validator computes them again. So
- *    a node knows which ballots it has to load before it executes the block, and anybody who reads the chain
- *    sees who was struck off.
+ *  - **The last decryption names the credentials** in the batch, and every validator recomputes these
+ *    credentials. So a node knows which ballots it has to load before it executes the block, and anybody who
+ *    reads the chain sees who was struck off.
  *
  * All credentials of a batch get the same strikers: all registrars that have named any ticket of the batch.
  * Separate strikers for each credential could reveal which ticket it belongs to.
@@ -45,8 +46,8 @@ import {
 import { ballotOf, exchangeNumbered, ticketsOf } from './tickets.ts'
 
 /**
- * Begins the batches that are due. With `isLastCall`, all tickets that wait are due. Returns the same object
- * if nothing changes.
+ * Begins the batches of tickets that are due. With `isLastCall`, the election has closed and all waiting
+ * tickets are due. Returns the same object if nothing changes.
  */
 export function withDueBatches(
   election: ElectionState,
@@ -78,7 +79,10 @@ export function withDueBatches(
   return next
 }
 
-/** Splits many tickets into batches of about the same size, so that no small one remains. */
+/**
+ * Returns the size of the next batch. The waiting tickets are split into batches of about equal size, so that
+ * the last batch is not small.
+ */
 function batchSize(waiting: number): number {
   return Math.ceil(waiting / Math.ceil(waiting / MAX_BATCH_TICKETS))
 }
@@ -179,8 +183,8 @@ export function checkTicketWork(election: ElectionState, work: Work, find: Find)
 }
 
 /**
- * Verifies the proofs of a shuffle or decryption, and that a last decryption names the right credentials.
- * Depends on the state.
+ * Verifies the proofs of a shuffle or decryption, and that a last decryption names the right credentials. The
+ * outcome depends on the state.
  */
 export function verifyTicketWork(election: ElectionState, work: Work, find: Find): Checked {
   const opening = openingOf(election, work.batch, find)
@@ -228,7 +232,10 @@ export function applyTicketShuffle(
   return withOpen(election, batch, { ...batch, ciphertexts: row, shuffles })
 }
 
-/** Adds a decryption. The last one strikes off the voters whose credentials it reveals. */
+/**
+ * Adds a trustee's decryption of a batch. The last needed decryption reveals the credentials, and strikes off
+ * their voters.
+ */
 export function applyTicketDecryption(
   election: ElectionState,
   work: TransactionOf<'ticketDecryption'>,

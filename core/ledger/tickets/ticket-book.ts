@@ -18,12 +18,12 @@ export type TicketStanding = 'named' | 'waiting' | 'absent' | 'opened'
 
 export interface NamedTicket {
   readonly ticket: Uint8Array
-  /** The number of its exchange among those of the election. */
+  /** The number of the ticket's exchange among the election's exchanges. */
   readonly exchange: number
   readonly standing: TicketStanding
   /**
-   * The registrars that named the ticket, by their numbers in the draft, up to the threshold. `list` is the
-   * id of the transaction.
+   * The registrars that named the ticket, at most `registrarThreshold` of them. `registrar` is the index in
+   * the draft, and `list` is the id of the transaction that named the ticket.
    */
   readonly by: readonly { readonly registrar: number; readonly list: Uint8Array }[]
 }
@@ -65,8 +65,7 @@ export function ticketPosition({ entries, positions }: TicketBook, ticket: Uint8
 }
 
 /**
- * Replaces or appends entries. Copies the list of waiting tickets only once for all changes, because it can
- * be long.
+ * Replaces or appends entries. The list of waiting tickets can be long, so it is copied once for all changes.
  */
 export function withTickets(
   book: TicketBook,

@@ -1,6 +1,7 @@
 /**
  * Checks that a batch of tickets was opened correctly, using only the transactions of registrars, voters and
- * trustees. So trustees and auditors rely on these signatures, and need not trust the validators.
+ * trustees. So trustees and auditors rely on the signatures in these transactions, and need not trust the
+ * validators.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { type AnyBallot, type AnyElection, isNumbersAnswer, verifyAnyBallots } from '../../election/index.ts'
@@ -144,10 +145,13 @@ export function provenCredentials(
 }
 
 /**
- * Whether an opened ticket of this exchange strikes off a credential that has this weight on the roll. A
- * voter of a reserve can hand in a credential that an earlier exchange has made public. That credential keeps
- * its owner's weight, and must not be struck off instead of the voter. Drafts from before protocol version 4
- * keep the old rule, so that clients need not know when a batch was opened.
+ * Whether an opened ticket of this exchange strikes off a credential with this weight on the roll. For a
+ * reserve, the weight must equal the reserve's weight. The reason: in a reserve, a voter can hand in another
+ * voter's credential that an earlier exchange has made public. That credential keeps its real owner's weight,
+ * and its owner must not be struck off.
+ *
+ * For elections drafted before protocol version 4 the answer is always true, so that clients need not know
+ * when a batch was opened.
  */
 export function strikesWeight(election: ElectionRecord, exchange: ElectionRecord, weight: bigint): boolean {
   if ((election.safeguards?.draftedAt ?? 0) === 0) return true

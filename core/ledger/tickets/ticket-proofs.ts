@@ -2,11 +2,11 @@
  * The steps by which trustees open a batch of tickets (ticket-batches.ts): shuffles of its ciphertexts, then
  * partial decryptions, each with its proof. They have the compact forms of a mixnet with one question.
  *
- * The text in the proofs of a decryption (specification 4.20) is longer here: it also has the hash of the
- * ciphertexts and of all factors. Belenios does not hash the factors, so a trustee that chooses the
- * commitments first can find a false factor, a random point, for which the proof verifies. A tally reveals
- * such a factor, because it no longer decrypts to a count. Here the factor would go unnoticed and keep a
- * voter from being struck off.
+ * Unlike in Belenios (specification 4.20), a decryption's proofs here also cover the hash of the ciphertexts
+ * and of all factors. Belenios does not hash the factors, so a trustee that chooses the commitments first can
+ * find a false factor, a random point, for which the proof verifies. In a tally such a factor is noticed,
+ * because the sum no longer decrypts to a count. In a batch of tickets it would go unnoticed and keep a voter
+ * from being struck off.
  */
 import {
   assert,
@@ -77,7 +77,7 @@ export function createTicketShuffle(
   return encodeShuffle(createShuffle(exchange, [ticketRow(ciphertexts)], random))
 }
 
-/** Verifies a shuffle of a batch. Returns the ciphertexts after it. */
+/** Verifies a shuffle of a batch, and returns the shuffled ciphertexts. */
 export function verifyTicketShuffle(
   exchange: AnyElection,
   ciphertexts: Uint8Array,
@@ -113,7 +113,8 @@ export function createTicketDecryption(
 ): Uint8Array {
   const tally = tallyOf(ciphertexts)
   const { factors } = createPartialDecryption(exchange, tally, privateKey, random)
-  // The proofs must cover the factors, so decrypt twice. Both runs give the same factors.
+  // The proofs must cover the factors, so decrypt twice: the first run gives the factors, and the second run
+  // gives the same factors with proofs that cover them.
   const bound = boundTo(exchange, ciphertexts, factorBytes(factors))
   return encodeLongDecryption(createPartialDecryption(bound, tally, privateKey, random))
 }

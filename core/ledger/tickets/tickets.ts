@@ -1,26 +1,29 @@
 /**
- * Votes on paper without the voter's telephone, in an election whose roll comes from an exchange
- * (`core/election/exchange/exchange.ts`). Only the voter knows the credential, but registrars know the
- * voter's ticket, and the trustees can open the ballot in which the ticket's owner handed in the credential.
+ * Strikes off voters who vote on paper without showing their credential, in an election whose roll comes from
+ * an exchange (`core/election/exchange/exchange.ts`). Only the voter knows the credential, but registrars
+ * know the voter's ticket, and the trustees can open the ballot in which the ticket's owner handed in the
+ * credential.
  *
  *  - **Registrars name tickets**, each in its own lists and in any order. As with credentials (paper.ts), a
- *    ticket is struck off when as many registrars have named it as must sign the roll. It must be on the roll
- *    of an exchange that made credentials for this election. No entry can be taken back.
+ *    ticket is struck off once `registrarThreshold` registrars have named it. The ticket must be on the roll
+ *    of an exchange that made credentials for this election. A registrar cannot withdraw a ticket from its
+ *    lists.
  *  - **Opening a ticket strikes off its voter.** Tickets are opened in batches (ticket-batches.ts), and the
  *    block with the last decryption strikes off their credentials, even if a voter has voted electronically.
- *    So registrars cannot look a voter up without taking the vote away in public. Each ticket is opened once.
+ *    So registrars cannot learn a voter's credential without publicly striking that voter off. Each ticket is
+ *    opened once.
  *  - **A ticket without a ballot** on the board of its exchange stands for no credential. It is only noted.
  *
  * **The closing waits.** Registrars can name tickets until the election closes. Then comes the last call: all
  * waiting tickets are opened, however few they are. The election stays in the phase `sorting` until the last
- * one is struck off, and only then are its ballots counted. So a voter who was named in time cannot vote
- * twice, however slow the trustees are. A last call before the closing would have to guess how long they
- * take, would miss votes on paper in the last minutes, and would fail if the trustees took longer. Waiting
- * costs little: the trustees of an exchange are those of its election, so the result depends on them anyway.
- * But they must keep the keys of the exchange until the election has its result.
+ * ticket's voter is struck off, and only then are the ballots counted. So a voter who was named in time
+ * cannot vote twice, however slow the trustees are. A last call before the closing would have to guess how
+ * long the trustees take, would miss votes on paper in the last minutes, and would fail if the trustees took
+ * longer. Waiting costs little: the trustees of an exchange are those of its election, so the result depends
+ * on them anyway. But the trustees must keep the keys of the exchange until the election has its result.
  *
- * An exchange in reserve counts only if the first one was abandoned. Otherwise the same voter could be opened
- * in two batches, once by each ticket, and only that voter's credential would be in both.
+ * An exchange in reserve counts only if the exchange that it backs up was abandoned. Otherwise the same voter
+ * could be opened in two batches, once by each ticket, and only that voter's credential would be in both.
  */
 import { ok, refuse, toHex } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
@@ -63,13 +66,16 @@ export function awaitsTickets({ tickets }: Pick<ElectionRecord, 'tickets'>): boo
 
 /**
  * Counts the paper voters who cannot vote electronically, because they are struck off or had no credential.
- * The number of paper ballots must be the same.
+ * The number of paper ballots must equal this count.
  */
 export function votersOnPaper({ paper, tickets }: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
   return (paper?.struck ?? 0) + (tickets?.absent ?? 0)
 }
 
-/** Counts the credentials and tickets that some registrars have named, but too few to strike them off. */
+/**
+ * Counts the credentials and tickets that at least one registrar has named, but fewer than
+ * `registrarThreshold` registrars.
+ */
 export function undecidedStrikes({ paper, tickets }: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
   const credentials = paper === undefined ? 0 : paper.named - paper.struck
   return tickets === undefined
@@ -78,7 +84,7 @@ export function undecidedStrikes({ paper, tickets }: Pick<ElectionRecord, 'paper
 }
 
 interface NumberedExchange extends Exchange {
-  /** Its number among the exchanges of the election. */
+  /** The exchange's number among the election's exchanges. */
   readonly number: number
   readonly state: ElectionState
 }
@@ -92,8 +98,8 @@ export function exchangeNumbered(
 }
 
 /**
- * Finds the exchanges that made credentials for this election's roll. Once found, an exchange stays among
- * them, because results and abandonments are final. Blocks depend on this function, so the rules of
+ * Finds the exchanges that made credentials for this election's roll. An exchange never drops out of this
+ * list, because results and abandonments are final. Block execution depends on this function, so the rules of
  * exchange.ts are part of the protocol from version 3 on.
  */
 function heldExchanges(election: ElectionState, find: Find): readonly NumberedExchange[] {
@@ -104,8 +110,8 @@ function heldExchanges(election: ElectionState, find: Find): readonly NumberedEx
 }
 
 /**
- * Finds the exchanges that count. Version 3 also accepted exchanges with other registrars, and several for
- * the same voters.
+ * Finds the exchanges that count for an election. Protocol version 3 was more lenient: it also accepted
+ * exchanges with other registrars, and several exchanges for the same voters.
  */
 function exchangesOf(election: ElectionState, find: Find): readonly NumberedExchange[] {
   const numbered: ElectionState[] = []
@@ -130,7 +136,7 @@ function exchangesOf(election: ElectionState, find: Find): readonly NumberedExch
 
 /**
  * Finds the exchange in which a ticket is opened. A ticket that was named before keeps its exchange, unless
- * that no longer counts since the upgrade to version 4.
+ * that exchange stopped counting with the upgrade to protocol version 4.
  */
 function exchangeFor(
   exchanges: readonly NumberedExchange[],
@@ -150,7 +156,10 @@ function exchangeOf(
   )
 }
 
-/** Checks a list of tickets, without its signature. The phase must be checked before. */
+/**
+ * Checks a list of tickets to strike off, but not its signature. The caller must have checked the election's
+ * phase.
+ */
 export function checkTicketStrike(
   election: ElectionState,
   { registrar, tickets }: TransactionOf<'ticketStrike'>,
@@ -162,7 +171,7 @@ export function checkTicketStrike(
       'strike-invalid',
       `${tickets.length} tickets in a list, allowed are 1 to ${MAX_BATCH_TICKETS}`,
     )
-  // Version 3 also counted the tickets that are in the book already.
+  // Only new tickets count towards the limit. Protocol version 3 also counted tickets that were named before.
   const added =
     election.record.safeguards === undefined
       ? tickets
@@ -231,7 +240,7 @@ export function applyTicketStrike(
 /** The ballot with which the owner of a ticket handed in a credential. */
 export interface ExchangeBallot {
   readonly id: Uint8Array
-  /** Its only ciphertext: alpha and beta. */
+  /** The ballot's only ciphertext: alpha, then beta. */
   readonly ciphertext: Uint8Array
 }
 

@@ -3,24 +3,25 @@
 /** The tickets of an exchange whose voters voted on paper; see tickets.ts. */
 export interface Tickets {
   /**
-   * SSZ root of the list of the SHA-256 of each named ticket's entry, in the order in which registrars first
-   * named them.
+   * SSZ root of the SHA-256 hashes of the named tickets' entries, in the order in which registrars first
+   * named the tickets.
    */
   readonly entriesRoot: Uint8Array
   /** Number of lists of tickets that each registrar has submitted, in the order of the draft. */
   readonly lists: readonly number[]
   /**
-   * Number of tickets that at least one registrar has named. The next three counts need enough registrars.
+   * Number of tickets that at least one registrar has named. `waiting`, `absent` and `opened` include only
+   * tickets that `registrarThreshold` registrars have named.
    */
   readonly named: number
   /**
-   * Tickets whose credentials are not struck off yet. While there are any, the ballots of the closed election
-   * are not counted.
+   * Number of tickets whose credentials are not struck off yet. A closed election's ballots are counted only
+   * when this number is 0.
    */
   readonly waiting: number
-  /** Tickets without a ballot on the board of their exchange, so that they stand for no credential. */
+  /** Number of tickets that have no ballot on their exchange's board, and so stand for no credential. */
   readonly absent: number
-  /** Tickets that the trustees have opened. */
+  /** Number of tickets that the trustees have opened. */
   readonly opened: number
   /** Number of batches so far. */
   readonly batches: number
@@ -32,7 +33,7 @@ export interface Tickets {
 export interface TicketBatch {
   /** The batch's number, from 1. */
   readonly number: number
-  /** The number of the exchange among those of the election. */
+  /** The exchange's number among the election's exchanges. */
   readonly exchange: number
   readonly tickets: readonly Uint8Array[]
   /** For each ticket the id of its ballot on the board of the exchange. */
@@ -41,7 +42,7 @@ export interface TicketBatch {
   readonly lists: readonly Uint8Array[]
   /** The registrars that have named any of the tickets: bit n is registrar n of the draft. */
   readonly strikers: number
-  /** The present ciphertexts: alpha and beta of each. */
+  /** The tickets' ciphertexts after the latest shuffle, if any. Each ciphertext is alpha followed by beta. */
   readonly ciphertexts: Uint8Array
   /** The accepted shuffles, in order, with the ids of their transactions. */
   readonly shuffles: readonly { readonly owner: number; readonly transaction: Uint8Array }[]

@@ -66,8 +66,8 @@ import type { Rejection, TransactionOf } from './transaction.ts'
 type Applied = Result<ElectionState, Rejection>
 
 /**
- * Adds a trustee's publication to the ceremony; `id` is the transaction's. The last missing part freezes the
- * election. A complaint ends the attempt.
+ * Adds a trustee's publication to the key ceremony. `id` is the transaction's id. Freezes the election if the
+ * ceremony is then done and the roll is accepted. A complaint ends the attempt.
  */
 export function applyCeremonyStep(
   election: ElectionState,
@@ -110,8 +110,8 @@ export function applyCeremonyStep(
  * signature proves knowledge of the private key.
  *
  * Encryption keys may repeat. A certificate does not prove knowledge of the private encryption key. If
- * repetition were refused, a party could publish another's encryption key first and so keep its owner out.
- * The copy itself gains nothing (core/election/ceremony/certificate.ts).
+ * repetition were refused, a party could publish another's encryption key first and so keep its owner out. A
+ * party gains nothing else by copying an encryption key (core/election/ceremony/certificate.ts).
  */
 function hasSameSigner(one: Uint8Array | undefined, other: Uint8Array): boolean {
   return one !== undefined && equalBytes(one.subarray(0, POINT_BYTES), other.subarray(0, POINT_BYTES))
@@ -150,8 +150,9 @@ function cutText(text: string, maxBytes: number): string {
 /**
  * Adds a chunk to its roll. A chunk with a new roll hash replaces the same registrar's unfinished roll.
  *
- * From version 4 on, a chunk that completes a false roll drops that roll. Finding the fault can take seconds,
- * and after a refusal the registrar could make every proposer find it again.
+ * From protocol version 4 on, a chunk that completes an invalid roll is accepted, and the roll is dropped.
+ * Finding the roll's fault can take seconds. If the chunk were refused, the registrar could resend it and
+ * make every proposer repeat that work.
  */
 export function applyRollChunk(
   election: ElectionState,
@@ -181,9 +182,10 @@ export function removeChunks(election: ElectionState, roll: PendingRoll, log: Ch
 }
 
 /**
- * Withdraws a registrar's earlier signature when it signs again, from version 4 on. Otherwise another
- * registrar could publish a copy of a roll first, and get that copy accepted after the roll's author has
- * corrected the roll and deleted the old codes.
+ * Withdraws a registrar's earlier signature under a roll when the registrar signs again, from protocol
+ * version 4 on. This prevents an attack: a dishonest registrar publishes a copy of a roll before its author
+ * does. The author signs that roll, later corrects it and deletes the old voting codes. With the old
+ * signature still valid, the outdated copy could be accepted.
  */
 function withoutSignature(election: ElectionState, registrar: Uint8Array): ElectionState {
   if (election.record.safeguards === undefined) return election
@@ -236,7 +238,8 @@ function frozen(election: ElectionState): ElectionState {
   const { roll, ceremony, record } = election
   if (roll === undefined || ceremony.step !== 'done') return election
   const fault = structureFault(record.draft, ceremony)
-  // Only colluding trustees can cause this. Their election ends, and the network continues.
+  // Only colluding trustees can make the keys impossible to combine. Abandon the election instead of stopping
+  // the network.
   if (fault !== undefined) return withRecord(election, { phase: 'abandoned', reason: fault })
   const publicKey = electionKey(trusteesOf(record.draft, ceremony))
   const computed = electionWith(record.draft, publicKey)
@@ -324,8 +327,8 @@ function withResult(election: ElectionState): ElectionState {
     return { owner, decryption: decoded.value }
   })
   const result = computeResult(trusteesOf(record.draft, ceremony), tally, decryptions, record.votedWeight)
-  // Only a false factor from before protocol version 4 can cause this. The election ends, and the network
-  // continues.
+  // A result can fail only because of a false decryption factor that was accepted before protocol version 4.
+  // Abandon the election instead of stopping the network.
   if (!result.ok)
     return withRecord(election, { phase: 'abandoned', reason: `no result: ${result.error.detail}` })
   return withRecord(election, {

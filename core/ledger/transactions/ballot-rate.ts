@@ -1,7 +1,7 @@
 /**
  * The limit on the ballots of one credential in one minute of block time. The board keeps every ballot, so
- * without a limit one voter could fill the validators' disks. The total has no limit, because a thief of the
- * credential could use it up.
+ * without a limit one voter could fill the validators' disks. A credential's total number of ballots has no
+ * limit, because a thief of the credential could exhaust such a limit and lock the voter out.
  *
  * The record says which minute had the last ballot, and at which position of the board that minute began. The
  * counts follow from the board, so they are not stored.
@@ -13,7 +13,7 @@ import type { Checked } from './transaction.ts'
 /** Numbers of ballots, by the voter's place on the roll. */
 export type BallotCounts = ReadonlyMap<number, number>
 
-/** The ballots of the last minute that had any. */
+/** The numbers of ballots in the latest minute in which a ballot was cast. */
 export interface RecentBallots {
   /** Minutes since 1970. */
   readonly minute: number
@@ -27,7 +27,7 @@ export const NO_RECENT_BALLOTS: RecentBallots = { minute: 0, from: 0, counts: []
 
 const minuteOf = (time: number): number => Math.floor(time / 60_000)
 
-/** Counts a voter's ballots in earlier blocks of the minute of `time`. */
+/** Counts the ballots that a voter cast in earlier blocks within the same minute as `time`. */
 export function recentBallotsOf({ minute, counts }: RecentBallots, place: number, time: number): number {
   if (minute !== minuteOf(time)) return 0
   return counts.reduce((sum, ofBlock) => sum + (ofBlock.get(place) ?? 0), 0)
@@ -56,7 +56,7 @@ export function withRecent(
     : { minute, from: position, counts: [counts] }
 }
 
-/** Counts the ballots from position `from` to the end of a board again, after a restart. */
+/** Rebuilds the counts after a restart, from the ballots between position `from` and the end of the board. */
 export function loadRecent(
   minute: number,
   from: number,

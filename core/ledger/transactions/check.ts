@@ -34,19 +34,20 @@ import { isInLongerForm } from './transaction-ssz.ts'
 
 /**
  * Checks a transaction for the pool: form, phase at `time`, authorship, roll, duplicates. Verifies no proofs.
- * It applies the limits of protocol version 4 in older versions, too, although a block of such a version may
+ * The pool always applies the limits of protocol version 4, even while an older version allows blocks to
  * exceed them.
  */
 export function checkTransaction(state: State, transaction: Transaction, time: number): Checked {
-  // Verify the signature first, because finding an election's exchanges can cost far more.
+  // Verify a `ticketStrike`'s signature first, because its other checks look up the election's exchanges,
+  // which can cost far more than the signature.
   const author = transaction.kind === 'ticketStrike' ? verifyAuthor(state.networkId, transaction) : undefined
   if (author?.ok === false) return author
   return checkIn(state, (uuid) => findElection(state, uuid), transaction, time, true)
 }
 
 /**
- * Checks a transaction for the next block. With `hasLimits`, the limits of protocol version 4 on each party
- * apply.
+ * Checks a transaction for the next block. With `hasLimits`, it also enforces the limits that protocol
+ * version 4 sets for each administrator, registrar and voter.
  */
 export function checkIn(
   state: State,
@@ -92,8 +93,8 @@ export function checkIn(
 }
 
 /**
- * Returns the phase that a block at `time` sees, even if no block has recorded the change yet. An election is
- * open while opensAt <= time < closesAt.
+ * Returns an election's phase at `time`, even if no block has recorded the change of phase yet. An election
+ * is open while opensAt <= time < closesAt.
  */
 function phaseAt(record: ElectionRecord, time: number): Phase {
   const { phase, draft } = record
@@ -236,7 +237,8 @@ function checkBallot(election: ElectionState, ballot: AnyBallot, time: number, h
     return refuse('unknown-credential', `the credential ${toHex(ballot.credential)} is not on the roll`)
   if (isStruckOff(election, place))
     return refuse('struck-off', `the voter ${toHex(ballot.credential)} is struck off: voted on paper`)
-  // The id covers the credential, so only a voter who has voted can have this ballot on the board.
+  // A ballot's id covers its credential, so the ballot can be a duplicate only if this voter has voted
+  // before.
   if (hasPlace(election.voted, place)) {
     const id = ballotId(ballot)
     if (boardPosition(election, id) !== undefined)

@@ -28,7 +28,7 @@ export interface Decoded {
   readonly accelerator?: Uint8Array | undefined
 }
 
-/** Finds an election by uuid. Ballot ids of a known election take less time to compute. */
+/** Finds an election by uuid. Ballot ids are faster to compute if the ballot's election is known. */
 export type FindBelenios = (uuid: string) => AnyElection | undefined
 const FINDS_NONE: FindBelenios = () => undefined
 
@@ -44,7 +44,10 @@ export function decodeWithId(
   return transaction.ok ? ok(carried(transaction.value, bytes, electionBy)) : transaction
 }
 
-/** Like `decodeTransaction`, but the ballot of a known election stays in its bytes (`EncodedBallot`). */
+/**
+ * Like `decodeTransaction`, but returns the ballot of a known election as an `EncodedBallot`, a view of the
+ * bytes.
+ */
 export function decodeSparing(
   bytes: Uint8Array,
   electionBy: FindBelenios,

@@ -4,8 +4,8 @@
  *
  * Most transactions cannot be sent again, because the state keeps their effect. But the ledger drops a
  * replaced roll with its signatures, the parts of a shuffle that came too late, and the motions of an earlier
- * validator set. So from protocol version 4 on these transactions name a step, and the step has moved on by
- * the time that they are dropped.
+ * validator set. So from protocol version 4 on these transactions name a step, and the ledger advances the
+ * step no later than it drops them. A replayed transaction then names an outdated step.
  *
  *  S1  A publication (a roll, a shuffle, a decryption) takes its author's next step. All its pieces name that
  *      step.
@@ -54,8 +54,8 @@ export function stepOf({ draft, safeguards, rolls }: Standing, body: Stepped): n
 }
 
 /**
- * Adds the step that the ledger expects to a transaction, before it is signed. `record` should be the newest
- * one.
+ * Sets a transaction's step to the step that the ledger expects. Call it before signing, with the election's
+ * newest record.
  */
 export function withStep<T extends Stepped>(record: ElectionRecord, body: T): T {
   return atStep(body, stepOf(record, body))

@@ -7,7 +7,7 @@
  * both forms, and test vectors pin them.
  *
  * Protocol version 4 adds fields to five kinds. A transaction that has such a field is in its *longer form*,
- * which has a first byte of its own. Without one it keeps the bytes of the older versions.
+ * which has a first byte of its own. A transaction without such a field is encoded as in older versions.
  */
 import { assert, concat, ok, refuse, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -54,7 +54,10 @@ const KINDS: readonly TransactionKind[] = [
   'ticketShuffle',
   'ticketDecryption',
 ]
-/** The kinds that have a longer form. Their numbers follow those of KINDS. */
+/**
+ * The kinds of transaction that have a longer form. The first bytes of the longer forms continue the
+ * numbering of KINDS.
+ */
 const LONGER_KINDS = ['rollChunk', 'rollSignature', 'motion', 'mixingPart', 'partialDecryption'] as const
 type LongerKind = (typeof LONGER_KINDS)[number]
 /** Numbers of kinds start at 1, so that a buffer of zeros is not a transaction. */
@@ -98,7 +101,7 @@ const PARTIAL_DECRYPTION = {
   decryption: ssz.bytesUpTo(limits.MAX_DECRYPTION_BYTES),
 }
 
-/** A step of 0 is absent from a transaction. */
+/** The schema of a step. A transaction without the property `step` is encoded with step 0. */
 const STEP: ssz.Schema<number | undefined> = ssz.converted<number | undefined, number>(
   ssz.UINT32,
   (step) => step ?? 0,

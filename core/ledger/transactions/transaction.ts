@@ -16,8 +16,8 @@ export type Transaction =
       readonly signature: Uint8Array
     }
   /**
-   * The Belenios `Single` key of a mandatory trustee. It is revealed in the step in which the other trustees
-   * deal.
+   * The Belenios `Single` key of a mandatory trustee. The trustee reveals it during the ceremony's step
+   * `dealings`.
    */
   | (CeremonyAct & {
       readonly kind: 'trusteeKey'
@@ -43,7 +43,7 @@ export type Transaction =
   /** A registrar strikes off voters who voted on paper; see paper.ts. */
   | (RegistrarAct & {
       readonly kind: 'rollStrike'
-      /** Credentials on the roll, strictly ascending in its order. */
+      /** Credentials on the roll, strictly ascending in the roll's order. */
       readonly credentials: readonly Uint8Array[]
     })
   /**
@@ -59,8 +59,8 @@ export type Transaction =
   | (BatchAct & {
       readonly kind: 'ticketShuffle'
       /**
-       * The batch's tickets in order, so that the chain alone shows which were opened. Empty after the first
-       * shuffle.
+       * The batch's tickets in order, so that the chain alone shows which tickets were opened. Empty in all
+       * but the batch's first shuffle.
        */
       readonly tickets: readonly Uint8Array[]
       /** From `encodeShuffle`. */
@@ -78,11 +78,16 @@ export type Transaction =
     })
   | (RegistrarAct & {
       readonly kind: 'paperTotals'
-      /** From 1; higher than the number of this registrar's last statement. */
+      /**
+       * The statement's number, from 1. It must be higher than that of this registrar's previous statement.
+       */
       readonly number: number
       readonly totals: PaperTotals
     })
-  /** Has no signature of its own: the Belenios ballot has one, which covers the election's hash. */
+  /**
+   * A voter's ballot. The transaction needs no signature, because the Belenios ballot has one that covers the
+   * election's hash.
+   */
   | { readonly kind: 'ballot'; readonly ballot: AnyBallot }
   | {
       readonly kind: 'partialDecryption'
@@ -90,7 +95,7 @@ export type Transaction =
       readonly trustee: Uint8Array
       /** From `encodePartialDecryption`. */
       readonly decryption: Uint8Array
-      /** From `proveFactors`. Required from protocol version 4 on, and unknown before. */
+      /** From `proveFactors`. Required from protocol version 4 on, and refused in older versions. */
       readonly factorProof?: Uint8Array
       readonly signature: Uint8Array
     }
@@ -108,8 +113,8 @@ export type Transaction =
       readonly index: number
       readonly content: Uint8Array
       /**
-       * From `proveFactors`. From protocol version 4 on the last part of a decryption has it, and no other
-       * part.
+       * From `proveFactors`. From protocol version 4 on, required in the last part of a decryption. All other
+       * parts omit it.
        */
       readonly factorProof?: Uint8Array
       readonly signature: Uint8Array
@@ -132,7 +137,10 @@ export type Transaction =
       readonly kind: 'ceremonyDealing'
       /** From `encodePublicPolynomial`. */
       readonly polynomial: Uint8Array
-      /** From `encodeShare`: one for each member in their order, including the dealer. */
+      /**
+       * The encrypted shares, from `encodeShare`: one for each member, including the dealer, in the order of
+       * the members.
+       */
       readonly shares: readonly Uint8Array[]
     })
   | (CeremonyAct & {
@@ -145,7 +153,7 @@ export type Transaction =
    */
   | (CeremonyAct & {
       readonly kind: 'ceremonyComplaint'
-      /** The place of the accused. */
+      /** The accused dealer's place among the draft's trustees. */
       readonly dealer: number
       /** The share as the dealer published it, and its branch to the dealing's `sharesRoot`. */
       readonly share: Uint8Array
@@ -162,13 +170,16 @@ export type Transaction =
   | (ValidatorAct &
       InStep & {
         readonly kind: 'motion'
-        /** Number of decisions before the one that the motion is for. */
+        /** The number of measures that had been decided when the motion was made. */
         readonly decisions: number
         readonly measure: Measure
       })
   /** `motion` is the id of the motion's transaction. */
   | (ValidatorAct & { readonly kind: 'approval'; readonly motion: Uint8Array })
-  /** A validator accepts the seat that a measure gives it, decided at this height; see acceptance.ts. */
+  /**
+   * A new validator accepts its seat. `decided` is the height at which the seat was decided; see
+   * acceptance.ts.
+   */
   | (ValidatorAct & { readonly kind: 'acceptance'; readonly decided: number })
 
 interface InStep {

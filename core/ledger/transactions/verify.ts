@@ -2,9 +2,9 @@
  * The expensive checks of a transaction: signatures and zero-knowledge proofs (T09). `check.ts` must have
  * accepted the transaction.
  *
- * Except for the kinds in {@link dependsOnState}, the verdict depends only on the transaction, the network id
- * (a ballot names its election by hash) and, in a ceremony, on data that cannot change any more. So a node
- * may remember it and still agrees with nodes that verify again.
+ * Except for the kinds in {@link dependsOnState}, the outcome depends only on the transaction, the network id
+ * and data that can no longer change: the election that a ballot names by hash, or a ceremony's earlier
+ * steps. So a node may cache the outcome, and still agrees with nodes that verify again.
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { encodePoint, IDENTITY, pointRefusals } from '../../crypto/index.ts'
@@ -29,8 +29,8 @@ import type { Checked, Transaction, TransactionKind, TransactionOf } from './tra
 const NEUTRAL = encodePoint(IDENTITY)
 
 /**
- * Whether the proofs of such a transaction depend on earlier blocks: on the tally or on other trustees'
- * shuffles. They are verified again in each block.
+ * Whether the proofs in this kind of transaction depend on the state: on the tally, or on other trustees'
+ * shuffles. Block execution always verifies such proofs again.
  */
 export function dependsOnState(kind: TransactionKind): boolean {
   return kind === 'partialDecryption' || kind === 'ticketShuffle' || kind === 'ticketDecryption'
@@ -85,7 +85,7 @@ function verifyVoter(find: Find, { ballot }: TransactionOf<'ballot'>): Checked {
   return refuse('ballot-invalid', `${code}: ${detail}${inWords(place)}`)
 }
 
-/** Describes a place in a ballot or decryption, counted from 1. */
+/** Describes a position in a ballot or decryption. Questions and choices are numbered from 1. */
 function inWords({ question, choice, proof }: Place): string {
   const words = [
     question === undefined ? '' : `question ${question + 1}`,
@@ -104,8 +104,8 @@ function verifyChunk(chunk: TransactionOf<'rollChunk'>): Checked {
     if (fault !== undefined)
       return refuse('roll-invalid', `entry ${i} of chunk ${index}: ${toHex(credential)}: ${fault}`)
   }
-  // Check the hash of a one-chunk roll already here. If only proposers checked it, a false roll would use up
-  // a turn in each validator's pool.
+  // Check the hash of a one-chunk roll here, before it enters the pool. Otherwise each validator would keep
+  // an invalid roll in its pool until its own turn as proposer.
   const whole = chunk.count === 1 ? withChunk(newPendingRoll(chunk), index, flatEntries(entries)) : undefined
   return whole?.ok === false ? whole : ok(undefined)
 }

@@ -1,6 +1,6 @@
 /**
- * The files that the pages of the desk load: style, script and icon, and those of the voters' page for
- * drafts. `scripts/build/desk.ts` makes them.
+ * The files that the desk's pages load: style, script and icon, and the voters' style and script for trying a
+ * draft. `scripts/build/desk.ts` builds these files.
  */
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'

@@ -2,7 +2,7 @@
 import { createFormat, type Format } from '../../client/format/index.ts'
 import type { Texts } from '../locales/compiled/desk.ts'
 
-/** Returns the formats that belong to these texts. */
+/** Returns the formatter for the language of `texts`. */
 export function formatOf({ tag }: Texts): Format {
   return createFormat(tag)
 }

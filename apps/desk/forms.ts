@@ -4,24 +4,26 @@ import { versionOf } from './folder/json-file.ts'
 
 /** A form that a person has sent. */
 export interface Form {
-  /** The text of a field without blanks around it. Empty if the form has no such field. */
+  /** Returns a field's text without surrounding white space; empty if the form has no such field. */
   text(name: string): string
-  /** The text of a field as it was typed, for passphrases. */
+  /** Returns a field's text exactly as it was typed, as passphrases need it. */
   exact(name: string): string
   /** The names of all fields, in the order of the form. */
   readonly names: readonly string[]
-  /** The file that was chosen; undefined if there is none. */
+  /** Returns the file that was chosen in a field; undefined if there is none. */
   file(name: string): Promise<{ readonly name: string; readonly bytes: Uint8Array } | undefined>
 }
 
-/** Reads the body of a request. `type` is its content type, with the boundary of a form with files. */
+/**
+ * Parses the body of a request. `type` is its `Content-Type` header, which includes the multipart boundary.
+ */
 export async function readForm(body: Uint8Array, type: string): Promise<Form> {
   return formOf(await new Response(Buffer.from(body), { headers: { 'content-type': type } }).formData())
 }
 
 /**
- * Whether another window has saved something else since a form was filled in. The form says in `before` what
- * was stored then ({@link versionOf}).
+ * Whether another window has saved different content since the form was drawn. The form's field `before`
+ * holds the version ({@link versionOf}) that was stored at that time.
  */
 export function isOutdated(sent: Form, stored: unknown, wanted: unknown): boolean {
   const before = sent.text('before')

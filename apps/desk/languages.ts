@@ -1,6 +1,6 @@
 /**
- * The languages of the desk: the clerk's choice, else that of the browser; and the one of texts for voters,
- * which can be another.
+ * Chooses languages. The desk uses the clerk's chosen language, or else the browser's. Texts for voters can
+ * be in a different language.
  */
 
 import { loadTexts, type Texts } from '../locales/compiled/desk.ts'
@@ -10,8 +10,8 @@ import type { LetterSettings } from './folder/election.ts'
 import type { Visit } from './page.ts'
 
 /**
- * Returns the texts in the chosen language, or in the first one of the browser's (`Accept-Language`) that the
- * desk has.
+ * Returns the texts in the chosen language, or else in the first language of `Accept-Language` that the desk
+ * has.
  */
 export function textsFor(chosen: string, accepted = ''): Promise<Texts> {
   const language = bestLanguage([chosen, ...accepted.split(',').map((one) => one.split(';')[0]!.trim())])
@@ -19,8 +19,8 @@ export function textsFor(chosen: string, accepted = ''): Promise<Texts> {
 }
 
 /**
- * Returns the texts for what voters read: in the language that the clerk has chosen on the page, else in that
- * of the letters, else in the clerk's own.
+ * Returns the texts for voters. Their language is the one chosen on the page, or else the language of the
+ * voters' letters, or else the clerk's language.
  */
 export function votersTexts(
   { texts, query }: Pick<Visit, 'texts' | 'query'>,
@@ -29,7 +29,7 @@ export function votersTexts(
   return textsFor(query.language ?? letters?.language ?? texts.tag)
 }
 
-/** The attributes of a document or a part in the language of these texts. */
+/** Returns the attributes `lang` and `dir` for the language of the given texts. */
 export function languageOf({ tag }: Texts): Html {
   return html` lang="${tag}" dir="${LANGUAGES[tag].direction}"`
 }

@@ -16,13 +16,13 @@ export interface Visit {
   /** The network of this desk; undefined until the clerk has chosen it. */
   readonly network: NetworkCache | undefined
   readonly work: Work
-  /** The address of all pages, such as `http://127.0.0.1:4711/Xm3q/`. */
+  /** The base address of the desk's pages, such as `http://127.0.0.1:4711/Xm3q/`. */
   readonly address: string
   /** The parameters of the address. */
   readonly query: Readonly<Record<string, string | undefined>>
   /** Milliseconds since 1970. */
   readonly now: number
-  /** Closes the desk after the answer to this visit. */
+  /** Closes the desk once the response to this request has been sent. */
   readonly close: () => void
 }
 
@@ -46,9 +46,9 @@ export type Mistakes = Readonly<Record<string, string>>
 export interface Download {
   readonly content: Uint8Array | string | AsyncIterable<Uint8Array>
   readonly type: string
-  /** The name under which the browser saves it; undefined to show it. */
+  /** The file name under which the browser saves the content; undefined to show the content instead. */
   readonly saveAs?: string
-  /** A content security policy of its own. */
+  /** A content security policy that replaces the desk's default policy. */
   readonly policy?: string
 }
 
@@ -60,17 +60,17 @@ export interface Onward {
 export type Answer = Screen | Onward | Download
 
 export interface Page {
-  /** The last part of its address; for files below a page, such as `vote/drafts.json`, the last two. */
+  /** The page's path below the desk's base address, such as `draft` or `vote/drafts.json`. */
   readonly path: string
-  /** Whether it can be used before the desk has a network. */
+  /** Whether the page works before the clerk has chosen a network. */
   readonly needsNoNetwork?: boolean
-  /** Shows the page. This changes nothing. */
+  /** Draws the page, without changing any data. */
   readonly show: (visit: Visit) => Promise<Answer>
   /** Handles a form. On success it redirects, so that reloading the page repeats nothing. */
   readonly take?: (visit: Visit, form: Form) => Promise<Answer>
 }
 
-/** Returns the address of a page, relative to the other ones. */
+/** Returns the relative address of a page of the desk. */
 export function linkTo(path: string, query: Readonly<Record<string, string | number>> = {}): string {
   const parameters = new URLSearchParams(Object.entries(query).map(([name, value]) => [name, String(value)]))
   return parameters.size === 0 ? path : `${path}?${parameters}`

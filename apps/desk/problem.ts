@@ -4,11 +4,14 @@ import type { Texts } from '../locales/compiled/desk.ts'
 import { type Html, html } from '../office/html.ts'
 import { details, paragraph, stack } from './frame/components.ts'
 
-/** Returns the code of an error of psephos, or of the disk. Undefined for defects. */
+/**
+ * Returns the error code of a psephos error or a file system error. Undefined for an error without a code,
+ * such as a bug.
+ */
 export function codeOf(error: unknown): string | undefined {
   if (typeof error !== 'object' || error === null || !('code' in error)) return undefined
   const code = String(error.code)
-  // At the desk, an invalid register is one of the desk's own files.
+  // The desk reads registers from its own folder, so an invalid register means that the folder is damaged.
   if (code === 'register-invalid') return 'desk-damaged'
   // Errors of the system, such as a full disk (ENOSPC).
   return /^E[A-Z]+$/.test(code) ? 'file-unwritable' : code

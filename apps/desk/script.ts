@@ -8,7 +8,7 @@ import { leftText } from './format.ts'
 import { keepTyped } from './frame/typed.ts'
 import { followForm } from './trial/follow.ts'
 
-/** Milliseconds between two steps of a countdown of minutes. */
+/** How often the countdown is updated. It shows whole minutes. */
 const COUNTDOWN_STEP_MS = 5_000
 
 const status = document.getElementById('status')
@@ -101,7 +101,7 @@ const STILL_WAITING = 202
 /** How long to wait between two checks of running work. */
 const LOOK_MS = 1000
 
-/** Reloads the page when its work has ended. Until then, it updates the parts with `data-live`. */
+/** Reloads the page when its background work has ended. Until then, updates the elements with `data-live`. */
 async function awaitEnd(): Promise<void> {
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS))
@@ -118,7 +118,10 @@ async function awaitEnd(): Promise<void> {
   }
 }
 
-/** Asks for a page as a document, which `fetch` cannot do under the desk's policy. */
+/**
+ * Loads a page as a parsed document. With `fetch`, the text would need parsing, which the desk's content
+ * security policy forbids.
+ */
 function look(page: string): Promise<XMLHttpRequest> {
   return new Promise((resolve) => {
     const request = new XMLHttpRequest()

@@ -1,7 +1,7 @@
 /**
  * The desk's server. It listens only on 127.0.0.1, admits only the browser that opened the printed address
- * (`session.ts`), and serves pages that need no scripts. Their policy forbids other origins and inline
- * scripts.
+ * (`session.ts`), and serves pages that need no scripts. The pages' content security policy forbids other
+ * origins and inline scripts.
  */
 
 import { homedir } from 'node:os'
@@ -39,12 +39,12 @@ export interface DeskOptions {
 }
 
 export interface RunningDesk {
-  /** Opens the desk in a browser. This address gives access to the desk until it stops. */
+  /** The address that opens the desk in a browser. It gives access to the desk until the desk stops. */
   readonly url: string
   readonly folder: string
-  /** Whether another process had opened it before. Then `stop` leaves it open. */
+  /** Whether another process already runs the desk for this folder. If so, `stop` does nothing. */
   readonly isOther: boolean
-  /** Resolves when the clerk closes the desk on its pages. It still has to be stopped. */
+  /** Resolves when the clerk presses the button that closes the desk. The caller must then call `stop`. */
   readonly closed: Promise<void>
   /** Interrupts all work, and resolves when everything is closed. */
   stop(): Promise<void>
@@ -147,8 +147,9 @@ const HEADERS = {
 }
 
 /**
- * Turns the secret in the address into a cookie. It answers with a page and not with a redirection, because
- * browsers send a strict cookie only when the desk's own page leads on.
+ * Turns the secret in the address into a cookie. Answers with a page that refreshes instead of an HTTP
+ * redirect, because browsers send a `SameSite=Strict` cookie only if the navigation starts on the desk's own
+ * page.
  */
 async function open(
   session: Session,
@@ -246,7 +247,8 @@ function handlerOf(service: Service): (request: FastifyRequest, reply: FastifyRe
       return void (await reply.type(type).send(isWhole ? Buffer.from(content) : Readable.from(content)))
     }
     const status = page === undefined ? 404 : statusOf(answer)
-    // The answer to a form cannot be loaded again in another language.
+    // A change of language reloads `here`. The response to a POST cannot be reloaded, so use its back link
+    // instead.
     const here =
       request.method === 'POST' ? (answer.back?.[0] ?? 'elections') : request.url.replace(/^\/[^/]*\//, '')
     const around = await surroundingsOf(visit, path, here)
@@ -299,7 +301,7 @@ async function surroundingsOf(
     now,
     silentSince: network?.silentSince,
     network: network && (network.trust.genesis.network || toHex(network.trust.networkId).slice(0, 8)),
-    // A damaged key is reported by the page of keys; the frame must not hide it.
+    // Ignore a damaged key here, so that the page of keys can still be drawn and report the damage.
     offices: await heldOffices(folder).catch(() => []),
   }
 }

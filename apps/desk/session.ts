@@ -1,13 +1,14 @@
 /**
- * Who may use the desk: the browser that opened the printed address, and no other page in it.
+ * Controls access to the desk. Only the browser that opened the printed address may use the desk, and other
+ * websites in that browser may not.
  *
- * The address has a secret, which becomes a cookie at once and leaves the address bar. Browsers send a cookie
- * of 127.0.0.1 to every port of this machine, so another program that listens there could receive it.
- * Therefore the cookie belongs to a path that is different at each start.
+ * The address contains a secret, which becomes a cookie at once and leaves the address bar. Browsers send a
+ * cookie of 127.0.0.1 to every port of this machine, so another program that listens there could receive it.
+ * Therefore the cookie is limited to a path that changes at each start.
  *
- * Any website can send requests to local ports, also under a host name of its own that leads to 127.0.0.1. So
- * each request must name the desk's own host, a request that another page caused is refused, and only a form
- * of the desk itself can change anything (Fetch standard, `Origin` and `Sec-Fetch-Site`).
+ * Any website can send requests to local ports, even under its own host name if that resolves to 127.0.0.1.
+ * So each request must name the desk's own host, requests from other websites are refused, and only the
+ * desk's own forms can change anything (Fetch standard, `Origin` and `Sec-Fetch-Site`).
  */
 import { timingSafeEqual } from 'node:crypto'
 import type { IncomingHttpHeaders } from 'node:http'
@@ -17,7 +18,10 @@ import { type Random, sha256 } from '../../core/crypto/index.ts'
 const COOKIE = 'psephos-desk'
 
 export interface Session {
-  /** Gives access to the desk. It is first in the printed address, then in the cookie. */
+  /**
+   * The secret that gives access to the desk. The browser gets it from the printed address, and keeps it in
+   * the cookie.
+   */
   readonly secret: string
   /** The first part of the path of all pages. */
   readonly place: string

@@ -14,7 +14,7 @@ type Warning = Message | string
 /** The state of a page's work. */
 export interface Standing {
   readonly state: 'running' | 'failed' | 'done'
-  /** Milliseconds since 1970. */
+  /** When the state was last updated, in milliseconds since 1970. */
   readonly since: number
   readonly error?: unknown
   /** The part that is done, from 0 to 1, if it is known. */
@@ -28,7 +28,10 @@ export class Work {
   readonly #running = new Set<Promise<void>>()
   readonly #stop = new AbortController()
 
-  /** Starts the work of the page at `place`, unless it is running already. Waits briefly for it to end. */
+  /**
+   * Starts the background work of the page at `place`, unless that work is already running. Waits briefly for
+   * the work to end.
+   */
   async begin(place: string, run: (prompter: Prompter) => Promise<unknown>, passphrase = ''): Promise<void> {
     if (this.at(place)?.state === 'running') return
     const warnings: Warning[] = []

@@ -1,10 +1,10 @@
-/** The words with which the desk explains a count of rankings or grades. */
+/** Provides the translated texts with which the desk explains how rankings or grades were counted. */
 import type { CountWords } from '../../../client/counting/index.ts'
 import { loadTexts as countTexts } from '../../locales/compiled/counting.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { formatOf } from '../format.ts'
 
-/** Loads the texts of counts in the language of the desk. */
+/** Loads the texts that explain counting methods, in the language of the desk. */
 export async function countWords(texts: Texts): Promise<CountWords> {
   const { number, names } = formatOf(texts)
   return { texts: await countTexts(texts.tag), number, name: (name) => name, all: names }

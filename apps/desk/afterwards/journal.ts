@@ -24,9 +24,9 @@ export interface Afterwards {
   readonly record?: KeptRecord | undefined
   /** The day until which the election can be contested, such as `2027-06-14`. */
   readonly contestUntil?: string | undefined
-  /** When the clerk has put the files into the town's archive. */
+  /** When the clerk put the public files into the town's archive. */
   readonly archivedAt?: number | undefined
-  /** When the clerk has deleted the files of each place. */
+  /** When the clerk deleted each group of private files, by its key in {@link PLACES}. */
   readonly destroyed: Readonly<Record<string, number>>
 }
 
@@ -42,7 +42,10 @@ export function afterwardsFile({ path }: ElectionFolder): JsonFile<Afterwards> {
   return new JsonFile(join(path, 'afterwards.json'), AFTERWARDS, { version: 1 })
 }
 
-/** Names the state of a closed election. It changes with the result and with the agreed paper totals. */
+/**
+ * Returns a text that identifies the state of a closed election. The text changes when the result or the
+ * agreed paper totals change.
+ */
 export function stateOf(record: ElectionRecord): string {
   const agreed = agreedTotals(record)
   return agreed === undefined ? record.phase : `${record.phase} ${agreed.ballots}:${agreed.counts.join('|')}`
@@ -53,7 +56,7 @@ export function contestDay({ contestUntil }: Afterwards, { draft }: ElectionReco
   return contestUntil ?? isoTime(draft.closesAt + CONTEST_MS).slice(0, 10)
 }
 
-/** Returns the places that still have files. */
+/** Returns the groups of private files ({@link PLACES}) that are not deleted yet. */
 export async function placesLeft({ path }: ElectionFolder): Promise<readonly PlaceId[]> {
   const ids = Object.keys(PLACES) as readonly PlaceId[]
   const found = await Promise.all(ids.map((id) => PLACES[id].find(path)))

@@ -1,4 +1,4 @@
-/** The files that the town keeps of an election. All of them are public. */
+/** The files of an election that the town archives. All these files are public. */
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -26,7 +26,10 @@ export interface KeptFile extends ZippedFile {
   readonly bytes: number
 }
 
-/** Returns the files to keep that exist. The record and the report exist only after a recount. */
+/**
+ * Returns the files for the town's archive, as far as they exist. The record and the report exist only after
+ * a recount.
+ */
 export async function keptFiles(
   { texts, folder: desk }: Visit,
   { folder, reading }: ElectionVisit,
@@ -46,7 +49,9 @@ export async function keptFiles(
   return files.filter((file) => file !== undefined)
 }
 
-/** Finds the file of the roll with this hash. The roll that the clerk compared last may be another one. */
+/**
+ * Finds the file of the roll with this hash. The roll that the clerk compared last may have a different hash.
+ */
 async function rollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
   for (const file of [join(path, 'credentials/roll.json'), join(path, 'roll-of-others.json')])
     if ((await exists(file)) && (await rollHash(file, hash)) === hash) return file
@@ -60,7 +65,9 @@ async function onDisk(id: KeptId, name: string, path: string): Promise<KeptFile 
   return about && { id, name, bytes: about.size, content }
 }
 
-/** Returns the files that fit into one zip. The record alone can be too large. */
+/**
+ * Returns the files to pack into one zip. Leaves out the public record if the zip would be too large with it.
+ */
 export function zippedFiles(files: readonly KeptFile[]): readonly KeptFile[] {
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0)
   return bytes <= ZIP_BYTES_MAX ? files : files.filter(({ id }) => id !== 'record')

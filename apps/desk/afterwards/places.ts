@@ -10,13 +10,16 @@ import { attendanceUntil, deleteAttendance } from '../polling/attendance-file.ts
 
 /** Files that are destroyed together. */
 export interface Place {
-  /** Finds the files and folders that exist, as paths. `folder` is the one of the election. */
+  /** Returns the paths of the existing files and folders. `folder` is the election's folder. */
   readonly find: (folder: string) => Promise<readonly string[]>
   /**
    * Whether the files are needed if the election is contested. If not, they can be deleted when voting ends.
    */
   readonly isEvidence: boolean
-  /** Returns the day on which the files must be deleted, such as `2027-06-14`, if they have their own. */
+  /**
+   * Returns the day on which the files must be deleted, such as `2027-06-14`, if they have a deadline of
+   * their own.
+   */
   readonly until?: (folder: ElectionFolder) => Promise<string | undefined>
   /** Destroys the data, if deleting its files is not enough. */
   readonly destroy?: (folder: ElectionFolder, now: number) => Promise<void>
@@ -51,7 +54,7 @@ const LEFT_MS = 3_600_000
 
 /**
  * Finds the lists of voters, the evidence of enrolment desks, and temporary files that a killed desk has
- * left. All of them can contain names.
+ * left. All these files can contain names.
  */
 async function lists(folder: string): Promise<readonly string[]> {
   const drafts = await named(/^\.[0-9a-f-]{36}$/)(folder)

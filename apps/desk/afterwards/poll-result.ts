@@ -1,4 +1,4 @@
-/** The sum of the results of several groups that have voted on the same questions. */
+/** The page that adds up the results of several groups of voters who answered the same questions. */
 
 import { type CertifiedPoll, lacksPaperTotals, pollFigures, recordFigures } from '../../../client/index.ts'
 import { isPollId } from '../../../core/ledger/index.ts'
@@ -15,7 +15,10 @@ import { noticeText, resultHtml, resultTable } from './tables.ts'
 
 export const pollResultPage: Page = { path: 'poll-result', show }
 
-/** Names the groups without a result, with votes on paper missing in the sum, or with another description. */
+/**
+ * Returns warnings that name the groups that have no result, lack their paper totals, or have a different
+ * description.
+ */
 export function gapsOf(
   texts: Texts,
   { electorates, otherDescriptions }: Pick<CertifiedPoll, 'electorates' | 'otherDescriptions'>,

@@ -72,7 +72,10 @@ export const keptPage: Page = electionPage({
   },
 })
 
-/** Reports have a policy of their own that allows their one style by its hash. */
+/**
+ * The content security policy for showing a report. The report itself carries a stricter policy, which allows
+ * only its own style, by hash.
+ */
 const REPORT_POLICY =
   "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'none'"
 
@@ -80,7 +83,7 @@ async function* piecesOf(content: KeptFile['content']): AsyncGenerator<Uint8Arra
   yield* content
 }
 
-/** Asks once more before the files of a place are deleted, and says what is lost. */
+/** The page that asks the clerk before a group of private files is deleted, and says what will be lost. */
 export const destroyPage: Page = electionPage({
   path: 'destroy',
   show: async (visit, election) => {
@@ -99,7 +102,7 @@ function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
   return record !== undefined && (record.phase === 'abandoned' || CLOSED.includes(record.phase))
 }
 
-/** Returns the day from which the files of a place can be deleted, such as `2027-06-14`. */
+/** Returns the day from which a group of private files can be deleted, such as `2027-06-14`. */
 async function dayOf(id: PlaceId, folder: ElectionFolder, record: ElectionRecord): Promise<string> {
   const { phase, draft } = record
   const own = await PLACES[id].until?.(folder)
@@ -249,7 +252,10 @@ async function asking(visit: Visit, election: ElectionVisit, id: PlaceId): Promi
   }
 }
 
-/** Deletes the files of a place. If the desk is killed meanwhile, the page offers those that are left. */
+/**
+ * Deletes a group of private files. If the desk is killed meanwhile, the page lists the remaining files for
+ * deletion again.
+ */
 async function destroy(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const id = placeIn(sent.text('what'))
   if (id === undefined) return unknownElection(visit)

@@ -1,6 +1,6 @@
 /**
  * The page of the result: its tables, a text to announce it, and the desk's recount of the public record.
- * Until there is a result, it names the trustees that are awaited.
+ * Until there is a result, the page names the trustees who still have to decrypt.
  */
 
 import { factorProofsOf, recordFigures } from '../../../client/index.ts'
@@ -140,14 +140,14 @@ async function take(visit: Visit, election: ElectionVisit): Promise<Answer> {
   const goTo = linkTo('result', { election: uuid })
   if (reading.value?.record.result === undefined) return { goTo }
   await work.begin(goTo, async (prompter) => {
-    // This desk may have had no part in the election.
+    // The election's folder is missing if this desk has had no part in the election.
     await makePrivateDirectory(folder.path)
     const { chain, board, problem } = await withNetwork(network!.options, prompter, (connection) =>
       keepRecord(uuid, recordFiles(folder), connection, prompter, visit.texts.tag),
     )
     const record = { state: stateOf(chain.records.read.record), ballots: board?.audit.ballots ?? 0, problem }
     await afterwardsFile(folder).change((after) => ({ ...after, record }))
-    // The recount may know more than what the pages have read before.
+    // The recount may have fetched a newer record than the cached one.
     network!.forget(uuid)
   })
   return { goTo }

@@ -28,7 +28,10 @@ import { countWords } from './counted.ts'
 
 type TableRow = readonly [name: string | Html, ...cells: readonly string[]]
 
-/** Draws a table as on the observers' page: in a narrow window, the numbers stand below their row's name. */
+/**
+ * Draws a table like those on the observers' page. In a narrow window, the numbers appear below their row's
+ * name.
+ */
 function table(
   caption: string | Html,
   first: string,
@@ -46,7 +49,7 @@ function table(
 `
 }
 
-/** Draws a table or an explained count for each question, and then the turnout. */
+/** Draws each question's result, as a table or as an explanation of the counting, and then the turnout. */
 export async function resultHtml(texts: Texts, figures: Figures): Promise<Html> {
   const result = resultModel(figures)
   const words = await countWords(texts)
@@ -112,7 +115,7 @@ export function totalsHtml(texts: Texts, { draft }: ElectionRecord, { ballots, c
   return html`<p>${t.totals.ballots}: <strong>${number(ballots)}</strong></p>${tables}`
 }
 
-/** Says that the votes on paper are missing, if they are. */
+/** Returns a warning if the result lacks the votes on paper. */
 function paperNotes(texts: Texts, figures: Figures): readonly string[] {
   return lacksPaperTotals(figures) ? [texts.afterwards.result.noticeWithoutPaper] : []
 }

@@ -1,4 +1,7 @@
-/** The parts of the page of paper totals that show complete totals: before the signature, and after it. */
+/**
+ * The parts of the paper totals' page that show the complete totals, before and after the registrar signs
+ * them.
+ */
 
 import { choiceNames } from '../../../core/election/index.ts'
 import { agreedTotals, type ElectionRecord, type PaperTotals } from '../../../core/ledger/index.ts'
@@ -21,7 +24,7 @@ import { tasksOf } from '../tasks/index.ts'
 import { totalsHtml } from './tables.ts'
 import { type Row, rowsOf, type Step, type Typed, totalsOf } from './typed.ts'
 
-/** How far this registrar is with typing and signing the totals. */
+/** This registrar's progress in typing and signing the paper totals. */
 export interface Counting {
   readonly record: ElectionRecord
   readonly registrar: Uint8Array
@@ -29,14 +32,14 @@ export interface Counting {
   readonly step: Step
 }
 
-/** Names a row without its question. */
+/** Returns the label of a row, without the text of its question. */
 export function labelOf(blank: string, ballots: string, { draft }: ElectionRecord, row: Row): string {
   const question = draft.questions[row.question ?? -1]
   if (question === undefined || row.choice === undefined) return ballots
   return choiceNames(question, blank)[row.choice]!
 }
 
-/** Names a row with its question. */
+/** Returns the label of a row, preceded by the text of its question. */
 export function placeOf(blank: string, ballots: string, record: ElectionRecord, row: Row): Html {
   const question = record.draft.questions[row.question ?? -1]
   const label = foreign(labelOf(blank, ballots, record, row))

@@ -1,6 +1,6 @@
 /**
- * The totals of the paper ballots: two people type them independently, then the registrar signs them. All
- * registrars must state the same.
+ * The page for the totals of the paper ballots. Two people type the totals independently, and then the
+ * registrar signs them. All registrars must state the same totals.
  */
 
 import { foreign, type Html, html } from '../../office/html.ts'
@@ -87,7 +87,10 @@ async function screenOf(
   }
 }
 
-/** Draws the fields of the numbers that are not settled, for the first or the second person. */
+/**
+ * Draws the form for the first or the second person, with a field for each number on which the two do not
+ * agree yet.
+ */
 function typing(
   { texts }: Visit,
   { uuid }: ElectionVisit,
@@ -144,7 +147,10 @@ async function restart(_visit: Visit, election: ElectionVisit): Promise<undefine
   await typedFile(election.folder).change(() => ({ version: 1, settled: {}, isAgain: true, after }))
 }
 
-/** Returns the state that the form was filled in for; undefined if another window has gone on meanwhile. */
+/**
+ * Returns the current state of the typing; undefined if another window has changed it since the form was
+ * drawn.
+ */
 async function countingSeen(election: ElectionVisit, sent: Form): Promise<Counting | undefined> {
   const counting = await countingOf(election)
   return counting && versionOf(counting.typed) === sent.text('seen') ? counting : undefined

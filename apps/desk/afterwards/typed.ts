@@ -1,6 +1,7 @@
 /**
- * The totals of the paper ballots as two people type them, one after the other. Where both agree, a number is
- * settled. The others must be counted and typed again by both. Neither person sees the numbers of the other.
+ * The totals of the paper ballots, which two people type one after the other. A number is settled when both
+ * people have typed the same value. Otherwise both must count and type that number again. Neither person sees
+ * the other's numbers.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -14,7 +15,10 @@ import { JsonFile } from '../folder/json-file.ts'
 export interface Row {
   readonly key: string
   readonly question?: number
-  /** As in the election's result: the blank vote comes first if the question allows it. */
+  /**
+   * The index of the answer, as in the election's result. The blank vote comes first if the question allows
+   * it.
+   */
   readonly choice?: number
 }
 
@@ -28,9 +32,9 @@ export interface Typed {
   readonly settled: Numbers
   /** The numbers of the first person; undefined until that person has typed them. */
   readonly first?: Numbers | undefined
-  /** Whether the totals are typed although this registrar has stated some before. */
+  /** Whether the clerk has restarted the typing, so that earlier totals of this registrar can be replaced. */
   readonly isAgain: boolean
-  /** The number of this registrar's statement after which the people began to type again. */
+  /** The number of this registrar's last statement of totals at the time when the typing was restarted. */
   readonly after?: number | undefined
 }
 
@@ -65,7 +69,8 @@ export function rowsLeft(rows: readonly Row[], { settled }: Typed): readonly Row
 }
 
 /**
- * Takes the numbers of the next person. After the second one, the numbers on which both agree are settled.
+ * Stores the numbers that one person has typed. After the second person, settles the numbers on which the two
+ * agree.
  */
 export function takeNumbers(typed: Typed, numbers: Numbers): Typed {
   const { first, settled } = typed
@@ -108,7 +113,10 @@ export function stepOf(
   return typed.first === undefined ? 'first' : 'second'
 }
 
-/** Reads a number as people write it, perhaps with blanks between the thousands. Undefined if it is none. */
+/**
+ * Parses a typed number, which may have spaces between the thousands. Returns undefined if the text is no
+ * number.
+ */
 export function numberIn(text: string): number | undefined {
   const digits = text.normalize('NFKC').replace(/[\s'’]/g, '')
   return /^\d{1,10}$/.test(digits) ? Number(digits) : undefined

@@ -32,8 +32,8 @@ export const closePage: Page = {
 }
 
 /**
- * Returns the page that stays in the browser. It contains its style, because the server stops after this
- * answer.
+ * Returns the page that stays in the browser after the desk has closed. Its style is inline, because the
+ * server stops after this response.
  */
 async function lastPage({ texts }: Visit): Promise<Answer> {
   const { content } = await readAsset('style.css')

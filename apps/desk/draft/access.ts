@@ -1,6 +1,6 @@
 /**
- * The parts of a draft's form and preview about how voters get onto the roll, and about the dates of an
- * exchange.
+ * The parts of a draft's form and preview that say how voters get onto the roll, and when an exchange takes
+ * place.
  */
 
 import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
@@ -27,7 +27,10 @@ export function accessField(texts: Texts, draft: DraftContent, mistakes: Mistake
   return choices({ name: 'access', legend: t.howToEnter, value: accessOf(draft), options }, mistakes)
 }
 
-/** Reads the field. Keeps the times of an exchange, which only the draft's file can set. */
+/**
+ * Reads from the form how voters get onto the roll. Keeps an exchange's times, which only the draft's file
+ * can set.
+ */
 export function exchangeFrom(form: Form, { exchange }: DraftContent): DraftContent['exchange'] {
   const access = form.text('access')
   if (access === 'log-in') return false
@@ -36,8 +39,8 @@ export function exchangeFrom(form: Form, { exchange }: DraftContent): DraftConte
 }
 
 /**
- * Plans the exchange of a draft, or that of the first of several groups; undefined if there is none. Refuses
- * times that leave no room for it.
+ * Plans the exchange of a draft, or the first group's exchange in a poll. Returns undefined if the draft has
+ * no exchange, and a refusal if its times leave no room for one.
  */
 export function planOf(
   content: DraftContent,

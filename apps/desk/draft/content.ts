@@ -1,6 +1,6 @@
 /**
- * The draft of an election while it is being written: the file that `psephos election draft` takes, with
- * parts that may still be missing.
+ * The draft of an election while the clerk writes it. It has the format that `psephos election draft` reads,
+ * but parts may still be missing.
  */
 import * as z from 'zod'
 import type { AnyQuestion, Question } from '../../../core/election/index.ts'
@@ -11,13 +11,13 @@ import { machineTimeZone } from '../../office/local-time.ts'
 export interface CountedQuestion {
   readonly question: string
   readonly answers: readonly string[]
-  /** A counting method that `psephos election draft` knows. The form offers only some of them. */
+  /** A counting method that `psephos election draft` knows. The form offers only some of these methods. */
   readonly method: string
   readonly seats?: number
   readonly grades?: readonly string[]
 }
 
-/** A question in the form of the file. */
+/** A question as `draft.json` stores it. */
 export type DraftQuestion = Question | CountedQuestion
 
 export function isCounted(question: DraftQuestion): question is CountedQuestion {
@@ -31,13 +31,13 @@ export interface DraftContent {
   readonly description: string
   readonly questions: readonly DraftQuestion[]
   /**
-   * `2027-05-02 08:00` by the clocks of the time zone. A date or a time alone if the other one is missing.
+   * A local time in `timeZone`, such as `2027-05-02 08:00`. The date or the time of day may still be missing.
    */
   readonly opensAt: string
   readonly closesAt: string
   readonly timeZone: string
   /**
-   * The groups that vote apart, by name or with fields of their own. Missing if all voters are on one list.
+   * The groups that vote separately, each as a name or as an object. Missing if all voters are on one list.
    */
   readonly electorates?: readonly (string | { readonly name: string })[]
   /**
@@ -106,7 +106,7 @@ export interface UsualTexts {
   readonly counted: { readonly usualGrades: readonly string[] }
 }
 
-/** Returns a new question of a kind. */
+/** Returns a new question from a template. */
 export function questionOf(template: Template, { yesNo, counted }: UsualTexts): DraftQuestion {
   const answers = template === 'yes-no' ? yesNo : ['', '', '']
   if (template === 'ranking') return { question: '', answers, ...methodFor(1) }
@@ -120,7 +120,7 @@ export function methodFor(seats: number): Pick<CountedQuestion, 'method' | 'seat
   return seats > 1 ? { method: 'stv', seats } : { method: 'instant-runoff' }
 }
 
-/** Returns the questions as the network takes them; none if one is unfinished. */
+/** Returns the questions in the network's format. Returns an empty list if any question is unfinished. */
 export function finishedQuestions({ questions }: Pick<DraftContent, 'questions'>): readonly AnyQuestion[] {
   const read = readQuestions(questions)
   return read.ok ? read.value : []

@@ -1,4 +1,4 @@
-/** The form of a draft: draws it, and reads it when it comes back. */
+/** Draws the form of a draft, and reads the submitted form. */
 
 import { randomUUID } from 'node:crypto'
 import type { Texts } from '../../locales/compiled/desk.ts'
@@ -65,7 +65,10 @@ export function draftForm(texts: Texts, { draft, version, mistakes, warnings }: 
   return electionForm('draft', draft.uuid, content, { 'data-saves': 'saving' })
 }
 
-/** The Enter key presses the first button of a form, which must not remove anything. */
+/**
+ * Draws an invisible Save button. The Enter key presses a form's first button, so that button must not remove
+ * anything.
+ */
 function defaultButton(texts: Texts): Html {
   return button(texts.save, 'save', undefined, { class: 'heard', tabindex: -1 })
 }
@@ -209,8 +212,8 @@ export function draftFrom(form: Form, before: DraftContent): DraftContent {
   const { electorates: _, exchange: __, ...others } = before
   const groups = groupsFrom(form, before)
   const exchange = exchangeFrom(form, before)
-  // The schema puts the fields in the order in which the file is read again, so that the same content has the
-  // same version.
+  // The schema puts the fields into the same order as when the file is read, so that equal content has an
+  // equal version.
   return draftContent.parse({
     ...others,
     name: form.text('name').replace(/\s+/g, ' '),

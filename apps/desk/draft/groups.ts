@@ -1,7 +1,7 @@
 /**
  * Drafts of polls. In a poll, several groups answer the same questions, each with its own roll and result.
- * Its elections get their ids when it is published. From then on, each group has its own folder beside the
- * draft's, and `groups.json` names them.
+ * The groups' elections get their ids when the poll is published. From then on, each group has its own folder
+ * beside the draft's folder, and `groups.json` lists the ids.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -44,9 +44,9 @@ function groupsFile({ path }: ElectionFolder): JsonFile<Groups> {
 }
 
 /**
- * Returns the id of the poll that was made from a draft; undefined if the network does not have all its
- * elections. The id is a hash over the administrator's key too, so elections of another administrator do not
- * count.
+ * Returns the id of the poll that was made from a draft; undefined unless the network has all the poll's
+ * elections. The id is a hash that covers the administrator's key, so another administrator's elections do
+ * not match it.
  */
 export async function publishedPoll(
   folder: ElectionFolder,
@@ -56,7 +56,7 @@ export async function publishedPoll(
   return poll !== '' && (await membersOf(network, poll)) !== undefined ? poll : undefined
 }
 
-/** Returns the ids under which a poll and its groups were sent; none before that. */
+/** Returns the ids under which a poll and its groups were sent to the network; empty if nothing was sent. */
 export async function sentGroups(folder: ElectionFolder): Promise<readonly string[]> {
   const { poll, elections } = await groupsFile(folder).read()
   return poll === '' ? elections : [...elections, poll]
@@ -71,8 +71,8 @@ function pollFile({ uuid: _, ...content }: DraftContent): Omit<DraftContent, 'uu
 }
 
 /**
- * Reads a draft as the command does, with every limit of the network. Returns the first election of a poll:
- * it has the questions and times of all.
+ * Validates a draft as `psephos election draft` does, against all limits of the network. For a poll, returns
+ * the first group's election, because all groups have the same questions and times.
  */
 export function readFirst(
   draft: DraftContent,

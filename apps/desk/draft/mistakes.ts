@@ -1,6 +1,6 @@
 /**
- * Checks a draft while it is being written. Returns sentences for the fields of the form; none means that it
- * can be published.
+ * Checks a draft while the clerk writes it, and returns an error message for each wrong field of the form. A
+ * draft without errors can be published.
  */
 
 import { MAX_ELECTORATES } from '../../../core/ledger/index.ts'
@@ -11,7 +11,7 @@ import type { Mistakes } from '../page.ts'
 import { type DraftContent, isCounted } from './content.ts'
 import { groupNames } from './groups.ts'
 
-/** The names of the fields of a question and of its answers. */
+/** Return the names of the form fields for question `i`, its grades, and its answer `k`. */
 export const questionField = (i: number): string => `question-${i + 1}`
 export const gradesField = (i: number): string => `grades-${i + 1}`
 export const answerField = (i: number, k: number): string => `answer-${i + 1}-${k + 1}`
@@ -44,7 +44,7 @@ function mistakeInGroups(draft: DraftContent, texts: Texts): Mistakes {
   const t = texts.draft.mistakes
   const names = groupNames(draft)
   const twice = names.find((name, i) => names.findIndex((one) => nameKey(one) === nameKey(name)) < i)
-  // The names of elections in a poll are written as "Poll: Group".
+  // A group's name must not contain ": ", because the elections of a poll are named "Poll: Group".
   const divided = names.find((name) => name.includes(': '))
   if (names.length < 2) return { groups: t.groups }
   if (names.length > MAX_ELECTORATES)
@@ -73,7 +73,7 @@ function mistakesInTimes({ opensAt, closesAt, timeZone }: DraftContent, now: num
   return mistakes
 }
 
-/** Divides a time of the file into the values of the two fields of the form. */
+/** Splits a time from the draft's file into the values of the form's date field and time field. */
 export function partsOf(text: string): { readonly date: string; readonly time: string } {
   return {
     date: /\d{4}-\d\d-\d\d/.exec(text)?.[0] ?? '',

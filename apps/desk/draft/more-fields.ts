@@ -11,7 +11,10 @@ import type { Mistakes } from '../page.ts'
 import type { DraftContent } from './content.ts'
 import { groupNames } from './groups.ts'
 
-/** Asks whether there are several groups of voters. Their names are hidden until they are wanted. */
+/**
+ * Draws the question whether there are several groups of voters. The field for the groups' names is hidden
+ * until the clerk chooses several groups.
+ */
 export function votersFields(texts: Texts, draft: DraftContent, mistakes: Mistakes): Html {
   const t = texts.draft
   const options = [

@@ -1,5 +1,6 @@
 /**
- * The page on which the clerk writes a draft. Each button saves it, and a script saves it after each change.
+ * The page on which the clerk writes a draft. Every button saves the draft, and a script also saves it after
+ * each change.
  */
 
 import { foreign, html } from '../../office/html.ts'
@@ -30,8 +31,8 @@ export const draftPage: Page = electionPage({
 })
 
 /**
- * Whether the draft may have been sent, so that it must not change. After its opening, the network does not
- * take it any more.
+ * Whether the draft may have been sent to the network, and so must not change. An unpublished draft can
+ * change again after its opening time, because the network then refuses it.
  */
 export function isSent({ journal, reading, poll }: ElectionVisit, draft: DraftContent, now: number): boolean {
   const opens = readTime(draft.opensAt, now, draft.timeZone)
@@ -111,13 +112,13 @@ async function take(visit: Visit, election: ElectionVisit, form: Form): Promise<
 }
 
 /**
- * Which window has saved a draft last. A form can be sent before its window knows that the script has saved
- * the same content.
+ * The browser window that saved each draft last, by the draft's path. A window can submit its form before it
+ * learns the version that its own script has just saved.
  */
 const lastSaved = new Map<string, { readonly window: string; readonly version: string }>()
 
 /**
- * Saves a form. Returns undefined if another window has saved something else since this one was filled in.
+ * Saves a form. Returns undefined if another window has saved different content since this form was drawn.
  */
 async function save(
   file: JsonFile<DraftContent>,
@@ -135,7 +136,7 @@ async function save(
     const isOwn = form.text('version') === version || (last?.window === window && last.version === version)
     isLate = !isOwn && versionOf(wanted) !== version
     if (isLate) return current
-    // After a button, forget the window, so that a late save by its script changes nothing.
+    // When a button submits the form, forget the window, so that a delayed autosave from it changes nothing.
     lastSaved.set(file.path, { window: isQuiet ? window : '', version: versionOf(wanted) })
     return wanted
   })

@@ -41,14 +41,17 @@ function ruleOf(texts: Texts, question: AnyQuestion): string {
   return t.counted.rankRule
 }
 
-/** Lists the grades, because the name of one can look like a list of several. */
+/** Lists the grades one per line, because a single grade's name can look like several grades. */
 function gradesHtml(question: AnyQuestion): Html | undefined {
   const grades = (isNumbers(question) && statedMethod(question)?.grades) || []
   const items = grades.map(foreign)
   return grades.length === 0 ? undefined : list(items, 'numbers', { class: 'quiet' })
 }
 
-/** Says if a ranking or grading forbids a blank vote. The rule of a plain question already says it. */
+/**
+ * Draws a note if a ranking or grading forbids a blank vote. For a plain question, `ruleOf` covers blank
+ * votes.
+ */
 function blankHtml({ draft }: Texts, question: AnyQuestion): Html | undefined {
   const isForbidden = isNumbers(question) && statedMethod(question)?.isBlankAllowed === false
   return isForbidden ? remark(draft.counted.noBlank) : undefined

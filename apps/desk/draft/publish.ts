@@ -1,6 +1,6 @@
 /**
- * The page that publishes an election. It shows the draft once more, warns that it cannot be changed
- * afterwards, and asks the clerk to type its name.
+ * The page that publishes an election. It shows the draft once more, warns that a published election cannot
+ * be changed, and asks the clerk to type the election's name.
  */
 
 import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
@@ -135,7 +135,7 @@ async function checking(
   }
 }
 
-/** A draft as the network takes it, and its exchange if it has one. */
+/** A draft in the network's format, with the plan of its exchange if it has one. */
 interface Planned {
   readonly draft: ElectionDraft
   readonly plan: ExchangePlan | undefined
@@ -156,7 +156,7 @@ async function listedWeights(
   return list.ok ? list.value.voters.map(({ weight }) => weight) : undefined
 }
 
-/** Reads a draft as the command does. */
+/** Validates a draft as `psephos election draft` does, and plans its exchange. */
 function planned(
   content: DraftContent,
   surroundings: DraftSurroundings,

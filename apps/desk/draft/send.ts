@@ -1,6 +1,6 @@
 /**
- * Sends a draft to the network, as `psephos election draft` does. The desk notes this in its files first, so
- * that it can be killed at any moment.
+ * Sends a draft to the network, as `psephos election draft` does. The desk first records in its files that it
+ * is sending, so that it can be killed at any moment.
  */
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
@@ -14,7 +14,10 @@ import type { Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
 import { preparePoll, type ReadyPoll } from './groups.ts'
 
-/** Codes with which the network refuses a draft for good, so that it can be changed. */
+/**
+ * The error codes with which the network refuses a draft for good. After such a refusal, the clerk may edit
+ * the draft again.
+ */
 const REFUSALS: readonly string[] = [
   'draft-invalid',
   'unknown-administrator',
@@ -39,7 +42,7 @@ export async function sendDraft(visit: Visit, election: ElectionVisit, prompter:
     await setPublishing(true)
     return true
   }
-  // The exchanges of an election depend on how many votes people have.
+  // Pass the list of voters, because the exchanges depend on the voters' weights.
   const { exchange } = await folder.draft.read()
   const { voters } = await folder.journal.read()
   const list =
@@ -51,7 +54,8 @@ export async function sendDraft(visit: Visit, election: ElectionVisit, prompter:
     await draftFromFile(poll?.file ?? folder.draft.path, options, { ...prompter, confirms })
   } catch (error) {
     if (codeOf(error) === 'election-exists') {
-      // The refusal can also be about one of its exchanges or groups.
+      // The existing election may be one of the draft's exchanges or groups, so check that the election
+      // itself exists.
       network!.forget(uuid)
       if ((await network!.election(uuid)).value !== undefined) return
     }

@@ -4,14 +4,16 @@ import { readTime } from '../../office/reading/times.ts'
 import type { DraftContent } from './content.ts'
 
 const DAY_MS = 86_400_000
-/** Days that the registrars, the printer and the post need before the opening. */
+/** Days that the registrars, the printer and the postal service need before voting opens. */
 const PREPARATION_DAYS = 10
-/** Minimum days until a letter arrives: one for the signatures, one for the printer, two for the post. */
+/**
+ * Minimum number of days until a voter's letter arrives: one to sign the roll, one to print, two to deliver.
+ */
 const LETTER_DAYS = 4
 
 export type DraftWarning = 'weekend' | 'night' | 'clock-change' | 'short' | 'soon' | 'letters-late'
 
-/** Returns the warnings about the times of a draft. A time that cannot be read has none. */
+/** Returns the warnings about a draft's opening and closing times; none if a time is invalid. */
 export function warningsOf(
   { opensAt, closesAt, timeZone, exchange }: DraftContent,
   now: number,

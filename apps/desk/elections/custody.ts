@@ -31,7 +31,7 @@ export async function custodySection(visit: Visit, election: Drafted): Promise<H
 
 async function countingHtml({ texts }: Visit, questions: readonly AnyQuestion[]): Promise<readonly Html[]> {
   if (!questions.some(isNumbers)) return []
-  // The marks keep each answer's direction of writing, so that it cannot move the others.
+  // The Unicode isolates keep a right-to-left answer from reordering the text around it.
   const words = { ...(await countWords(texts)), name: (name: string) => `\u2068${visible(name)}\u2069` }
   return questions.flatMap((question) => {
     if (!isNumbers(question) || exchangeIn([question]) !== undefined) return []

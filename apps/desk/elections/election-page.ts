@@ -1,4 +1,7 @@
-/** The type of all pages about one election. It loads the election, and adds the link back to its tasks. */
+/**
+ * The common frame of all pages about one election. It loads the election, and adds a link back to the
+ * election's tasks.
+ */
 import type { Form } from '../forms.ts'
 import { linkButton, paragraph } from '../frame/components.ts'
 import { workingScreen } from '../frame/working.ts'
@@ -15,9 +18,14 @@ export interface ElectionPage {
   readonly actions?: Readonly<Record<string, Action>>
   /** Handles all forms for which `actions` has no entry. */
   readonly take?: Action
-  /** The paths of the pages whose running work is shown in place of this page. Default: its own. */
+  /**
+   * The paths of pages. While one of these pages has work running, its progress is shown instead of this
+   * page. Default: this page's path.
+   */
   readonly waitsFor?: readonly string[]
-  /** Whether a form reads the election from the network again, even if the cache has a fresh answer. */
+  /**
+   * Whether submitting a form reads the election from the network again, even if the cached record is fresh.
+   */
   readonly readsAnew?: boolean
 }
 
@@ -42,7 +50,10 @@ export function electionPage(page: ElectionPage): Page {
   return hasForms ? { path, show, take } : { path, show }
 }
 
-/** Loads an election and answers with it. A screen without a link back gets the one to the tasks. */
+/**
+ * Loads an election and passes it to `answerOf`. A screen without a back link gets a link to the election's
+ * tasks.
+ */
 async function withElection(
   visit: Visit,
   uuid: string,
@@ -55,7 +66,7 @@ async function withElection(
   return { ...answer, back: [linkTo('election', { election: uuid }), visit.texts.draft.toTasks] }
 }
 
-/** Returns the page for an address that names no election, or no file or voter of it. */
+/** Returns the "not found" page for an unknown election, or for an unknown file or voter of an election. */
 export function unknownElection({ texts }: Visit): Screen {
   const t = texts.elections
   const body = [paragraph(t.unknownStory), paragraph(linkButton('elections', t.title))]

@@ -1,6 +1,6 @@
 /**
- * Finds the elections that are the groups of a poll. Uuids do not prove this, because any administrator can
- * use them.
+ * Finds the elections that are the groups of a poll. An election's uuid does not prove that it belongs to a
+ * poll, because any administrator can choose any uuid.
  */
 import {
   type ElectionRecord,
@@ -30,7 +30,7 @@ export async function membersOf(network: NetworkCache, id: string): Promise<read
   return known ?? (await membersIn(network, id, uuidsOf((await network.elections()).value ?? [])))
 }
 
-/** Returns the uuids of those elections that are groups of verified polls. */
+/** Returns the uuids of the `elections` that are groups of verified polls. */
 export async function membersAmong(
   network: NetworkCache,
   elections: readonly ElectionSummary[],
@@ -47,7 +47,10 @@ function uuidsOf(elections: readonly ElectionSummary[]): ReadonlySet<string> {
   return new Set(elections.map(({ uuid }) => uuid))
 }
 
-/** Reads the records again only if the list has a further election that could complete the poll. */
+/**
+ * Verifies a poll and returns its groups' uuids. After a failed check, reads the records again only if
+ * `listed` has a further election that could complete the poll.
+ */
 async function membersIn(
   network: NetworkCache,
   id: string,
@@ -69,8 +72,8 @@ async function membersIn(
 }
 
 /**
- * Whether a complete poll owns its id; undefined if the network does not answer. If an election has the same
- * id, the client decides between them.
+ * Whether `id` refers to the complete poll; undefined if the network does not answer. If an ordinary election
+ * has the same id, the client decides whether the id means the poll or that election.
  */
 async function hasOwnId(
   network: NetworkCache,
@@ -84,7 +87,9 @@ async function hasOwnId(
   return value !== undefined && poll.problem?.code === 'unknown-election' ? false : undefined
 }
 
-/** Reads the listed elections by number, up to the first that is missing. */
+/**
+ * Reads the records of a poll's elections in the order of their numbers, and stops at the first missing one.
+ */
 async function recordsOf(
   network: NetworkCache,
   id: string,

@@ -1,4 +1,4 @@
-/** Begins an election with a usual question, or with those of an earlier draft. */
+/** The page that starts a new draft, from a template question or as a copy of an earlier draft. */
 
 import { join } from 'node:path'
 import { createUuid } from '../../../core/election/index.ts'
@@ -62,7 +62,7 @@ async function take({ texts, folder }: Visit, sent: Form): Promise<Answer> {
   return { goTo: linkTo('draft', { election: election.uuid }) }
 }
 
-/** Gives a new election the list of voters of an earlier one. */
+/** Copies the list of voters from an earlier election to a new election. */
 async function copyVoters(earlier: ElectionFolder, election: ElectionFolder): Promise<void> {
   const { voters } = await earlier.journal.read()
   // The clerk may have deleted the list.

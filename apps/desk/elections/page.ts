@@ -1,4 +1,4 @@
-/** The elections of the network and of this desk. */
+/** The page that lists the network's elections and this desk's drafts. */
 
 import { fromHex } from '../../../core/base/index.ts'
 import { checkedExchangesAmong } from '../../../core/election/internal.ts'
@@ -75,7 +75,7 @@ export const electionsPage: Page = {
   },
 }
 
-/** Leaves out exchanges, because they are among the tasks of their elections. */
+/** Removes exchanges from the list, because an exchange appears as a task of its main election. */
 async function withoutExchanges(network: NetworkCache, all: readonly Listed[]): Promise<readonly Listed[]> {
   const administrators = all.map(({ administrator }) => administrator)
   const hasSafeguards = all.every((one) => one.hasSafeguards)
@@ -87,8 +87,8 @@ async function withoutExchanges(network: NetworkCache, all: readonly Listed[]): 
 }
 
 /**
- * Names the administrator of each election, by its uuid, because one can copy the draft of another. Empty if
- * one administrator has drafted them all.
+ * Returns the administrator's name for each election, by uuid, because an administrator can copy another's
+ * draft. Empty if one administrator has drafted all elections.
  */
 async function authorsOf(
   network: NetworkCache,

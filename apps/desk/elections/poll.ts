@@ -1,6 +1,6 @@
 /**
- * Several groups of voters with the same questions: one entry in the list of elections, and a page that leads
- * to the tasks of each group.
+ * Shows a poll, in which several groups of voters answer the same questions. A poll has one entry in the list
+ * of elections, and a page that links to each group's tasks.
  */
 
 import { type ElectionSummary, pollIdIn } from '../../../core/ledger/index.ts'
@@ -13,17 +13,20 @@ import { tasksOf } from '../tasks/index.ts'
 import { membersOf } from './members.ts'
 import { visitElection } from './situation.ts'
 
-/** Maximum groups whose next tasks the page of a poll shows. For a larger poll it shows only their phases. */
+/**
+ * Maximum number of groups for which a poll's page shows the next task. A larger poll shows only each group's
+ * phase.
+ */
 const GROUPS_READ_MAX = 24
 
-/** An election, or all those of a poll. */
+/** An entry in the list of elections: one election, or all elections of a poll. */
 export interface Entry {
   /** The uuid of the election or the id of the poll. */
   readonly id: string
   readonly name: string
-  /** The election whose phase is shown: a running one, if there is one. */
+  /** The election whose phase the entry shows. For a poll, an open election is preferred. */
   readonly first: ElectionSummary
-  /** Empty for an ordinary election. */
+  /** The groups of a poll; empty for an ordinary election. */
   readonly groups: readonly Group[]
 }
 
@@ -41,7 +44,7 @@ const ORDER: readonly ElectionSummary['phase'][] = [
   'tallied',
 ]
 
-/** Puts the verified `members` of each poll together, in the order of the network's list. */
+/** Merges the verified `members` of each poll into one entry, and keeps the order of the network's list. */
 export function entriesOf(
   elections: readonly ElectionSummary[],
   members: ReadonlySet<string>,

@@ -38,9 +38,12 @@ export interface ElectionVisit {
   readonly situation: Situation
   /** The id of the poll that was published from this draft for several groups; undefined otherwise. */
   readonly poll?: string | undefined
-  /** The name for people; empty if it has none yet. */
+  /** The election's name; empty if the draft has none yet. */
   readonly name: string
-  /** The terms on the chain and who can decrypt, for pages on which a registrar signs. Only if published. */
+  /**
+   * The election's terms on the chain and who can decrypt, for pages on which a registrar signs. Undefined
+   * until the election is published.
+   */
   readonly custody?: Html | undefined
 }
 
@@ -161,8 +164,8 @@ export function whyNoRecord({ texts }: Visit, { reading }: ElectionVisit): strin
 const hashes = new Map<string, { readonly version: string; readonly hash: string }>()
 
 /**
- * Returns the hash of a roll file, or `accepted` if that is the hash of its other form. It reads the file
- * again only if a newer roll has replaced it.
+ * Returns the hash of a roll file. A roll can spell out weights of 1 or omit them; if either spelling has the
+ * hash `accepted`, returns `accepted`. The result is cached until the file is replaced.
  */
 export async function rollHash(path: string, accepted?: string): Promise<string> {
   const { ino, mtimeMs } = await stat(path)

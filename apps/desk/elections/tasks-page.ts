@@ -1,5 +1,6 @@
 /**
- * The page of an election's tasks. It shows the next task, the finished ones, and the people who are awaited.
+ * The page of an election's tasks. It shows the next task, the finished ones, and the people who still have
+ * to act.
  */
 
 import { isPollId } from '../../../core/ledger/index.ts'
@@ -128,7 +129,7 @@ function row(visit: Visit, election: ElectionVisit, task: Task): Html {
   ])
 }
 
-/** Names the people who are awaited for a task, with a text to send them. */
+/** Names the people who still have to act for a task, with a message that the clerk can send them. */
 export function awaitedHtml(
   { texts }: Visit,
   { uuid, name, situation }: ElectionVisit,
@@ -153,7 +154,7 @@ export function awaitedHtml(
     key: t.keyText({ election: name, until: time }),
     totals: texts.afterwards.totals.message({ election: name }),
   }
-  // Another administrator can draft an election with the same name.
+  // Include the id, because another administrator can draft an election with the same name.
   const text = `${messages[id] ?? t.resultText({ election: name })}\n\n${t.id}: ${uuid}`
   const files = id === 'signatures' && situation.files.roll !== undefined ? filesHtml(texts, uuid) : undefined
   const sentence = (some: readonly string[], count: number): Html | undefined => {

@@ -1,6 +1,6 @@
 /**
- * Shows a registrar the name, questions, author and times that the network has for an election, before it
- * signs.
+ * Shows a registrar an election's name, questions, administrator and times as the network has them, before
+ * the registrar signs.
  */
 
 import { readDescription } from '../../../client/index.ts'
@@ -12,7 +12,7 @@ import { questionsHtml } from '../draft/preview.ts'
 import { formatOf } from '../format.ts'
 import { facts, heading, panel, paragraph, sheet, stack } from '../frame/components.ts'
 
-/** `administrator` is the certified name of the key that signed the draft. */
+/** Draws the terms. `administrator` is the certified name of the key that signed the draft. */
 export function termsSection(
   texts: Texts,
   draft: ElectionDraft,

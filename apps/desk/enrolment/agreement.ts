@@ -1,4 +1,7 @@
-/** Compares the lists of this desk with those on the network, and helps two clerks to get the same files. */
+/**
+ * Compares this desk's rolls with the rolls on the network, and helps two clerks to get the same evidence
+ * files.
+ */
 
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
@@ -39,11 +42,11 @@ export const evidencePage: Page = electionPage({
 
 /** The state of this desk's rolls on the network. */
 export interface Agreement {
-  /** Whether a list can still be signed that lacks this registrar's signature. */
+  /** Whether a roll is still open for signatures and lacks this registrar's signature. */
   readonly isToSign: boolean
-  /** Whether this registrar has signed this desk's lists. */
+  /** Whether this registrar has signed all the rolls that this desk has made. */
   readonly isSigned: boolean
-  /** The names of other registrars who have signed a different list, while none is accepted. */
+  /** The names of the other registrars who have signed a different roll, while no roll is accepted. */
   readonly differing: readonly string[]
 }
 
@@ -62,7 +65,7 @@ export async function agreementOf(
   const open = records.filter(({ roll, phase }) => roll === undefined && phase !== 'abandoned')
   const lacking = records.filter((record) => !signersIn(record, true).some(isMe))
   const others = open.flatMap((record) => signersIn(record, false)).filter((key) => !isMe(key))
-  // Signing counts the files again, which can give other rolls.
+  // If the list of voters has changed, signing counts the evidence again, which can give different rolls.
   const isListNew =
     open.length > 0 && counted.list !== undefined && counted.list !== versionOf(journal.voters)
   return {
@@ -85,7 +88,10 @@ export async function otherListHtml({ texts }: Visit, election: ElectionVisit): 
   ])
 }
 
-/** Lists the stored files with their fingerprints, and says which desks and registrars differ. */
+/**
+ * Lists the stored evidence files with their fingerprints. Warns of enrolment desks that were left out, and
+ * of registrars who signed a different roll.
+ */
 export function filesHtml(
   { texts }: Visit,
   { uuid, situation }: ElectionVisit,
@@ -119,7 +125,7 @@ export function removalHtml(
   { files }: Counted,
   mistakes: Mistakes,
 ): Html {
-  // An earlier release did not list the files.
+  // If an earlier release counted the evidence, `files` is undefined, and all registrars are offered.
   const options = reading
     .value!.record.draft.registrars.map((key) => ({
       value: toHex(key),

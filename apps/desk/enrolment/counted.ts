@@ -1,4 +1,7 @@
-/** The stored count of the enrolment desks' evidence, and the paths of its files. */
+/**
+ * Stores the result of counting the enrolment desks' evidence, and gives the paths of the evidence files and
+ * rolls.
+ */
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { toHex } from '../../../core/base/index.ts'
@@ -12,7 +15,7 @@ import type { ElectionFolder } from '../folder/election.ts'
 import { JsonFile } from '../folder/json-file.ts'
 import { STANDINGS, type Standing } from './standing.ts'
 
-/** A list to sign: that of the election, or of one of its exchanges. */
+/** A roll to sign, for the election itself or for one of its exchanges. */
 export interface MadeRoll {
   readonly election: string
   readonly voters: number
@@ -20,40 +23,49 @@ export interface MadeRoll {
 
 /** A stored file of an enrolment desk. */
 export interface KeptFile {
-  /** Its name in the folder. */
+  /** The file's name in the folder `enrolment`. */
   readonly name: string
   /** The registrar's public key in hexadecimal. */
   readonly registrar: string
   readonly fingerprint: string
-  /** Whether the lists were made with it. */
+  /** Whether the rolls were made from this file. */
   readonly isUsed: boolean
 }
 
 /** The result of counting the evidence, as stored in `enrolment.json`. */
 export interface Counted {
   readonly version: 1
-  /** The folder with the lists; empty until a voter has enrolled. */
+  /** The name of the folder with the rolls; empty until a voter has enrolled. */
   readonly lists: string
   readonly isExchange: boolean
   /** When the voters can no longer log in, in milliseconds since 1970. */
   readonly closesAt: number
-  /** The time at or after which the files of most desks were exported. */
+  /** The evidence files of most enrolment desks were exported at or after this time. */
   readonly at: number
-  /** Whether the files are enough to sign. Undefined if an earlier release counted them. */
+  /**
+   * Whether the evidence files suffice to sign the rolls. Undefined if an earlier release counted the
+   * evidence.
+   */
   readonly standing?: Standing
-  /** Names the rolls that were accepted or open at the count; empty if none was accepted. */
+  /**
+   * The hashes of the accepted rolls and the ids of the elections that still needed a roll, when the evidence
+   * was counted. Empty if no roll was accepted.
+   */
   readonly accepted?: string
   /** The version of the list of voters that was counted. Undefined if an earlier release counted. */
   readonly list?: string
-  /** The keys of the registrars whose files are missing, or are from before the end. */
+  /** The keys of the registrars whose files are missing, or were exported before enrolment ended. */
   readonly awaited?: readonly string[]
   /** The keys of the registrars whose files have no time of export. */
   readonly undated?: readonly string[]
-  /** When each file was brought, by its registrar's key. */
+  /** When the clerk imported each evidence file, by its registrar's key. */
   readonly brought?: Readonly<Record<string, number>>
   /** The stored files. Undefined if an earlier release counted them. */
   readonly files?: readonly KeptFile[]
-  /** The keys of the registrars whose desks do not count, because their final files differ. */
+  /**
+   * The keys of the registrars whose enrolment desks are ignored, because each has exported conflicting final
+   * files.
+   */
   readonly leftOut?: readonly string[]
   /** The names of the registrars whose desks' files were counted. */
   readonly desks: readonly string[]
@@ -61,9 +73,12 @@ export interface Counted {
   readonly eligible: number
   readonly rolls: readonly MadeRoll[]
   readonly hasMissing: boolean
-  /** The differences between the desks, with the names of people. */
+  /**
+   * Descriptions of the differences between the enrolment desks' files, with the names of the people
+   * affected.
+   */
   readonly faults: readonly string[]
-  /** The same faults as values, for translation. Earlier releases did not store them. */
+  /** The `faults` as structured values, for translation. Earlier releases did not store these values. */
   readonly faultValues?: readonly FaultValues[]
 }
 
@@ -71,7 +86,7 @@ export interface FaultValues {
   readonly code: string
   /** The name of the registrar; empty if the fault does not concern one enrolment server. */
   readonly registrar: string
-  /** The first names, and the number of further ones. */
+  /** The names of the first few people affected. `more` is the number of people who are not named. */
   readonly people: readonly string[]
   readonly more: number
 }
@@ -105,19 +120,19 @@ export const COUNTED: z.ZodType<Counted> = z.object({
     .exactOptional(),
 })
 
-// Earlier releases stored faults of any length.
+// Returns `enrolment.json`. Its size limit is high, because earlier releases stored faults of any length.
 export const fileOf = ({ path }: ElectionFolder): JsonFile<Counted> =>
   new JsonFile(join(path, 'enrolment.json'), COUNTED, { version: 1 }, VOTERS_BYTES_MAX)
 
 export const folderOf = ({ path }: ElectionFolder): string => join(path, 'enrolment')
 
-/** Returns the stored count; undefined if no evidence was brought. */
+/** Returns the stored result of counting the evidence; undefined if no evidence was imported. */
 export async function countedIn(folder: ElectionFolder): Promise<Counted | undefined> {
   const file = fileOf(folder)
   return (await exists(file.path)) ? file.read() : undefined
 }
 
-/** Returns the ids (UUID) of the exchanges with voters; undefined as long as more voters can come. */
+/** Returns the uuids of the exchanges that have voters; undefined while more voters can still enrol. */
 export function exchangesWithVoters({
   at,
   closesAt,
@@ -144,7 +159,9 @@ export function registerPath(folder: ElectionFolder, counted: Counted, roll: Mad
   return join(dirname(rollPath(folder, counted, roll)), 'register.csv')
 }
 
-/** Returns the path of the list of people who have not enrolled, as parts below the desk's folder. */
+/**
+ * Returns the path of the list of people who have not enrolled, as segments relative to the desk's folder.
+ */
 export function missingPath({ uuid, path }: ElectionFolder, { lists }: Counted): readonly string[] {
   return ['elections', uuid, basename(folderOf({ path } as ElectionFolder)), lists, 'missing.csv']
 }
@@ -154,7 +171,7 @@ export function evidencePath(folder: ElectionFolder, name: string): string {
   return join(folderOf(folder), basename(name))
 }
 
-/** Returns the hashes of the lists in hexadecimal, by the ids (UUID) of their elections. */
+/** Returns the hashes of this desk's rolls in hexadecimal, by the uuids of their elections. */
 export async function rollHashes(
   folder: ElectionFolder,
   counted: Counted,
@@ -168,13 +185,17 @@ export async function rollHashes(
   return hashes
 }
 
-/** Returns the lists of this desk that the network has accepted. `accepted` is like {@link rollHashes}. */
+/**
+ * Returns this desk's rolls that the network has accepted. `accepted` has the accepted rolls' hashes by
+ * election uuid.
+ */
 export async function matchingRolls(
   folder: ElectionFolder,
   counted: Counted,
   accepted: ReadonlyMap<string, string>,
 ): Promise<readonly MadeRoll[]> {
-  // One desk alone can put any names beside the keys of a roll, and an early file cannot contradict it.
+  // A single enrolment desk can put any names beside a roll's keys, and a file exported before enrolment
+  // ended cannot expose that. So doubtful evidence needs final files of at least two desks.
   const { standing = 'agreed', desks, at } = counted
   const isWitnessed = standing === 'doubtful' && desks.length >= 2 && at >= finalFrom(counted)
   if (standing !== 'agreed' && !isWitnessed) return []

@@ -1,6 +1,6 @@
 /**
- * Stores the evidence of enrolment desks (from `psephos enrolment export`), and makes rolls from it. Both are
- * in the election's folder `enrolment`. The rolls are made again whenever a file is brought.
+ * Stores the evidence of enrolment desks (from `psephos enrolment export`), and makes rolls from it. Evidence
+ * and rolls are in the election's folder `enrolment`. The rolls are made again whenever a file is imported.
  */
 
 import { randomUUID } from 'node:crypto'
@@ -36,7 +36,7 @@ import { standingOf } from './standing.ts'
 
 /** Maximum number of people that a stored fault names. */
 const NAMES_MAX = 1_000
-/** Maximum names in the translation of a fault. The exact text below it has the others. */
+/** Maximum number of names in a fault's translated text. The English text below it lists more names. */
 const TRANSLATED_NAMES_MAX = 20
 
 /** The values that the desks' evidence must match. */
@@ -54,8 +54,8 @@ export interface Expected {
    */
   readonly open: readonly string[]
   /**
-   * Whether a registrar has published a roll. Then no file is dropped, because the roll may follow from any
-   * of them.
+   * Whether a registrar has published a roll. From then on no evidence file is dropped, because the roll may
+   * have been made from any of the files.
    */
   readonly isPublished: boolean
 }
@@ -72,14 +72,14 @@ interface Stored {
 interface Choice {
   readonly counting: readonly Stored[]
   readonly others: readonly Stored[]
-  /** The keys of the registrars whose final files differ. */
+  /** The keys of the registrars who have each exported conflicting final files. */
   readonly leftOut: readonly string[]
 }
 
 /**
- * Stores the evidence of a desk, and counts again. It replaces older files of the same registrar, except
- * final ones. A file that differs from the others is kept, too, because the next file can show that it is the
- * honest one.
+ * Stores an enrolment desk's evidence file, and counts the evidence again. The file replaces older files of
+ * the same registrar, except final ones. A file that contradicts the other desks' files is kept too, because
+ * a later file can show that it is the honest one.
  */
 export async function bringEvidence(
   folder: ElectionFolder,
@@ -106,7 +106,8 @@ export async function bringEvidence(
     const own = stored.filter((one) => one.registrar === registrar)
     const newer = own.find((one) => isOlder(head, one.head))
     const isKept = (one: EvidenceHead): boolean => expected.isPublished || isFinal(one)
-    // Each registrar has files of the others, and can pass an old one on.
+    // Refuse an outdated file: each registrar holds files of the other registrars, and can pass an old one
+    // on.
     if (newer !== undefined && !isKept(head))
       throw new OfficeError('evidence-older', `a newer file of ${expected.registrarName(registrar)} is here`)
     const fingerprint = await fingerprintOf(path)
@@ -120,7 +121,8 @@ export async function bringEvidence(
     const counted = await countAll(folder, files, expected, prompter)
     const name = `${fingerprint}.evidence`
     const named = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
-    // The count can be too large to keep. Then the file must not stay, because no page would list it.
+    // Store the result first, because it can exceed the size limit. In that case the new file must not stay,
+    // because no page would list it.
     const kept = await keepCount(folder, { ...counted, files: named }).catch((error: unknown) => {
       throw withFiles(error, files, expected)
     })
@@ -144,8 +146,8 @@ export async function countAgain(
 }
 
 /**
- * Deletes all files of one registrar, and counts as if they had never been brought. Otherwise a final file
- * could stop the count for good. It does not read their entries.
+ * Deletes all evidence files of one registrar, and counts as if they had never been imported. Without this, a
+ * bad final file could make every later count fail. The entries of the deleted files are not read.
  */
 export async function removeEvidence(
   folder: ElectionFolder,
@@ -165,7 +167,8 @@ export async function removeEvidence(
   const left = await storedFiles(folder, expected, removed)
   const counted = await keepCount(folder, await countAll(folder, left, expected, prompter))
   for (const path of removed) await rm(path)
-  // A stored count means that voters log in. One registrar's file must not decide that for good.
+  // Delete the result with the last file. A stored result makes the desk assume that voters log in, and one
+  // registrar's file must not decide that for good.
   if (left.length === 0) await rm(fileOf(folder).path)
   else await keepRegisters(folder, counted, expected)
 }
@@ -228,7 +231,8 @@ async function countAll(
       stored.filter((one) => one.registrar === key).map((one) => [key, one.broughtAt]),
     ),
   )
-  // No clerk can confirm the files when nothing is left to sign.
+  // When no roll is left to sign, the clerk cannot declare the files complete, so a matching accepted roll
+  // settles it.
   const isSettled = open.length === 0 && (await matchingRolls(folder, counted, accepted)).length > 0
   const standing = isSettled ? 'agreed' : counted.standing!
   const list = versionOf(expected.voters)
@@ -236,14 +240,14 @@ async function countAll(
 }
 
 /**
- * Adds the names of all files to the error of a count. It blames none, because the error may need several
- * files together.
+ * Adds the names of all evidence files to an error from counting them. No single file is blamed, because the
+ * error may arise only from several files together.
  */
 function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: Expected): unknown {
   const code = codeOf(error)
   if (code === 'interrupted' || code === 'file-unwritable') return error
   const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} of ${registrarName(registrar)}`)
-  // A new file was verified before the count, so it is not the damaged one.
+  // Do not report the file as invalid or too large: a newly imported file has already been verified.
   const isExplained =
     error instanceof OfficeError && !['evidence-invalid', 'file-too-large'].includes(error.code)
   const message = `${reasonOf(error)}. The files of this count: ${names.join(', ')}`
@@ -251,8 +255,8 @@ function withFiles(error: unknown, stored: readonly Stored[], { registrarName }:
 }
 
 /**
- * Whether the files were counted with another list of voters, before the last roll was accepted or needed, or
- * by an earlier release.
+ * Whether the evidence must be counted again: the list of voters has changed, the accepted or needed rolls
+ * have changed, or an earlier release did the counting.
  */
 export function isStale(counted: Counted, expected: Expected): boolean {
   const { standing, list, accepted } = counted

@@ -1,4 +1,7 @@
-/** The list of voters that follows from the exchange: the desk computes it, and the clerk signs it. */
+/**
+ * The page on which the desk computes the roll from the results of the exchanges, and the clerk signs that
+ * roll.
+ */
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -57,7 +60,10 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   }
 }
 
-/** Lists the tickets and ballots of each exchange, and warns of missing ballots and of short exchanges. */
+/**
+ * Lists the number of tickets and ballots in each exchange. Warns if ballots are missing or an exchange was
+ * open only briefly.
+ */
 function sizesOf({ texts }: Visit, { situation }: ElectionVisit): Html {
   const t = texts.enrolment
   const records = livingExchanges(situation).map(({ record }) => record)
@@ -113,8 +119,8 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
       await rm(out, { recursive: true, force: true })
       const { voters } = journal
       const list = voters && { ...voters.options, voters: join(folder.path, voters.file) }
-      // The task waits for all living exchanges with voters, and the clerk has agreed to go on without the
-      // others.
+      // Skipping abandoned exchanges is safe here: the task waits for all other exchanges with voters, and
+      // the clerk has agreed to continue without the abandoned ones.
       const options = { ...network!.options, ...list, out, withoutAbandoned: true }
       const { file } = await writeExchangedRoll(uuid, options, prompter)
       await signOnce(visit, uuid, file, prompter)

@@ -1,4 +1,7 @@
-/** Warns a registrar of gaps in the administrator's exchanges before signing a roll. */
+/**
+ * Warns a registrar, before signing a roll, if the administrator's exchanges leave voters out or are too
+ * small.
+ */
 
 import { exchangeIn } from '../../../core/election/internal.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'

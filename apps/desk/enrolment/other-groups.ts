@@ -1,6 +1,6 @@
 /**
- * Keeps a person out of the rolls of two groups. Each group accepts its roll at another time, and a cheating
- * desk can move a person to another group in a later file.
+ * Keeps a person from being on the rolls of two groups. The groups' rolls are accepted at different times,
+ * and a cheating enrolment desk can move a person to another group in a later file.
  */
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
@@ -20,7 +20,10 @@ export interface Overlap {
   readonly isUnknown: boolean
 }
 
-/** Returns the exchanges and reserves of all other groups, also of other weights: a list can be corrected. */
+/**
+ * Returns the exchanges and reserve exchanges of all other groups. Groups of other weights are included,
+ * because a corrected list of voters can change a person's weight.
+ */
 export function otherGroups({ situation }: ElectionVisit, roll: MadeRoll): readonly ElectionRecord[] {
   const records = (situation.exchanges ?? []).map(({ record }) => record)
   const own = records.find(({ draft }) => draft.uuid === roll.election)
@@ -33,8 +36,8 @@ export function otherGroups({ situation }: ElectionVisit, roll: MadeRoll): reado
 }
 
 /**
- * Compares a roll with the accepted rolls of `others`, and with those that have this registrar's signature: a
- * cheat can complete these at any time.
+ * Compares a roll with the accepted rolls of `others`, and with their pending rolls that this registrar has
+ * signed. A cheating registrar can add the missing signatures to a pending roll at any time.
  */
 export async function overlapOf(
   election: ElectionVisit,
@@ -58,7 +61,8 @@ export async function overlapOf(
       : [accepted]) {
       const path = keptPath(folder, hash)
       if (await exists(path)) {
-        // One count has each person in one group, so an entry that is still there can only be a namesake's.
+        // Skip entries that the current count still has in the other group. A count puts each person in only
+        // one group, so such an entry belongs to a different person with the same name.
         const unchanged = new Set((await countedOn(draft.uuid)).map(entryText))
         for (const one of await readRegister(draft.uuid, path))
           if (!unchanged.has(entryText(one))) elsewhere.add(nameKey(one.name))

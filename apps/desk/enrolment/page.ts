@@ -1,6 +1,6 @@
 /**
- * The page of enrolment. The clerk brings the files of the enrolment desks, sees who has not enrolled, and
- * signs the rolls when enrolment is over.
+ * The page of enrolment. The clerk imports the enrolment desks' files, sees who has not enrolled, and signs
+ * the rolls when enrolment is over.
  */
 
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
@@ -63,7 +63,8 @@ export const enrolmentPage: Page = electionPage({
   show: screenOf,
   actions: { remove, sign, twice: sign },
   take: bring,
-  // Which files count depends on the rolls that are accepted now.
+  // The evidence is counted against the currently accepted rolls, so the election must not come from the
+  // cache.
   readsAnew: true,
 })
 
@@ -122,7 +123,10 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   }
 }
 
-/** Files can be brought after a list is accepted, too: its register is needed for voters on paper. */
+/**
+ * Whether evidence can still be imported. It can even after a roll is accepted, because the roll's register
+ * is needed for voters who vote on paper.
+ */
 function takesFiles({ reading }: ElectionVisit): boolean {
   return ['draft', 'frozen', 'open'].includes(reading.value?.record.phase ?? '')
 }
@@ -176,11 +180,11 @@ function expectedOf({ reading, situation }: ElectionVisit, voters: StoredList): 
   const registrars = reading.value!.record.draft.registrars.map(toHex)
   const registrarName = (key: string): string => situation.nameOf(fromHex(key)!)
   const isPublished = enrolledIn(situation).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
-  // The next file can bring voters for an exchange that has none so far.
+  // Include exchanges without voters, because the next file can add voters to them.
   const open = enrolledIn({ ...situation, files: { ...situation.files, exchangesWithVoters: undefined } })
     .filter(({ roll, phase }) => roll === undefined && phase !== 'abandoned')
     .map(({ draft }) => draft.uuid)
-  // The accepted roll of a reserve counts later if its first exchange is abandoned.
+  // Include reserve exchanges, because a reserve's accepted roll is used if the first exchange is abandoned.
   const living = (situation.exchanges ?? [])
     .map(({ record }) => record)
     .filter(({ phase }) => phase !== 'abandoned')
@@ -231,7 +235,8 @@ function signing(
   const missing = awaitedHtml(texts, election, counted)
   if (standing === 'differing' || standing === 'few') return largePanel([paragraph(t.few), missing])
   if (now < closesAt) return missing
-  // The desks take entries for a while after the end, so earlier files can lack some.
+  // Enrolment desks accept entries for a while after enrolment closes, so files exported in that time can
+  // lack entries.
   if (at < finalFrom(counted))
     return stack([panel(t.bringAgain({ minutes: LATE_ENTRY_MS / 60_000 })), missing])
   if (rolls.length === 0) return stack([missing, panel(t.nobody)])
@@ -240,7 +245,8 @@ function signing(
     { value: 'no', text: t.completeNo },
   ]
   const question = { name: 'complete', legend: t.complete, hint: t.completeHint, value: '', options }
-  // A new count can leave these people out.
+  // Offer to sign despite the duplicates only if the count is current, because counting again may remove
+  // them.
   const isLastResort = twice.length > 0 && !isStale(counted, expectedOf(election, election.journal.voters!))
   return electionForm('enrolment', uuid, [
     custody,
@@ -302,7 +308,7 @@ async function sign(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   await work.begin(
     place,
     async (prompter) => {
-      // A new count deletes the lists of the old one.
+      // Note now what the clerk has approved, because counting again deletes the previous rolls.
       const approved = await outcomeOf(folder, seen)
       const counted = isStale(seen, expected)
         ? await countAgain(folder, expected, withoutWarnings(prompter))
@@ -314,7 +320,7 @@ async function sign(visit: Visit, election: ElectionVisit, sent: Form): Promise<
         await signAll(visit, election, counted, { isComplete, allowsTwice }, prompter)
         await confirmCount(folder)
       } finally {
-        // With the election, the desk forgets what it has read of the exchanges.
+        // Dropping the election from the cache also drops its exchanges.
         visit.network!.forget(uuid)
       }
     },
@@ -323,7 +329,10 @@ async function sign(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   return { goTo: place }
 }
 
-/** Describes the count that the clerk signs. If a new count differs, the clerk must see the page again. */
+/**
+ * Summarises the count that the clerk approves. If counting again gives another summary, the clerk must
+ * review the page again.
+ */
 async function outcomeOf(folder: ElectionFolder, counted: Counted): Promise<string> {
   return JSON.stringify([counted.enrolled, counted.faults, [...(await rollHashes(folder, counted))]])
 }

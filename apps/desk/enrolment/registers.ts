@@ -1,7 +1,8 @@
 /**
- * Keeps the registers of rolls that follow from evidence, so that voters on paper can be struck off. A
- * register is fixed when this registrar signs its roll. The register of a roll that others have signed
- * follows the files: a further file can show an earlier log-in for a key.
+ * Stores the registers of rolls that were made from enrolment evidence, so that voters who vote on paper can
+ * be struck off. A register becomes fixed when this registrar signs its roll. If only other registrars have
+ * signed the roll, the register is updated with each new evidence file, which can show an earlier log-in for
+ * a key.
  */
 import { cp, mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -28,13 +29,15 @@ import {
 
 /** The rolls that the network has accepted. */
 interface Accepted {
-  /** Their hashes in hexadecimal, by the ids (UUID) of their elections. */
+  /** The hashes of the accepted rolls in hexadecimal, by the uuids of their elections. */
   readonly accepted: ReadonlyMap<string, string>
-  /** The ids of those that have this registrar's signature. */
+  /** The uuids of the elections whose accepted roll this registrar has signed. */
   readonly signed: readonly string[]
 }
 
-/** Keeps the registers of the accepted rolls that a count gives. */
+/**
+ * Stores the register of each roll in `counted` that the network has accepted, unless that register is fixed.
+ */
 export async function keepRegisters(
   folder: ElectionFolder,
   counted: Counted,
@@ -46,14 +49,15 @@ export async function keepRegisters(
   }
 }
 
-/** Keeps the register of a roll, in place of an earlier one. */
+/** Stores the register of a roll, and replaces any register that was stored before. */
 export async function keepRegister(folder: ElectionFolder, counted: Counted, roll: MadeRoll): Promise<void> {
   if (counted.isExchange) {
     const { hash } = await readRoll(rollPath(folder, counted, roll))
     const register = await readInput(registerPath(folder, counted, roll), CREDENTIALS_BYTES_MAX)
     return replaceFile(keptPath(folder, hash), register, 0o600)
   }
-  // Without an exchange, roll and register are stored in the same folder as for voting codes.
+  // Without an exchange, the roll and its register go into the folder for voting codes, unless it holds
+  // codes.
   if ((await codesIn(folder.credentials)).length > 0) return
   await rm(folder.credentials, { recursive: true, force: true })
   await createDirectory(folder.credentials, 'file-exists', async (out) => {

@@ -1,4 +1,4 @@
-/** Signs the rolls that follow from the evidence of enrolment desks. */
+/** Signs the rolls that were made from the enrolment desks' evidence. */
 
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -27,9 +27,9 @@ interface Answers {
 }
 
 /**
- * Signs each roll that shares no person with a roll of another group. It repeats while it makes progress,
- * because a new signature can withdraw an older one that blocked another roll. If a roll fails, it signs the
- * others and then throws.
+ * Signs each roll that shares no person with another group's roll. Skipped rolls are tried again as long as
+ * any roll gets signed, because a new signature can withdraw an older one that blocked them. If signing a
+ * roll fails, the remaining rolls are signed before the error is thrown.
  */
 export async function signAll(
   visit: Visit,
@@ -44,7 +44,9 @@ export async function signAll(
       prompter,
       async ({ client }) => orFail(await client.election(draft.uuid)).record,
     )
-  /** Returns false if the roll has to wait. */
+  /**
+   * Signs one roll. Returns false if it is skipped because it overlaps, or may overlap, another group's roll.
+   */
   const sign = async (roll: MadeRoll): Promise<boolean> => {
     const others = await Promise.all(otherGroups(election, roll).map(readAgain))
     const { twice, isUnknown } = await overlapOf(election, counted, roll, others)
@@ -72,14 +74,15 @@ export async function signAll(
 }
 
 /**
- * Whether a roll is that of a reserve that is not needed so far. With an accepted roll it would be decrypted
- * too, and the difference of the two results would show the credentials of voters who are in only one.
+ * Whether a roll belongs to a reserve exchange that is not needed so far. With an accepted roll, the reserve
+ * would be decrypted too. Comparing its result with the first exchange's would then reveal the credentials of
+ * voters who took part in only one of the two.
  */
 function isSpare({ uuid, situation }: ElectionVisit, roll: MadeRoll): boolean {
   if (roll.election === uuid) return false
   const isIt = ({ record }: ElectionWithCeremony): boolean => record.draft.uuid === roll.election
   const exchange = situation.exchanges?.find(isIt)
-  // Without the exchanges, the desk could not compare the groups either.
+  // Do not sign without knowing the exchanges, which are also needed to check for overlaps between groups.
   if (exchange === undefined)
     throw new OfficeError('no-peer', 'the network has not said which exchanges there are; try again')
   const isReserve = exchangeIn(exchange.record.draft.questions)?.isReserve === true
@@ -87,7 +90,7 @@ function isSpare({ uuid, situation }: ElectionVisit, roll: MadeRoll): boolean {
 }
 
 /**
- * Signs a list, and first publishes it if it is not on the network. Does nothing if a list is already
+ * Signs a roll, and first publishes it if it is not on the network. Does nothing if a roll is already
  * accepted, or if the exchange was abandoned.
  */
 export async function signOnce(visit: Visit, uuid: string, file: string, prompter: Prompter): Promise<void> {
@@ -100,7 +103,7 @@ export async function signOnce(visit: Visit, uuid: string, file: string, prompte
     warn(prompter, (t) => t.otherListAccepted({ election: uuid }))
   if (record.roll !== undefined || record.phase === 'abandoned') return
   const isThere = record.rolls.some((one) => toHex(one.hash) === toHex(hash) && one.received === one.chunks)
-  // signAll has left out the reserves that are not needed.
+  // Signing a reserve's roll is safe here, because `signAll` has left out the reserves that are not needed.
   const choices = { withoutAbandoned: true, earlyReserve: 'sign' } as const
   const options = { ...signingOptions(visit, 'registrar'), ...choices }
   try {

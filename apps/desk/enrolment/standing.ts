@@ -1,55 +1,56 @@
 /**
- * Decides whether the files are enough to sign. The network names the registrars, but not those that run a
- * desk: only the files say how many desks there are. So the clerk confirms it, unless each registrar has a
- * current file.
+ * Decides whether the imported evidence files suffice to sign the rolls. The network names the registrars,
+ * but does not say which of them run an enrolment desk. So unless every registrar has a current file, the
+ * clerk must state that no file is missing.
  */
 
 import type { Terms } from '../../enrolment/entries/terms.ts'
 import { finalFrom } from '../../enrolment/evidence/completeness.ts'
 
 /**
- * `differing`: no terms have a majority of the files. `few`: the files of most desks are needed. `doubtful`:
- * a missing file could change the list, so the clerk must confirm that there is none.
+ * The states of the evidence. `differing`: no majority of the files agrees on the terms of enrolment. `few`:
+ * the agreeing files come from at most half of the enrolment desks. `doubtful`: a missing file could change
+ * the roll, so the clerk must state that none is missing. `agreed`: the rolls can be signed.
  */
 export const STANDINGS = ['differing', 'few', 'doubtful', 'agreed'] as const
 export type Standing = (typeof STANDINGS)[number]
 
-/** The file of a registrar's desk. */
+/** The evidence file of a registrar's enrolment desk. */
 export interface Brought {
   /** The registrar's public key in hexadecimal. */
   readonly registrar: string
-  /** The latest time at which it can have been exported, in milliseconds since 1970. */
+  /** The latest time at which the file can have been exported, in milliseconds since 1970. */
   readonly at: number
   readonly head: { readonly terms: Pick<Terms, 'closesAt'> }
 }
 
 interface Files {
   readonly all: readonly Brought[]
-  /** The files whose terms have the majority. */
+  /** The files that state the same terms of enrolment as the majority. */
   readonly agreeing: readonly Brought[]
   readonly terms: Terms
-  /** The keys of the registrars whose desks do not count. `all` has no files of them. */
+  /** The keys of the registrars whose enrolment desks are ignored. Their files are not in `all`. */
   readonly leftOut: readonly string[]
 }
 
 /**
- * Returns the standing, the time at or after which most desks exported their files, and the registrars whose
- * files are awaited.
+ * Returns the state of the evidence, the time at or after which most enrolment desks exported their files,
+ * and the registrars whose files are still needed.
  */
 export function standingOf(
   { all, agreeing, terms, leftOut }: Files,
   registrars: readonly string[],
 ): { readonly standing: Standing; readonly at: number; readonly awaited: readonly string[] } {
-  // Each desk has one client id at the provider.
+  // Each enrolment desk has one client id at the log-in provider, so the ids tell how many desks there are.
   const desks = Math.max(all.length, Math.min(terms.audiences.length, registrars.length) - leftOut.length)
   const times = agreeing.map(({ at }) => at).sort((a, b) => b - a)
   const at = times[Math.floor(desks / 2)]
-  // A file from before the end can lack entries. One with other terms can be from before the settings were
-  // changed.
+  // A file exported before enrolment ended can lack entries. A file with different terms may have been
+  // exported before the enrolment desk's settings changed.
   const end = finalFrom(terms)
   const isOver = times[0]! >= end
-  // Most files can be from before enrolment was extended. A cheating desk can claim that, too, so the clerk
-  // decides.
+  // A file with a later end than the majority's may mean that enrolment was extended. A cheating enrolment
+  // desk can also claim a later end, so the clerk decides.
   const lastEnd = Math.max(...all.map(({ head }) => head.terms.closesAt))
   const mayBeOutdated = ({ head }: Brought): boolean =>
     lastEnd > terms.closesAt && head.terms.closesAt < lastEnd

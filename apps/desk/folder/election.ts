@@ -2,13 +2,13 @@
  * The files of an election in the desk's folder:
  *
  *     draft.json            the draft, as `psephos election draft` takes it
- *     voters-1.xlsx ...     the lists of voters, the last one of which counts
- *     credentials/          what `psephos credentials generate` wrote
+ *     voters-1.xlsx ...     the imported lists of voters; journal.json says which one is in use
+ *     credentials/          the output of `psephos credentials generate`
  *     credentials.roll-HASH the codes of this desk's other rolls, until one roll is accepted
- *     register-HASH.csv     the register of another registrar's roll or of an exchange's, as it was first seen
+ *     register-HASH.csv     the register of another registrar's roll or of an exchange's roll
  *     paper.json            the voters on paper, whose lists are in paper-1.xlsx ...
  *     who-voted.xlsx        the list of who has voted, if there is one; attendance.json says why, and until when
- *     journal.json          what these files do not show
+ *     journal.json          the state that the other files do not show
  */
 
 import { realpathSync } from 'node:fs'
@@ -25,7 +25,7 @@ import { JsonFile } from './json-file.ts'
 
 /** A list of voters in the folder, and how to read it. */
 export interface StoredList {
-  /** The name of the file. */
+  /** The file's name in the election's folder. */
   readonly file: string
   readonly options: VoterOptions
   readonly voters: number
@@ -46,16 +46,19 @@ export interface Journal {
   /** The key of the administrator that sent the draft, in hexadecimal. */
   readonly publisher?: string | undefined
   readonly voters?: StoredList | undefined
-  /** A list that the clerk has not accepted yet. */
+  /** A list of voters that the clerk has imported, but not accepted yet. */
   readonly offered?: Omit<StoredList, 'voters'> | undefined
-  /** The list of each set of codes, by the hash of its roll; see `voters/code-sets.ts`. */
+  /**
+   * The list of voters for each set of voting codes, by the hash of the set's roll; see
+   * `voters/code-sets.ts`.
+   */
   readonly codeSets?: Readonly<Record<string, StoredList>> | undefined
-  /** The list with which this desk has compared each roll of another registrar, by the roll's hash. */
+  /** The list of voters that this desk compared with each roll of another registrar, by the roll's hash. */
   readonly comparedLists?: Readonly<Record<string, StoredList>> | undefined
-  /** The clerk's newest list, if the accepted roll is that of an earlier one. */
+  /** The clerk's newest list of voters, if the accepted roll was made from an older list. */
   readonly newerVoters?: StoredList | undefined
   readonly letters?: LetterSettings | undefined
-  /** The batches of letters that the clerk has printed, from 1. */
+  /** The numbers of the batches of letters that the clerk has printed, counted from 1. */
   readonly printed: readonly number[]
 }
 
@@ -117,8 +120,8 @@ export class ElectionFolder {
 }
 
 /**
- * Fails if the folder belongs to an id that differs only in case. Windows and macOS ignore case in names, and
- * any administrator can draft such an id.
+ * Fails if the folder belongs to an election whose id differs from `uuid` only in upper and lower case.
+ * Windows and macOS ignore case in file names, and any administrator can draft an election with such an id.
  */
 function requireOwnFolder(path: string, uuid: string): void {
   const name = realName(path)
@@ -133,7 +136,7 @@ function realName(path: string): string {
   try {
     return basename(realpathSync.native(path))
   } catch {
-    // There is no such folder yet, or the file system does not tell.
+    // The folder does not exist yet, or the file system cannot report its real name.
     return basename(path)
   }
 }

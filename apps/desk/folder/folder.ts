@@ -20,19 +20,19 @@ import { JsonFile } from './json-file.ts'
 /** The content of `desk.json`. */
 export interface DeskSettings {
   readonly version: 1
-  /** Addresses of nodes to ask. None: those of the genesis file. */
+  /** The addresses of the nodes to ask. If empty, the desk asks the validators in the genesis file. */
   readonly peers: readonly string[]
   /** Addresses of the voters' page, for letters. */
   readonly page: readonly string[]
   /** The language that the clerk has chosen; empty for the browser's. */
   readonly language: string
-  /** The office that helps voters. */
+  /** How voters can contact the election office for help. */
   readonly contact: string
-  /** The SHA-256 of each key file whose copy the clerk has shown to the desk, by office. */
+  /** The SHA-256 of each key file whose backup copy the desk has checked, by office. */
   readonly backups: Readonly<Record<string, string>>
 }
 
-/** Fields that this release does not know are kept. */
+/** The schema of `desk.json`. It keeps fields that this release does not know. */
 const SETTINGS: z.ZodType<DeskSettings> = z.looseObject({
   version: z.literal(1),
   peers: z.array(z.string()).default([]),
@@ -51,7 +51,7 @@ export class DeskFolder {
     this.settings = new JsonFile(join(path, 'desk.json'), SETTINGS, { version: 1 })
   }
 
-  /** Opens a folder, or makes a new one. Refuses a folder with other files. */
+  /** Opens a desk's folder, or creates one. Refuses a folder that has files but no `desk.json`. */
   static async open(given: string): Promise<DeskFolder> {
     const path = resolve(given)
     await makePrivateDirectory(path)
@@ -77,13 +77,16 @@ export class DeskFolder {
     return (await exists(this.genesisPath)) ? readTrust(this.genesisPath) : undefined
   }
 
-  /** Stores the network. `desk.json` is written first, because the genesis file completes the choice. */
+  /**
+   * Stores the chosen network. The genesis file is written last, because its presence marks the choice as
+   * complete.
+   */
   async setNetwork(genesis: Uint8Array, settings: Partial<DeskSettings>): Promise<void> {
     await this.settings.change((before) => ({ ...before, ...settings }))
     await replaceFile(this.genesisPath, genesis)
   }
 
-  /** Reads a file of the folder by the parts of its path. */
+  /** Reads a file in the desk's folder. `parts` are the segments of its relative path. */
   read(bytesMax: number, ...parts: readonly string[]): Promise<Uint8Array> {
     return readInput(join(this.path, ...parts), bytesMax)
   }

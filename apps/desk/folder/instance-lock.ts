@@ -1,10 +1,11 @@
 /**
- * The page in the folder that opens the desk in a browser. It exists while a desk works there, so it also
- * tells a second desk of the first one: two desks would undo each other's changes.
+ * The lock file of a desk's folder. It exists while a desk is running, and keeps a second desk from using the
+ * same folder: the two would undo each other's changes.
  *
- * Its address has the desk's secret, and other users of the machine see the arguments of programs. So
- * programs that open the browser name this page, which only the clerk can read. Its name has no dot at the
- * beginning, because browsers in a sandbox (snap) cannot read hidden files.
+ * The file is also an HTML page that redirects to the desk. The desk's address contains its secret, and other
+ * users of the machine can see a program's arguments. So the browser is started with this file, which only
+ * the clerk can read. The file's name does not begin with a dot, because sandboxed browsers (snap) cannot
+ * read hidden files.
  */
 import { randomUUID } from 'node:crypto'
 import { readFile, rename, unlink, writeFile } from 'node:fs/promises'
@@ -18,12 +19,15 @@ import { LOCK_WRITING_MS, OTHER_DESK_WAIT_MS } from '../limits.ts'
 
 const ADDRESS = /http:\/\/127\.0\.0\.1:\d{1,5}\/\?key=([\w-]+)/
 
-/** Returns the path of the page in a desk's folder. */
+/** Returns the path of the lock file in a desk's folder. */
 export function lockFileOf(folder: string): string {
   return join(folder, 'open-desk.html')
 }
 
-/** Takes the folder for the desk at `url`. If another desk works there, returns the address of that one. */
+/**
+ * Locks the folder for the desk at `url`, and returns `url`. If another desk holds the lock, returns that
+ * desk's address.
+ */
 export async function takeLock(folder: string, url: string, texts: Texts): Promise<string> {
   const lockFile = lockFileOf(folder)
   for (;;) {
@@ -40,7 +44,7 @@ export async function takeLock(folder: string, url: string, texts: Texts): Promi
   }
 }
 
-/** Removes the lock file, unless it belongs to another desk than the one at `url`. */
+/** Removes the lock file if it belongs to the desk at `url`. */
 export async function releaseLock(folder: string, url: string | undefined): Promise<void> {
   const lockFile = lockFileOf(folder)
   const aside = `${lockFile}.${randomUUID()}`
@@ -50,7 +54,7 @@ export async function releaseLock(folder: string, url: string | undefined): Prom
     if ((await addressIn(aside)) === url) await unlink(aside)
     else await rename(aside, lockFile)
   } catch (error) {
-    // Another desk may have removed it.
+    // Another desk may already have removed the lock file.
     if (!hasCode(error, 'ENOENT')) unwritable(lockFile)(error)
   }
 }
@@ -71,7 +75,10 @@ async function addressIn(path: string): Promise<string | undefined> {
   return ADDRESS.exec(await readFile(path, 'utf8').catch(() => ''))?.[0]
 }
 
-/** Reads the address, and waits for a moment if the page is just being written. */
+/**
+ * Reads the desk's address from a lock file. If it has none, tries once more, because the file may be half
+ * written.
+ */
 async function addressAt(path: string): Promise<string | undefined> {
   const address = await addressIn(path)
   if (address !== undefined) return address
@@ -79,7 +86,7 @@ async function addressAt(path: string): Promise<string | undefined> {
   return addressIn(path)
 }
 
-/** Whether a desk answers at the address, and not another program that has the port now. */
+/** Whether a desk answers at the address. Another program may have taken over the port. */
 async function isOpen(url: string): Promise<boolean> {
   const secret = ADDRESS.exec(url)?.[1] ?? ''
   const signal = AbortSignal.timeout(OTHER_DESK_WAIT_MS)

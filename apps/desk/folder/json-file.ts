@@ -8,7 +8,9 @@ import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../office/files.ts'
 import { FORM_BYTES_MAX } from '../limits.ts'
 
-/** The queue of changes of each file. Several objects can stand for one file. */
+/**
+ * The queue of changes for each path. It is shared, because several `JsonFile` objects can refer to one file.
+ */
 const turns = new Map<string, Turns>()
 
 export class JsonFile<T extends object> {
@@ -17,7 +19,7 @@ export class JsonFile<T extends object> {
   readonly #first: object
   readonly #bytesMax: number
 
-  /** `first` is the content until the file exists. */
+  /** `first` is the content that `read` assumes while the file does not exist. */
   constructor(path: string, schema: z.ZodType<T>, first: object, bytesMax: number = FORM_BYTES_MAX) {
     this.path = path
     this.#schema = schema
@@ -52,8 +54,8 @@ export class JsonFile<T extends object> {
   }
 
   /**
-   * Returns the bytes for a content. Fails if `read` would refuse them, because no page could mend the file
-   * then.
+   * Encodes content as JSON. Fails if `read` would refuse the result, because no page could repair such a
+   * file.
    */
   #readable(content: T): Uint8Array {
     const bytes = utf8(`${JSON.stringify(content, null, 2)}\n`)
@@ -67,7 +69,8 @@ export class JsonFile<T extends object> {
 }
 
 /**
- * Returns a short hash of a content. A form carries it, so that the desk notices changes by another window.
+ * Returns a short hash of stored content. Forms carry this hash, so that the desk notices changes made in
+ * another window.
  */
 export function versionOf(content: unknown): string {
   return createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 16)

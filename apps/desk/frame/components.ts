@@ -1,6 +1,6 @@
 /**
- * The components of which pages are made: paragraphs, panels, links, lists and tables. `fields.ts` has those
- * of forms. All texts are escaped.
+ * The components of which pages are made: paragraphs, panels, links, lists and tables. The components of
+ * forms are in `fields.ts`. All texts are escaped.
  */
 import { type Html, html, type Part } from '../../office/html.ts'
 
@@ -23,7 +23,7 @@ function partsOf(content: Content): readonly Html[] {
 /** The attributes of a tag. `true` gives an attribute without a value; `false` and undefined give none. */
 export type Attributes = Readonly<Record<string, string | number | boolean | undefined>>
 
-/** Writes attributes, with a blank before each. */
+/** Writes HTML attributes, each preceded by a space. */
 export function attributesOf(values: Attributes): Html {
   const written = Object.entries(values).map(([name, value]) => {
     if (value === undefined || value === false) return undefined
@@ -137,8 +137,8 @@ export function actions(...content: readonly Content[]): Html {
 }
 
 /**
- * The looks of a list. `rows` have lines between them, `tasks` are rows that are links as a whole, and
- * `batches` are rows with a button at their end.
+ * The styles of lists. `rows` have lines between them. In `tasks`, each whole row is a link. In `batches`,
+ * each row ends with a button.
  */
 const LISTS = {
   bullets: { tag: 'ul' },
@@ -172,14 +172,14 @@ export function facts(rows: readonly (Fact | false)[]): Html {
   return html`<dl class="facts">${drawn}</dl>`
 }
 
-/** Writes the number of items, and below it the first `most` of them. */
+/** Writes the number of items, and then at most `most` items, one per line. */
 export function countedLines(items: readonly Part[], most: number): Html {
   const shown = items.length > most ? [...items.slice(0, most), '…'] : items
   return html`${items.length}${shown.map((item) => html`<br>${item}`)}`
 }
 
 export interface Table {
-  /** Names the table for screen readers. It is not shown. */
+  /** The table's caption. Only screen readers announce it. */
   readonly caption?: string
   readonly columns: readonly Part[]
   /** The cells of each row. `'gap'` stands for rows that are left out. */

@@ -10,7 +10,7 @@ import { attributesOf, block, link, list, panel, paragraph, reminder, stack, wit
 import { button, form, mistakeSummary } from './fields.ts'
 import { languageForm } from './language.ts'
 
-/** The data that the frame shows around a page. */
+/** The data for the frame around a page. */
 export interface Surroundings {
   readonly texts: Texts
   /** The name of the network; undefined until the clerk has chosen one. */
@@ -18,9 +18,9 @@ export interface Surroundings {
   readonly offices: readonly HeldOffice[]
   /** The path of the page. */
   readonly path: string
-  /** The page to which a change of the language leads back, with its parameters. */
+  /** The address, with its query, to which the browser returns after a change of language. */
   readonly place: string
-  /** When the network answered last, in milliseconds since 1970, or 0 for never; undefined if it answers. */
+  /** If the network is unreachable: when it last answered, in milliseconds since 1970, or 0 for never. */
   readonly silentSince: number | undefined
   /** Milliseconds since 1970. */
   readonly now: number
@@ -77,13 +77,13 @@ function navigationOf({ texts, network, path }: Surroundings): Html {
   ])
 }
 
-/** Reminds of keys that exist only once. */
+/** Draws a reminder if one of the clerk's keys has no backup copy. */
 function backupReminder({ texts, offices, path }: Surroundings): Html | undefined {
   if (path === 'backup' || offices.every(({ isBackedUp }) => isBackedUp)) return undefined
   return reminder(withLink(texts.keys.nag, linkTo('backup'), texts.keys.nagLink))
 }
 
-/** Says that the network does not answer. A script updates this while the page is open. */
+/** Draws the notice that the network is unreachable. A script shows or hides it while the page is open. */
 function silenceOf({ texts, silentSince, now, place }: Surroundings): Html {
   const t = texts.network
   const silence = silentSince

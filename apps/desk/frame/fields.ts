@@ -15,7 +15,7 @@ import {
   withDetailBelow,
 } from './components.ts'
 
-/** Draws a form that is posted. `to` is relative to the other pages. */
+/** Draws a form that is posted to the desk's page `to`. */
 export function form(to: string, content: Content, more: Attributes = {}): Html {
   return html`<form method="post" action="${to}" novalidate${attributesOf(more)}>
 ${stack(content)}
@@ -59,13 +59,13 @@ export interface Field {
   readonly hint?: string
   readonly value?: string
   readonly type?: 'text' | 'password' | 'date' | 'time' | 'number' | 'file' | 'search'
-  /** Number of lines; more than one makes a large field. */
+  /** The number of lines. More than one gives a `textarea`. */
   readonly lines?: number
   /** Attributes such as `min` and `autocomplete`. */
   readonly more?: Attributes
 }
 
-/** Draws a field below its label, its hint and its mistake. */
+/** Draws a field below its label, its hint and its error message. */
 export function field(
   { name, label, hint, value, type = 'text', lines = 1, more = {} }: Field,
   mistakes: Mistakes = {},
@@ -96,12 +96,12 @@ export function labelFor(id: string, label: string): Html {
   return html`<label class="field" for="${id}">${label}</label>`
 }
 
-/** Doubles a leading new line, because browsers drop the first one in a text area. */
+/** Doubles a leading line break, because browsers drop the first line break in a `textarea`. */
 function newLineBefore(value = ''): string {
   return value.startsWith('\n') ? `\n${value}` : value
 }
 
-/** Asks for the passphrase of an office's key. The hidden name lets password programs tell the keys apart. */
+/** Asks for the passphrase of an office's key. The hidden name lets password managers tell the keys apart. */
 export function passphraseField(texts: Texts, office: string, mistakes: Mistakes): Html {
   return stack([
     html`<input type="text" name="username" value="${office}" autocomplete="username" hidden>`,
@@ -112,14 +112,14 @@ export function passphraseField(texts: Texts, office: string, mistakes: Mistakes
   ])
 }
 
-/** Draws the mistake of a field, if it has one. */
+/** Draws the error message of a field, if it has one. */
 export function mistakeAt(name: string, mistakes: Mistakes): Html | undefined {
   const mistake = mistakes[name]
   if (mistake === undefined) return undefined
   return html`<span class="mistake" id="${name}-mistake">${mistake}</span>`
 }
 
-/** Lists all mistakes at the top of a page. Each links to its field. */
+/** Lists all error messages at the top of a page. Each message links to its field. */
 export function mistakeSummary(texts: Texts, mistakes: Mistakes): Html | undefined {
   const items = Object.entries(mistakes).map(([name, text]) => (name === '' ? text : link(`#${name}`, text)))
   if (items.length === 0) return undefined
@@ -159,7 +159,7 @@ export function checkbox(name: string, label: string, isChecked: boolean): Html 
   return html`<label class="choice"><input type="checkbox"${attributes}> <span>${label}</span></label>`
 }
 
-/** A drop-down list. It needs a label for its `id`. */
+/** A drop-down list. The caller must draw a label that refers to its `id`. */
 export interface Select {
   readonly id: string
   readonly name: string

@@ -21,7 +21,7 @@ export const languagePage: Page = {
   },
 }
 
-/** Changes the language of all pages, and leads back to `place`. */
+/** Draws the form that changes the language of all pages and then returns to `place`. */
 export function languageForm(texts: Texts, place: string): Html {
   return form(
     'language',
@@ -35,8 +35,8 @@ export function languageForm(texts: Texts, place: string): Html {
 }
 
 /**
- * Draws a form that reloads a page with its text for voters in another language. `own` is the text's present
- * language, and `id` is the id of its element.
+ * Draws a form that changes the language of a text for voters, such as a notice, by reloading the page. `own`
+ * gives that text's current language, and `id` is the id of its element.
  */
 export function textLanguageForm(
   texts: Texts,

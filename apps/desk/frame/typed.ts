@@ -2,7 +2,10 @@
  * Keeps the content of fields when a change of language reloads the page. Passphrases and files are not kept.
  */
 
-/** The key in the tab's session storage. It is removed as soon as the page has loaded. */
+/**
+ * The key under which the fields are kept in session storage. The entry is removed as soon as the page has
+ * loaded.
+ */
 const PLACE = 'typed'
 const FIELDS =
   'main :is(input:not([type="hidden"], [type="password"], [type="file"]), textarea:not([readonly]))'

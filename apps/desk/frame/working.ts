@@ -7,7 +7,9 @@ import type { Screen, Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
 import { attributesOf, heading, largePanel, linkButton, paragraph, section } from './components.ts'
 
-/** Returns a page that reloads when the work at `place` has ended; undefined if none is running. */
+/**
+ * Returns a progress page that reloads when the work at `place` has ended; undefined if no work is running.
+ */
 export function workingScreen({ texts, work }: Visit, place: string): Screen | undefined {
   const standing = work.at(place)
   if (standing?.state !== 'running') return undefined
@@ -23,7 +25,7 @@ export function workingScreen({ texts, work }: Visit, place: string): Screen | u
   }
 }
 
-/** Says why the last work at a place failed, or what it warned of. */
+/** Draws the error or the warnings of the last work at `place`. */
 export function workReport({ texts, work, now }: Visit, place: string): Html | undefined {
   const standing = work.at(place)
   if (standing?.state === 'failed')
@@ -32,7 +34,7 @@ export function workReport({ texts, work, now }: Visit, place: string): Html | u
       problemHtml(texts, standing.error),
     ])
   if (standing === undefined || standing.warnings.length === 0) return undefined
-  // Two steps of one piece of work can warn of the same thing.
+  // Show each warning once, although two steps of the work can both give it.
   const lines = new Map<string, Html>()
   for (const warning of standing.warnings) {
     const line = typeof warning === 'string' ? warning : textOf(warning, texts.tag)

@@ -1,4 +1,6 @@
-/** Leads to copies of the keys on another medium, and checks them. */
+/**
+ * The page on which the clerk saves backup copies of the keys to another medium, and has the copies checked.
+ */
 
 import { join } from 'node:path'
 import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
@@ -11,7 +13,7 @@ import { officeOf } from './page.ts'
 
 export const backupPage: Page = { path: 'backup', show: (visit) => screenOf(visit), take }
 
-/** Saves the file of a key, which is encrypted. */
+/** Downloads the encrypted key file of an office. */
 export const keyFilePage: Page = {
   path: 'key-file',
   show: async ({ folder, query }) => {

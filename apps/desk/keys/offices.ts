@@ -27,7 +27,7 @@ export interface HeldOffice {
   readonly office: DeskOffice
   readonly name: string
   readonly publicKey: Uint8Array
-  /** Whether the clerk has shown a copy of the key file to the desk. */
+  /** Whether the desk has checked a backup copy of the key file. */
   readonly isBackedUp: boolean
 }
 
@@ -89,7 +89,7 @@ async function inNewDirectory(
   )
 }
 
-/** Whether a passphrase opens the key of an office. Throws other errors. */
+/** Whether a passphrase opens the key of an office. Errors other than a wrong passphrase are thrown. */
 export async function isPassphrase(
   folder: DeskFolder,
   office: DeskOffice,
@@ -105,8 +105,8 @@ export async function isPassphrase(
 }
 
 /**
- * Remembers that there is a copy of a key file, and returns its office. Returns undefined if it is no copy of
- * a key of this desk.
+ * Checks that `copy` equals one of this desk's key files, records the backup, and returns the key's office.
+ * Returns undefined if no key file matches.
  */
 export async function showBackup(folder: DeskFolder, copy: Uint8Array): Promise<DeskOffice | undefined> {
   for (const { office } of await heldOffices(folder)) {

@@ -1,13 +1,13 @@
 /**
- * Keeps the letters that were read last, because a clerk opens one batch after the other, and a long list
- * takes seconds to read. They have all voting codes, so they leave the memory soon.
+ * Caches the voters' letters, because a clerk opens one batch after another, and a long list takes seconds to
+ * read. The letters contain all voting codes, so the cache is cleared soon.
  */
 import { join } from 'node:path'
 import { lastRead } from '../../office/last-read.ts'
 import { type LettersOptions, type ReadyLetters, readLetters } from '../../office/letters/letters.ts'
 import { credentialsIn } from '../../office/voters/credentials-file.ts'
 
-/** How long the letters stay in memory after their last use. Printing a batch takes less time. */
+/** How long the letters stay in memory after their last use. This is enough time to print one batch. */
 const KEPT_MS = 60_000
 
 const last = lastRead<ReadyLetters>()

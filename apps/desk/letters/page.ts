@@ -1,6 +1,6 @@
 /**
- * The letters with the voting codes: in batches that a browser prints, and single ones again. They are made
- * when they are shown, so there is no second copy of the codes on the disk.
+ * The page for printing the letters with the voting codes, in batches or as single reprints. The letters are
+ * generated on each request, so that no second copy of the codes is stored on the disk.
  */
 
 import { join } from 'node:path'
@@ -62,7 +62,7 @@ export const lettersFilePage: Page = electionPage({
     return {
       content: [...lettersOf(ready, { from, upTo }, work.prompter)].join(''),
       type: 'text/html; charset=utf-8',
-      // The letters have a policy of their own that allows their one style by its hash.
+      // The letters themselves carry a stricter policy, which allows only their own style, by hash.
       policy: "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'none'",
     }
   },
@@ -82,7 +82,7 @@ async function lettersIn({ texts }: Visit, { folder, journal }: ElectionVisit): 
     language,
     timeZone,
     ...(isPage ? { page: [page] } : { where: page }),
-    // Without a page, the letter has no place for a contact.
+    // Only the letter for voting on a web page has a line for the contact.
     ...(isPage && contact !== '' && { contact }),
   })
   const notice = {
@@ -199,7 +199,7 @@ function settingsForm(
   ])
 }
 
-/** Marks a batch as printed, or takes the mark back. */
+/** Marks a batch of letters as printed, or removes the mark. */
 async function markPrinted(_visit: Visit, { folder }: ElectionVisit, sent: Form): Promise<undefined> {
   const batch = Number(sent.text('batch'))
   await folder.journal.change((journal) => {
@@ -228,7 +228,7 @@ async function saveSettings(visit: Visit, election: ElectionVisit, sent: Form): 
   return undefined
 }
 
-/** Maximum voters that a search shows. */
+/** Maximum number of voters that a search shows. */
 const FOUND_MAX = 20
 
 /** Finds the letters of voters by a part of their names. */

@@ -1,4 +1,7 @@
-/** One mailing: a warning if it needs one, its text, an example, sending, and what became of the e-mails. */
+/**
+ * The page of one mailing. The clerk reads a warning if the mailing is risky, edits the text, checks an
+ * example, sends the e-mails, and sees which of them failed.
+ */
 
 import { foreign, type Html, html } from '../../office/html.ts'
 import type { Recipient } from '../../office/mail/recipients.ts'
@@ -99,7 +102,8 @@ async function nextStep(
 ): Promise<Html> {
   const t = visit.texts.mail
   const { recipients, record, server, settings } = mails
-  // The voters who have not voted are only looked up during sending.
+  // The voters who have not voted are looked up only during sending, so voters who were skipped still seem to
+  // wait.
   const isOver = mailing === 'absent' && record.isDone(mailing)
   const waiting = isOver ? [] : waitingAmong(recipients, mailing, record)
   const [first] = waiting
@@ -153,7 +157,8 @@ async function writing(
 }
 
 /**
- * Returns the version of the text and the server's settings, so that only what the clerk has seen is sent.
+ * Returns a hash of the text and the server's settings, to check that neither has changed since the clerk saw
+ * them.
  */
 async function seenIn(visit: Visit, mails: MailVisit, mailing: Mailing): Promise<string> {
   return versionOf([await textOf(visit, mails, mailing), mails.server])
@@ -210,7 +215,7 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const place = placeOf(mails, mailing)
   const goOn = { goTo: place }
   const does = sent.text('does')
-  // Ignore forms while e-mails are being sent, because their page is outdated.
+  // While e-mails are being sent, ignore every form but "pause", because it comes from an outdated page.
   if (work.at(place)?.state === 'running' && does !== 'pause') return goOn
   switch (does) {
     case 'agree':
@@ -255,7 +260,10 @@ async function send(visit: Visit, mails: MailVisit, mailing: Mailing, sent: Form
   return { goTo: placeOf(mails, mailing) }
 }
 
-/** Returns the password from the form, or else the remembered one. Undefined if one is needed and missing. */
+/**
+ * Returns the password from the form, or else the remembered one. Undefined if the server needs a password
+ * and none is known.
+ */
 export function passwordFrom({ folder }: Visit, { server }: MailVisit, sent: Form): string | undefined {
   const password = sent.exact('password') || (knownPassword(folder) ?? '')
   return server.user !== '' && password === '' ? undefined : password

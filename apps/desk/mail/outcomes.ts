@@ -28,7 +28,7 @@ import { mailingForm } from './parts.ts'
 import { bookOf } from './store.ts'
 import type { MailVisit } from './view.ts'
 
-/** Maximum names in one list. */
+/** Maximum number of names in one list. */
 const NAMES_SHOWN = 50
 const FOUND_MAX = 20
 

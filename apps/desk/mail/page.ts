@@ -29,7 +29,7 @@ export const mailPage: Page = electionPage({
   show: async (visit, election) => screenOf(visit, await visitMail(visit, election)),
 })
 
-/** Maximum names in the list of voters without an address. */
+/** Maximum number of names in the list of voters without an address. */
 const NAMES_SHOWN = 200
 
 function screenOf(visit: Visit, mails: MailVisit): Screen {
@@ -98,8 +98,8 @@ function screenOf(visit: Visit, mails: MailVisit): Screen {
 }
 
 /**
- * Lists voters whose e-mail was refused or returned. The clerk marks each one as reached after a call or a
- * letter.
+ * The page that lists voters whose e-mail was refused or returned. The clerk marks a voter as reached after
+ * telephoning or writing.
  */
 export const unreachedPage: Page = electionPage({
   path: 'unreached',

@@ -22,7 +22,7 @@ export function passwordField(texts: Texts, isKnown: boolean, mistakes: Mistakes
   )
 }
 
-/** Leads to the settings of the mail server. */
+/** Draws a note that the mail server must be set up first, with a link to its settings. */
 export function serverFirst(texts: Texts, { election }: MailVisit): Html {
   const t = texts.mail
   return stack([

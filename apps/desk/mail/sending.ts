@@ -1,4 +1,4 @@
-/** Sends mailings while pages show how far they are. */
+/** Sends mailings in the background, and shows their progress. */
 
 import { letterLink } from '../../../client/index.ts'
 import { html } from '../../office/html.ts'
@@ -15,12 +15,12 @@ import { withPassword } from './server.ts'
 import { bookOf } from './store.ts'
 import { isWebPage, type MailVisit, textOf } from './view.ts'
 
-/** Returns the address of a mailing's page, which also identifies its work. */
+/** Returns the address of a mailing's page. The address is also the key of the mailing's background work. */
 export function placeOf({ election }: MailVisit, mailing: Mailing): string {
   return linkTo('mailing', { election: election.uuid, mailing })
 }
 
-/** The controllers that pause running mailings, by desk and address. */
+/** The controllers that pause running mailings, by desk and by the address of the mailing's page. */
 const pauses = new WeakMap<Work, Map<string, AbortController>>()
 
 export function pause(work: Work, place: string): void {
@@ -34,7 +34,7 @@ export interface Order {
   readonly only?: Recipient
 }
 
-/** Begins to send a mailing, or goes on with it. */
+/** Starts or resumes sending a mailing. */
 export async function startSending(visit: Visit, mails: MailVisit, order: Order): Promise<void> {
   const { folder, work } = visit
   const { mailing, password, only } = order
@@ -74,13 +74,17 @@ async function recipientsOf(
 }
 
 /**
- * Precedes a code in right-to-left text. Without it, a first group of only digits would be shown last. The
- * voting page ignores the mark, and the desk's pages leave it out.
+ * The invisible mark that precedes a voting code in right-to-left text. Without the mark, a code whose first
+ * group has only digits would be shown in the wrong order. The voting page ignores the mark, and the desk's
+ * pages leave it out.
  */
 export const LEFT_TO_RIGHT_MARK = '\u200e'
 const RIGHT_TO_LEFT = /[\p{Script=Arabic}\p{Script=Hebrew}]/u
 
-/** Returns a function that writes the e-mail to a voter. Only the mailing with the codes reads them. */
+/**
+ * Returns a function that writes the e-mail to a voter. The voting codes are read only for the mailing that
+ * sends them.
+ */
 export async function writerOf(
   mails: MailVisit,
   mailing: Mailing,

@@ -1,6 +1,6 @@
 /**
- * The settings of the office's mail server, and a test e-mail to the clerk, which must have worked before
- * anything goes to voters.
+ * The page for the settings of the office's mail server. A test e-mail to the clerk must succeed before any
+ * e-mail goes to voters.
  */
 
 import type { Texts } from '../../locales/compiled/desk.ts'
@@ -20,7 +20,7 @@ import { codeOf } from '../problem.ts'
 import { passwordField } from './parts.ts'
 import { forgetPassword, knownPassword, rememberPassword, type ServerSettings, serverFile } from './store.ts'
 
-/** The settings hold for all elections. The election in the address is only used for the link back. */
+/** The settings apply to all elections. The parameter `election` is only used for the back link. */
 export const mailServerPage: Page = {
   path: 'mail-server',
   show: async (visit) => {
@@ -34,7 +34,7 @@ export const mailServerPage: Page = {
 
 const placeOf = (election: string, to: string): string => linkTo('mail-server', { election, to })
 
-/** The settings in the form, and those that are stored. */
+/** The settings to show in the form, and the stored settings. */
 interface Shown {
   readonly settings: MailServer & { readonly isTested?: boolean }
   readonly stored: MailServer
@@ -205,7 +205,7 @@ async function sendTest(
   }
 }
 
-/** Forgets a password that the server refuses, so that the next page asks for it. */
+/** Runs `act`. If the server refuses the password, forgets it, so that the next page asks for it again. */
 export async function withPassword<T>(folder: DeskFolder, act: () => Promise<T>): Promise<T> {
   return act().catch((error: unknown) => {
     if (codeOf(error) === 'mail-login-refused') forgetPassword(folder)

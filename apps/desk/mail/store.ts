@@ -17,7 +17,7 @@ import type { MailsSent } from '../tasks/task.ts'
 
 export interface ServerSettings extends MailServer {
   readonly version: 1
-  /** Whether the server has taken a test e-mail with these settings. */
+  /** Whether the server has accepted a test e-mail with these settings. */
   readonly isTested: boolean
 }
 
@@ -42,7 +42,7 @@ export function serverFile({ path }: DeskFolder): JsonFile<ServerSettings> {
 export interface MailSettings {
   readonly version: 1
   readonly texts: Readonly<Partial<Record<Mailing, MailText>>>
-  /** The mailings about which the clerk has read a warning. */
+  /** The mailings whose warning the clerk has accepted. */
   readonly agreed: readonly Mailing[]
 }
 
@@ -61,10 +61,10 @@ export function bookOf({ path }: ElectionFolder): MailBook {
   return MailBook.at(join(path, 'mail.jsonl'))
 }
 
-/** The password of each running desk. */
+/** The mail server's password for each running desk. */
 const passwords = new WeakMap<DeskFolder, string>()
 
-/** Returns the password that the clerk has typed since the desk was started; undefined if there was none. */
+/** Returns the mail server's password, if the clerk has typed it since the desk started. */
 export function knownPassword(folder: DeskFolder): string | undefined {
   return passwords.get(folder)
 }

@@ -31,14 +31,14 @@ export interface MailVisit {
   readonly record: MailRecord
   readonly settings: MailSettings
   readonly server: ServerSettings
-  /** The voters' page and the office that helps, as in the letters. */
+  /** The address of the voters' page and the election office's contact details, as in the letters. */
   readonly page: string
   readonly contact: string
 }
 
 export async function visitMail(visit: Visit, election: ElectionVisit): Promise<MailVisit> {
   const { folder, journal, situation } = election
-  // E-mails announce or bring the codes, so they wait for the same things as letters.
+  // E-mails announce or contain the voting codes, so whatever blocks the letters also blocks e-mails.
   const task = tasksOf(situation).find(({ id }) => id === 'letters')
   const record = await bookOf(folder).read()
   const { page, contact } = await visit.folder.settings.read()
@@ -46,7 +46,7 @@ export async function visitMail(visit: Visit, election: ElectionVisit): Promise<
     election,
     record,
     obstacle: task === undefined ? 'others' : task.obstacle,
-    // The register is destroyed after the election.
+    // The list is empty once the register has been deleted after the election.
     recipients: await readRecipients(folder.credentials, record.addresses),
     settings: await mailFile(folder).read(),
     server: await serverFile(visit.folder).read(),
@@ -60,19 +60,22 @@ export function mailingOf(name: string): Mailing | undefined {
   return MAILINGS.find((one) => one === name)
 }
 
-/** Whether people cannot vote yet. */
+/** Whether voting has not opened yet. */
 export function isEarly({ election }: MailVisit): boolean {
   const phase = election.reading.value?.record.phase
   return phase === 'draft' || phase === 'frozen'
 }
 
-/** Whether a mailing makes sense now: reminders while people vote, the others until the voting ends. */
+/**
+ * Whether a mailing may be sent now. Reminders need open voting; the notice and the codes may also go out
+ * before it.
+ */
 export function isInTime(mails: MailVisit, mailing: Mailing): boolean {
   if (mails.election.reading.value?.record.phase === 'open') return true
   return isEarly(mails) && (mailing === 'notice' || mailing === 'codes')
 }
 
-/** Whether the clerk must read a warning first. */
+/** Whether the clerk must accept a warning before sending this mailing. */
 export function needsWarning({ settings }: MailVisit, mailing: Mailing): mailing is RiskyMailing {
   return (mailing === 'codes' || mailing === 'absent') && !settings.agreed.includes(mailing)
 }
@@ -113,7 +116,7 @@ export async function textOf(visit: Visit, mails: MailVisit, mailing: Mailing): 
   return { subject: subject(facts), text: text(facts) }
 }
 
-/** Whether codes can go into links, because people vote at a web address. */
+/** Whether the voters' page is a web address, so that e-mails can link to it with the voting code. */
 export function isWebPage({ page }: Pick<MailVisit, 'page'>): boolean {
   return parsePageAddress(page).ok
 }

@@ -1,4 +1,7 @@
-/** Sends the e-mail of a mailing to one voter again, with the same words, perhaps to another address. */
+/**
+ * The page that sends a mailing's e-mail to one voter again, with the same text and optionally to a new
+ * address.
+ */
 
 import { foreign } from '../../office/html.ts'
 import { addressIn } from '../../office/mail/addresses.ts'
@@ -34,8 +37,8 @@ interface Found {
 }
 
 /**
- * Finds a voter in the register. An unknown voter gives undefined, so that the e-mail never goes to all
- * voters.
+ * Finds a voter in the register; undefined if unknown. Callers must then stop, because sending without a
+ * recipient would e-mail all voters.
  */
 async function find(
   visit: Visit,

@@ -24,11 +24,11 @@ export interface Reading<T> {
   readonly value?: T
   /** When the value was read, in milliseconds since 1970. Undefined if nothing was read yet. */
   readonly readAt?: number
-  /** Why there is no newer value. */
+  /** The reason why the last attempt to refresh the value failed. */
   readonly problem?: Refusal
 }
 
-/** An election of the list, with the key of its administrator in hexadecimal. */
+/** An entry in the network's list of elections, with its administrator's key in hexadecimal. */
 export type Listed = ElectionSummary & { readonly administrator: string; readonly hasSafeguards: boolean }
 
 type Question<T> = (client: Client) => Promise<Result<T, Refusal>>
@@ -58,7 +58,7 @@ export class NetworkCache {
     this.#peers = peers.length === 0 ? genesisPeers(trust.genesis) : peers
   }
 
-  /** When the network answered last, in milliseconds since 1970, or 0 for never; undefined if it answers. */
+  /** If the network is unreachable: when it last answered, in milliseconds since 1970, or 0 for never. */
   get silentSince(): number | undefined {
     return this.#isSilent ? this.#answeredAt : undefined
   }
@@ -86,7 +86,9 @@ export class NetworkCache {
     return this.#read(`exchanges ${election.record.draft.uuid}`, (client) => client.exchanges(election))
   }
 
-  /** Reads the standing of a voter, by the public credential. */
+  /**
+   * Reads whether a voter is on the roll, has voted, or is struck off. `credential` is the public credential.
+   */
   voter(uuid: string, credential: Uint8Array): Promise<Reading<VoterStanding>> {
     return this.#read(`voter ${uuid} ${toHex(credential)}`, (client) => client.voter(uuid, credential))
   }

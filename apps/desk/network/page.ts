@@ -1,6 +1,6 @@
 /**
- * Finds the network of the desk at a web address or in a file, and compares it with the network id that the
- * clerk has on paper.
+ * The page on which the clerk chooses the network, by a web address or a genesis file. The desk checks the
+ * network against the id that the clerk has on paper.
  */
 
 import { parsePageAddress } from '../../../client/index.ts'
@@ -143,8 +143,8 @@ interface Found {
 }
 
 /**
- * Reads the network from a file, or from a site. With both, the site's address only says where the network
- * answers.
+ * Reads the network from a genesis file or a website. If both are given, the genesis comes from the file, and
+ * the website supplies only addresses and contact details.
  */
 async function find(
   file: Uint8Array | undefined,

@@ -1,6 +1,6 @@
 /**
- * The list of who has voted, in the folder of an election: `who-voted.xlsx` with the names, and
- * `attendance.json` with the reason and the date of its destruction.
+ * The files of the list of people who have voted: `who-voted.xlsx` has the names, and `attendance.json` has
+ * the reason for the list and the day on which it must be deleted.
  */
 
 import { rm } from 'node:fs/promises'
@@ -16,7 +16,7 @@ import { JsonFile } from '../folder/json-file.ts'
 /** The content of `attendance.json`. It has no names, and stays when the list is deleted. */
 export interface Attendance {
   readonly version: 1
-  /** Why there is a list: the law or rule that asks for it. */
+  /** The law or rule that requires the list. */
   readonly reason: string
   /** The day on which the list must be deleted, such as `2027-06-14`. Empty before the first list. */
   readonly until: string
@@ -37,7 +37,7 @@ export function attendanceFile({ path }: Folder): JsonFile<Attendance> {
   return new JsonFile(join(path, 'attendance.json'), SCHEMA, { version: 1 })
 }
 
-/** Returns the path of the list, which may not exist. */
+/** Returns the path of `who-voted.xlsx`, whether or not the file exists. */
 export function attendancePath({ path }: Folder): string {
   return join(path, 'who-voted.xlsx')
 }
@@ -54,7 +54,7 @@ export async function makeAttendance(
   about: Pick<Attendance, 'reason' | 'until'>,
   write: (path: string) => Promise<unknown>,
 ): Promise<void> {
-  // Store the date first, because a list without one would never be deleted.
+  // Store the day of deletion first, because a list without that day would never be deleted.
   await attendanceFile(folder).change((before) => ({ ...before, ...about, deletedAt: undefined }))
   const draft = join(folder.path, 'who-voted.new.xlsx')
   await rm(draft, { force: true })
@@ -72,7 +72,7 @@ export function isDue(until: string, now: number): boolean {
   return now >= Date.parse(until)
 }
 
-/** Returns the elections whose lists must be deleted now. */
+/** Returns the elections whose list of people who have voted must be deleted now. */
 export async function dueLists(desk: DeskFolder, now: number): Promise<readonly string[]> {
   const uuids = await electionsIn(desk)
   const days = await Promise.all(uuids.map((uuid) => attendanceUntil(new ElectionFolder(desk, uuid))))

@@ -1,6 +1,7 @@
 /**
- * The list of who has voted, for elections whose law asks for one. It is off by default, and only a registrar
- * can make it, with a reason and a date of its destruction. The desk reminds of this date.
+ * The page for the list of people who have voted, which the law requires for some elections. Only a registrar
+ * can make the list, and must give a reason and a day for its deletion. The desk reminds the clerk on that
+ * day.
  */
 
 import { LANGUAGES } from '../../locales/index.ts'

@@ -1,7 +1,8 @@
 /**
- * Decides whether this desk knows whose credential a strike names. It does if its own register has the
- * credential under this name, or if it has scanned the voter's telephone code itself. A code in another
- * registrar's file proves nothing, because the maker of the credentials can make codes for all of them.
+ * Decides whether this desk can check whose credential it strikes off. It can if its own register has the
+ * credential under the same name, or if it has scanned the code on the voter's telephone itself. Such a code
+ * in another registrar's file proves nothing, because the registrar who made the credentials can make a code
+ * for any of them.
  */
 
 import { toHex } from '../../../core/base/index.ts'
@@ -27,19 +28,20 @@ export function uncheckedAmong(
 }
 
 /**
- * Finds the voter whose credential a code gives up. Tickets are ignored, because any voter can hand in a
- * ticket as a credential.
+ * Finds the owner of the credential in a scanned code. Tickets are ignored, because any voter can register
+ * someone's ticket as a credential.
  */
 export function ownerOfCode(people: readonly KnownVoter[], credential: string): KnownVoter | undefined {
   return people.find((one) => one.credential === credential && !one.isTicket)
 }
 
-/** Maximum number of names that are shown of a file. */
+/** Maximum number of names that are shown from an imported file. */
 export const NAMES_SHOWN = 8
 
 /**
- * Checks the lines of another registrar's file. The voters get this desk's own names where it has them.
- * Verifying blocks the desk, so it reads one code of a credential, and stops after some contradictions.
+ * Checks the lines of another registrar's file, and uses this desk's own names for voters that it knows.
+ * Verifying a code blocks the desk, so only one code per credential is verified, and the check stops after
+ * `NAMES_SHOWN` contradictions.
  */
 export function checkLines(
   texts: Texts,
@@ -78,20 +80,23 @@ export function checkLines(
   return { voters, contradicting }
 }
 
-/** Returns a key for the name with the number, and one for the name with the address. */
+/**
+ * Returns up to two keys for a person: the name with the voter's number, and the name with the e-mail
+ * address.
+ */
 function marksOf({ name, id = '', email = '' }: Person): readonly string[] {
   return [id, email].filter((cell) => cell !== '').map((cell) => `${nameKey(name)}\n${nameKey(cell)}`)
 }
 
 /**
- * Whether a line has the number or address of another person of the holder's name, and none of the holder.
+ * Whether a line's number or address belongs to a namesake of the credential's holder, and not to the holder.
  */
 function meansNamesake({ name, about }: KnownVoter, holder: Person, marks: ReadonlySet<string>): boolean {
   const told = about.split(', ').flatMap((id) => marksOf({ name, id }))
   return told.some((mark) => marks.has(mark)) && !marksOf(holder).some((mark) => told.includes(mark))
 }
 
-/** Shows a voter's name, and says if this desk could not check it. */
+/** Draws a voter's name, with a mark if this desk could not check the name. */
 export function nameHtml(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
   const label = code === undefined ? undefined : `${texts.paper.station} `
   const mark = isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined

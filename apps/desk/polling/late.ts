@@ -17,8 +17,8 @@ import { paperPeopleOf } from './people.ts'
 import type { KnownVoter } from './search.ts'
 
 /**
- * Returns the voters of this desk who are not struck off. The registrars' lists decide, because others strike
- * off, too.
+ * Returns this desk's voters on paper who are not struck off. Asks the network, because other registrars also
+ * strike voters off.
  */
 async function lateIn(
   { network, work }: Visit,
@@ -43,7 +43,7 @@ export function isAmong(
   { credential, code, isTicket }: KnownVoter,
 ): boolean {
   if (isTicket) return tickets.has(credential)
-  // Earlier releases did not store whether a name has a ticket.
+  // Earlier releases did not store `isTicket`, so a voter ticked off by name may have a ticket.
   return credentials.has(credential) || (code === undefined && tickets.has(credential))
 }
 

@@ -1,7 +1,8 @@
 /**
- * Help on the telephone: whether a person is on the roll, whether a ballot has arrived, and what to say. It
- * reveals whether somebody has voted, so the clerk first chooses one person, and the desk asks the network
- * about this person only. Names are sent as forms, so that the browser's history does not keep them.
+ * Helps the clerk to answer a voter's telephone call: whether the caller is on the roll, whether a ballot has
+ * arrived, and what to say. The answer reveals whether a person has voted, so the clerk first chooses one
+ * person, and the desk asks the network about that person only. Names are posted in forms, to keep them out
+ * of the browser's history.
  */
 
 import { fromHex } from '../../../core/base/index.ts'
@@ -28,7 +29,7 @@ import { paperFileOf } from './paper-file.ts'
 import { type DeskElectorate, peopleOf } from './people.ts'
 import { aboutOf, findPeople, type KnownVoter, looksLikeCode } from './search.ts'
 
-/** Maximum people that a search shows. */
+/** Maximum number of people that a search shows. */
 export const FOUND_MAX = 20
 
 /** The answer to a search: a part of the page, or mistakes. */
@@ -57,7 +58,9 @@ export async function helpHtml(visit: Visit, election: ElectionVisit, help: Help
   ])
 }
 
-/** Takes a name, or the choice of a person. */
+/**
+ * Handles the search form: searches for a name, or shows the state of the person whom the clerk has chosen.
+ */
 export async function takeHelp(visit: Visit, election: ElectionVisit, sent: Form): Promise<Help> {
   const t = visit.texts.voting
   const { people = [], absent = [] } = (await peopleOf(election)) ?? {}
@@ -92,8 +95,8 @@ export async function takeHelp(visit: Visit, election: ElectionVisit, sent: Form
 }
 
 /**
- * Shows the voters who fit a search but are in no register, so that the clerk does not choose another of that
- * name.
+ * Shows the voters who match a search but are in no register, so that the clerk does not choose a namesake by
+ * mistake.
  */
 export function absentHtml(
   { texts }: Visit,
@@ -125,7 +128,7 @@ async function standingHtml(visit: Visit, election: ElectionVisit, voter: KnownV
   const t = texts.voting
   const reading = await network!.voter(uuid, fromHex(voter.credential)!)
   const top = subheading(withDetail(foreign(voter.name), foreign(voter.about)))
-  // An older answer could be wrong by now.
+  // Do not fall back to a cached answer, because the voter may have voted since.
   if (reading.value === undefined || reading.problem !== undefined)
     return stack([top, panel(texts.errors['no-peer'])])
   const { waiting, sent } = await paperFileOf(folder).read()

@@ -1,6 +1,6 @@
 /**
- * Exports and imports files of voters on paper, for elections in which several registrars must name each of
- * them.
+ * Exports and imports files of the voters who voted on paper, for elections in which several registrars must
+ * strike off each such voter.
  */
 
 import { csvLine, equalBytes, fromHex } from '../../../core/base/index.ts'
@@ -23,7 +23,7 @@ import { digestOf, type PaperFile, paperFileOf, sourcesIn, ticked } from './pape
 import type { DeskElectorate } from './people.ts'
 import type { KnownVoter } from './search.ts'
 
-/** Saves the file for the other registrars. */
+/** Downloads the file of the voters that this registrar has struck off, for the other registrars. */
 export const paperFilePage: Page = electionPage({
   path: 'paper-file',
   show: async (_, election) => {
@@ -39,7 +39,10 @@ export const paperFilePage: Page = electionPage({
   },
 })
 
-/** Says which registrars must strike off the same voters, with the file and a text for them. */
+/**
+ * Says which other registrars must strike off the same voters, and offers the file and a message to send
+ * them.
+ */
 export function othersHtml(
   { texts }: Visit,
   { uuid, name, situation }: ElectionVisit,
@@ -88,8 +91,8 @@ export function takeOverHtml({ texts }: Visit, uuid: string, mistakes: Mistakes)
 }
 
 /**
- * Offers to remove each imported file whose voters are still waiting. Its first names help the clerk to
- * recognise it.
+ * Offers to remove each imported file whose voters are not struck off yet. Shows the first few voters of each
+ * file, so that the clerk can recognise it.
  */
 export function sourcesHtml({ texts }: Visit, uuid: string, file: PaperFile): Html | undefined {
   const sources = sourcesIn(file)
@@ -108,7 +111,7 @@ export function sourcesHtml({ texts }: Visit, uuid: string, file: PaperFile): Ht
   return stack([heading(t.takenFiles), list(rows, 'rows')])
 }
 
-/** Names a file by its place among `sources`, because its hash means nothing to a clerk. */
+/** Labels an imported file by its position in `sources`, because its hash means nothing to a clerk. */
 export function sourceHtml({ paper }: Texts, sources: readonly string[], source: string): Html {
   const name = source.replace(/ ?\([0-9a-f ]+\)$/, '')
   return html`${paper.takenFile({ number: sources.indexOf(source) + 1 })}: ${foreign(name)}`
@@ -152,8 +155,8 @@ export async function takeOver(
 }
 
 /**
- * Identifies a file by name and hash, because all registrars save it under the same name. The result must
- * pass unchanged through a form.
+ * Identifies a file by its name and hash, because all registrars' files have the same name. White space and
+ * control characters are normalised, so that the id survives being sent in a form.
  */
 function sourceOf(name: string, lines: readonly KnownVoter[]): string {
   const plainName = name.replace(/[\s\p{C}]+/gu, ' ')
@@ -163,8 +166,8 @@ function sourceOf(name: string, lines: readonly KnownVoter[]): string {
 type Kind = 'ticket' | 'credential' | 'unknown'
 
 /**
- * Looks for a key in the exchanges that were held, then on the roll. Undefined if the network does not
- * answer.
+ * Says whether a key is a ticket in a finished exchange, a credential on the election's roll, or unknown.
+ * Returns undefined if the network does not answer.
  */
 async function kindOf(
   network: Pick<NetworkCache, 'voter'>,
@@ -180,7 +183,7 @@ async function kindOf(
   return 'unknown'
 }
 
-/** Reads a file of another registrar; undefined if it is something else. */
+/** Parses another registrar's file of voters on paper; undefined if the bytes are not such a file. */
 function votersIn(bytes: Uint8Array): readonly KnownVoter[] | undefined {
   const holders = readHolders(bytes)
   if (
@@ -188,7 +191,8 @@ function votersIn(bytes: Uint8Array): readonly KnownVoter[] | undefined {
     holders.value.some(({ credential }) => fromHex(credential, CREDENTIAL_BYTES) === undefined)
   )
     return undefined
-  // No page shows runs of white space, and they could fill the desk's own file.
+  // Collapse white space: no page shows long runs of it, and they could push `paper.json` over its size
+  // limit.
   return holders.value.map(({ name, credential, columns }) => ({
     name,
     about: (columns.about ?? '').replace(/\s+/g, ' '),

@@ -1,11 +1,11 @@
 /**
- * Ticks off voters who give up their credential with a code on their telephone
- * (`core/election/paper-code.ts`). A scanner types the code into the field, one voter after the other.
+ * The page that ticks off voters who give up their credential by showing a code on their telephone
+ * (`core/election/paper-code.ts`). A scanner types each voter's code into the field.
  *
- * A voter can make a code for every station, and a tick reaches the network only with the later strike. So
- * codes are safe only if one desk hands out all paper ballots. The desk cannot check that, so it asks the
- * clerk. It also cannot compare a name with a code whose owner it does not know, so it takes only the kind
- * that came first.
+ * A voter can make a code for every polling station, and the network learns of a tick only later, when the
+ * voter is struck off. So codes are safe only if one desk hands out all paper ballots. The desk cannot check
+ * that, so it asks the clerk. The desk also cannot tell whether a name and a code of an unknown owner are the
+ * same voter. So it accepts either names or such codes, whichever came first.
  */
 
 import { toHex } from '../../../core/base/index.ts'
@@ -25,14 +25,14 @@ import { isStrikeable } from './strike.ts'
 
 export const paperCodesPage: Page = electionPage({ path: 'paper-codes', show: screenOf, take })
 
-/** Leads to this page from that of all voters on paper. */
+/** Draws the link from the page of voters on paper to the page for scanning codes. */
 export function paperCodesLink({ texts }: Visit, uuid: string): Html {
   return paragraph(link(linkTo('paper-codes', { election: uuid }), texts.paperCodes.title))
 }
 
 /**
- * Whether a voter was ticked off by a code whose owner is not among `people`. Any name could then be that
- * voter's.
+ * Whether a voter was ticked off by a code whose owner is not among `people`. Ticking off by name is then
+ * unsafe, because any name could be that same voter.
  */
 export function hasNamelessCodes({ waiting, sent }: PaperFile, people: readonly KnownVoter[]): boolean {
   return [...waiting, ...sent].some(
@@ -101,7 +101,7 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const read = readPaperCode(sent.text('code'), { uuid, station })
   if (read === undefined) return refuse({ code: t.noCode })
   if ('fault' in read) return refuse({ code: t.wrong })
-  // Anybody can make a code for a credential that is on no roll.
+  // Check the roll, because anybody can make a valid code for an invented credential.
   const { value, problem } = await visit.network!.voter(uuid, read.credential)
   if (value === undefined || problem !== undefined) return refuse({ code: visit.texts.errors['no-peer'] })
   if (!value.isOnRoll) return refuse({ code: t.notOnRoll })
@@ -113,15 +113,15 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const voter = known ?? { name: t.voter({ code: credential.slice(0, 8) }), about: station, credential, code }
   const hasTickets = situation.election!.record.tickets !== undefined
   let fault: string | undefined
-  // The checks are part of the change, because another window can take the same voter at the same moment.
+  // Check inside the file's change, because another window can tick off the same voter at the same moment.
   await paperFileOf(folder).change((file) => {
     if ([...file.waiting, ...file.sent].some((one) => one.credential === credential)) fault = t.again
     else if (known === undefined && (hasTickets || hasNames(file))) fault = t.afterNames
     return fault === undefined ? ticked(file, [voter]) : file
   })
   if (fault !== undefined) return refuse({ code: fault })
-  // A voter can show the code of a voter with fewer votes, so the paper ballot must have the weight of the
-  // code.
+  // Show the clerk the code's weight. The paper ballot must get that weight, because a voter could show the
+  // code of another voter who has fewer votes.
   const weight = situation.election!.record.roll?.isWeighted ? { weight: `${value.weight}` } : {}
   return { goTo: `${linkTo('paper-codes', { election: uuid, station, only, taken: '1', ...weight })}#code` }
 }

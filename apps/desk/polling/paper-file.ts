@@ -1,6 +1,6 @@
 /**
- * The voters on paper that a registrar has collected for an election, in `paper.json`: first those who are
- * waiting, then those who are struck off.
+ * Stores in `paper.json` the voters on paper that a registrar has ticked off. They wait in one list until the
+ * registrar strikes them off, and then move to another list.
  */
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
@@ -15,15 +15,15 @@ import type { KnownVoter } from './search.ts'
 export interface PaperFile {
   readonly version: 1
   /**
-   * The lines that this registrar has not struck off yet. Each source keeps its own lines, and this
-   * desk is one more source, so a voter can be here several times. {@link waitingIn} has each voter once.
+   * The voters that this registrar has not struck off yet. This desk and each imported file keep their own
+   * lines, so a voter can appear several times. {@link waitingIn} returns each voter once.
    */
   readonly waiting: readonly KnownVoter[]
-  /** Struck off by this registrar. */
+  /** The voters that this registrar has struck off. */
   readonly sent: readonly KnownVoter[]
-  /** Names on lists that could not be matched with one voter. */
+  /** The names from imported lists that could not be matched to exactly one voter. */
   readonly unclear: readonly string[]
-  /** A list that the clerk has not accepted yet. */
+  /** An imported list of voters on paper that the clerk has not accepted yet. */
   readonly offered?: { readonly file: string; readonly options: VoterOptions } | undefined
   /**
    * The voters who were not struck off in time and have also voted electronically. Undefined until the clerk
@@ -56,14 +56,17 @@ export function paperFileOf({ path }: Pick<ElectionFolder, 'path'>): JsonFile<Pa
   return new JsonFile(join(path, 'paper.json'), SCHEMA, { version: 1 }, VOTERS_BYTES_MAX)
 }
 
-/** Identifies a tick. A code and a ticket can have the same key, and are then two ticks. */
+/**
+ * Returns the id of a tick. A scanned code and a ticket can have the same key, but are still two different
+ * ticks.
+ */
 export function tickOf({ credential, code }: KnownVoter): string {
   return code === undefined ? credential : `code-${credential}`
 }
 
 /**
- * Returns a test of whether a voter is ticked off. The tick of a code is not that of a ticket with the same
- * key.
+ * Returns a function that says whether a voter is ticked off. Scanning a code does not tick off a ticket with
+ * the same key.
  */
 export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => boolean {
   const ticks = [...waiting, ...sent]
@@ -73,8 +76,8 @@ export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => b
 }
 
 /**
- * Returns a function that gives all lines about one voter the same key. A code and a name with the same
- * credential are one voter, unless the name has a ticket.
+ * Returns a function that gives the same key to all lines about one voter. A scanned code and a named voter
+ * with the same credential are one voter, unless the named voter's credential is a ticket.
  */
 function voterKeyAmong(lines: readonly KnownVoter[]): (line: KnownVoter) => string {
   const tickets = new Set(lines.filter(({ isTicket }) => isTicket).map(({ credential }) => credential))
@@ -90,19 +93,25 @@ export function waitingIn({ waiting }: PaperFile): readonly KnownVoter[] {
   return [...voters.values()]
 }
 
-/** Returns the files of other registrars that add a waiting voter to this desk's own ticks. */
+/** Returns the imported files that have a waiting voter whom this desk has not ticked off itself. */
 export function sourcesIn({ waiting }: PaperFile): readonly string[] {
   const keyOf = voterKeyAmong(waiting)
   const own = new Set(waiting.filter(({ source }) => source === undefined).map(keyOf))
   return [...new Set(waiting.flatMap((line) => (own.has(keyOf(line)) ? [] : (line.source ?? []))))]
 }
 
-/** Identifies lines by their whole SHA-256. Another registrar chooses them, and could match a short hash. */
+/**
+ * Returns the full SHA-256 of the lines. Another registrar chooses the lines, and could make a short hash
+ * collide.
+ */
 export function digestOf(lines: readonly KnownVoter[]): string {
   return createHash('sha256').update(JSON.stringify(lines)).digest('hex')
 }
 
-/** Adds lines that their sources do not have yet. `found` has the unclear names that are now clear. */
+/**
+ * Adds voters to the waiting lines, once per source, unless they are struck off. Removes the names in `found`
+ * from the unclear names.
+ */
 export function ticked(
   file: PaperFile,
   voters: readonly KnownVoter[],
@@ -131,7 +140,10 @@ function stored({ name, about, credential, code, source, isTicket }: KnownVoter)
   }
 }
 
-/** Takes back ticks ({@link tickOf}) from all sources. This is possible until the voters are struck off. */
+/**
+ * Removes ticks ({@link tickOf}) of waiting voters, whether they came from this desk or from an imported
+ * file.
+ */
 export function unticked(file: PaperFile, ticks: readonly string[]): PaperFile {
   const keyOf = voterKeyAmong(file.waiting)
   const chosen = new Set(ticks)
@@ -139,7 +151,10 @@ export function unticked(file: PaperFile, ticks: readonly string[]): PaperFile {
   return { ...file, waiting: file.waiting.filter((line) => !gone.has(keyOf(line))) }
 }
 
-/** Takes back one file of another registrar. A voter stays if another source has that voter, too. */
+/**
+ * Removes the lines of one imported file. A voter stays if this desk or another file has also ticked that
+ * voter off.
+ */
 export function withoutSource(file: PaperFile, source: string): PaperFile {
   return { ...file, waiting: file.waiting.filter((voter) => voter.source !== source) }
 }

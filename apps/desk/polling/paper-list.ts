@@ -1,6 +1,6 @@
 /**
- * Ticks off a whole list of the polling station: shows first whom the desk has found among the voters, and
- * which names are not clear.
+ * Ticks off the voters on a polling station's list. A preview first shows which names match a voter, and
+ * which are unclear.
  */
 
 import { utf8 } from '../../../core/base/index.ts'
@@ -32,7 +32,7 @@ import type { RegisteredVoter } from './search.ts'
 
 /** The lines of a list, matched with the voters. */
 interface Matches {
-  /** Each voter once. */
+  /** The matched voters, without duplicates. */
   readonly voters: readonly RegisteredVoter[]
   /** The lines that do not clearly mean one voter. `name` includes the number or address. */
   readonly unclear: readonly { readonly name: string; readonly doubt: Doubt }[]
@@ -42,7 +42,8 @@ function matchesOf(electorate: DeskElectorate, list: VoterList | undefined): Mat
   const voters = new Set<RegisteredVoter>()
   const unclear: Matches['unclear'][number][] = []
   for (const row of list === undefined ? [] : matchPaperList(list, electorate)) {
-    // The preview shows only some names, so a number alone does not decide here.
+    // A line that matches by number but has another name counts as unclear, because the preview shows too few
+    // names for the clerk to notice.
     if ('voter' in row && !row.isRenamed) voters.add(row.voter)
     else unclear.push({ name: labelOf(row.written), doubt: 'doubt' in row ? row.doubt : 'unknown' })
   }
@@ -89,7 +90,7 @@ export function bringHtml({ texts }: Visit, uuid: string, mistakes: Mistakes): H
   )
 }
 
-/** Maximum names of each kind in the preview. */
+/** Maximum number of matched names, and of unclear names, in the preview. */
 const NAMES_SHOWN = 12
 
 /** Returns the preview of a list that the clerk has not accepted yet. */
@@ -128,7 +129,7 @@ export async function previewScreen(
   }
 }
 
-/** Handles the forms about a list, and returns their mistakes. */
+/** Handles the forms that import, reread, discard or accept a list. Returns the error messages. */
 export async function takeList(
   { texts }: Visit,
   { folder }: ElectionVisit,
@@ -155,7 +156,7 @@ export async function takeList(
       await offer(undefined)
       break
     case 'take': {
-      // If another window has changed the list meanwhile, the clerk sees it again.
+      // If another window has changed the list meanwhile, show the preview again instead of accepting it.
       if (offered === undefined || versionOf(offered) !== sent.text('seen')) break
       const { list } = await viewList(folder, offered)
       if (!list.ok) break

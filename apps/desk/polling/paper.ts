@@ -51,13 +51,13 @@ import { findPeople, looksLikeCode, type RegisteredVoter } from './search.ts'
 import { rankingsHtml } from './strike.ts'
 
 /**
- * Minutes between the end of the voting on paper and the end of the electronic voting: time to tick off the
- * last voters, and for a second registrar.
+ * Minutes by which voting on paper should end before electronic voting. This leaves time to tick off the last
+ * voters, and for a second registrar to strike them off.
  */
 const MARGIN_MINUTES = 30
-/** How long before the closing the page begins to count down. */
+/** How long before voting closes the page begins to show a countdown. */
 const COUNTDOWN_MS = 48 * 3_600_000
-/** Maximum recently ticked voters that the page shows. */
+/** Maximum number of recently ticked voters that the page shows. */
 const LATEST = 5
 
 /** The pages whose work strikes off or looks up voters. */
@@ -128,7 +128,10 @@ async function screenOf(visit: Visit, election: ElectionVisit, outcome: Outcome 
   }
 }
 
-/** Says that this desk cannot check names, and leads to the comparison while a register can still be kept. */
+/**
+ * Says that this desk has no register to check names against. Links to the page that compares rolls, if a
+ * register can still be stored there.
+ */
 async function noRegisterHtml({ texts }: Visit, election: ElectionVisit): Promise<Html> {
   const compare = paragraph(link(linkTo('compare', { election: election.uuid }), texts.compare.keep))
   const canKeep = (await comparingOf(election)) === 'keep'
@@ -180,7 +183,7 @@ function unclearHtml({ texts }: Visit, uuid: string, { unclear }: PaperFile): Ht
   ])
 }
 
-/** Leaves out the number or address, so that a search shows all people of the name. */
+/** Removes the number or address from a voter's label, so that a search finds all people with that name. */
 function bareName(label: string): string {
   return label.replace(/ \([^()]*\)$/, '')
 }
@@ -230,12 +233,13 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const paper = paperFileOf(folder)
   const electorate = (await paperElectorateOf(election)) ?? { people: [], absent: [] }
   const { people } = electorate
-  // An unclear name comes from a list, so that voter already has a ballot and must still be struck off.
+  // After a code of an unknown owner, ticking off by name is barred. Unclear names from an imported list are
+  // exempt, because those voters already have a paper ballot and must be struck off.
   const isBarred = (file: PaperFile): boolean => sent.text('unclear') === '' && hasNamelessCodes(file, people)
   const barred = { mistakes: { name: visit.texts.paperCodes.afterCodes } }
   if (does === 'find' && isBarred(await paper.read())) return screenOf(visit, election, barred)
   if (does === 'find') return screenOf(visit, election, await find(visit, election, electorate, sent))
-  // A tick cannot be taken back while it is being struck off.
+  // A tick cannot be removed while voters are being struck off.
   if (does.startsWith('untick') && isWorking(visit, uuid)) return { goTo }
   if (does === 'untick') await paper.change((file) => unticked(file, [sent.text('voter')]))
   else if (does === 'untick-file') await paper.change((file) => withoutSource(file, sent.text('source')))

@@ -21,12 +21,12 @@ import { aboutOf, type RegisteredVoter } from './search.ts'
 /** The people of this desk's registers, and the other voters of its list. */
 export type DeskElectorate = Electorate<RegisteredVoter>
 
-/** The people of the election that was last asked for. The register never changes, but it can be deleted. */
+/** Caches the voters of the election that was read last. A register never changes, but it can be deleted. */
 const last = lastRead<DeskElectorate>()
 
 /**
- * Returns the path of the register. Undefined if it is at another desk or deleted, or if the registrars have
- * accepted another list than the one from here.
+ * Returns the path of the register. Undefined if the register is at another desk or deleted, or if the
+ * accepted roll is not this desk's roll.
  */
 export async function registerOf({ folder, situation }: ElectionVisit): Promise<string | undefined> {
   const accepted = situation.election?.record.roll
@@ -34,19 +34,22 @@ export async function registerOf({ folder, situation }: ElectionVisit): Promise<
   return (await registersIn(folder.credentials))[0]
 }
 
-/** Reads all voters of the register in the order of the list; undefined like {@link registerOf}. */
+/**
+ * Reads the register's voters, in the order of the list of voters. Undefined if {@link registerOf} finds no
+ * register.
+ */
 export async function peopleOf(election: ElectionVisit): Promise<DeskElectorate | undefined> {
   const register = await registerOf(election)
   return peopleIn(election, new Map(register === undefined ? [] : [[election.uuid, register]]))
 }
 
 /**
- * Reads the voters that this desk can strike off. They come from its own register, or from the one that it
- * kept when it signed the roll.
+ * Reads the voters that this desk can strike off. They come from the desk's own register, or from the
+ * register that it stored when signing another registrar's roll.
  *
- * If the roll comes from an exchange, these are the people on the registers of the exchanges that were held,
- * and their `credential` is a ticket: the registrars do not know their credentials. A register counts only if
- * its exchange has accepted the roll beside it.
+ * If the roll comes from exchanges, the voters come from the registers of the exchanges that were held. Their
+ * `credential` is then a ticket, because the registrars do not know their credentials. An exchange's register
+ * is used only if it belongs to that exchange's accepted roll.
  */
 export async function paperElectorateOf(election: ElectionVisit): Promise<DeskElectorate | undefined> {
   const own = (await registerOf(election)) ?? (await keptRegister(election))
@@ -62,7 +65,7 @@ export async function paperPeopleOf(
   return (await paperElectorateOf(election))?.people
 }
 
-/** `registers` has the paths by the ids (UUID) of their elections. */
+/** Reads the people in the given registers. `registers` maps election uuids to the registers' paths. */
 async function peopleIn(
   election: ElectionVisit,
   registers: ReadonlyMap<string, string>,
@@ -92,8 +95,8 @@ async function peopleIn(
 }
 
 /**
- * Reads the voters who are in none of these registers. It also looks in the count's folder, because a kept
- * register is stored elsewhere.
+ * Reads the voters who are in none of the given registers, from the files next to each register. Also looks
+ * in the folder of the counted evidence, because a stored copy of a register has no such files next to it.
  */
 async function othersOf(
   { folder }: ElectionVisit,

@@ -11,8 +11,8 @@ export interface KnownVoter {
   /** The public credential in hexadecimal. It cannot be used to vote. */
   readonly credential: string
   /**
-   * The verified code with which a voter who is in no register gave up the credential. `about` is then the
-   * polling station.
+   * For a voter who is in no register: the scanned and verified code that gave up the credential. `about` is
+   * then the polling station.
    */
   readonly code?: string | undefined
   /**
@@ -27,7 +27,7 @@ export interface KnownVoter {
 /** A voter in the register of this desk. */
 export interface RegisteredVoter extends KnownVoter, Enrolled {}
 
-/** Maximum cells that are shown to tell namesakes apart. */
+/** Maximum number of details, such as number and address, that are shown to tell namesakes apart. */
 const CELLS_SHOWN = 3
 
 /** Returns the details that tell a voter from namesakes. */
@@ -52,12 +52,12 @@ export function findPeople<T extends Pick<KnownVoter, 'name' | 'about'>>(
   })
 }
 
-/** The first two groups of a voting code, or a whole one without hyphens. */
+/** Matches the first two groups of a voting code, or a whole code without hyphens. */
 const CODE = /^[1-9A-HJ-NP-Za-km-z]{5}[-\s][1-9A-HJ-NP-Za-km-z]{6}(?=[-\s]|$)|^[1-9A-HJ-NP-Za-km-z]{22}$/
 
 /**
- * Whether a text looks like a voting code, which must never be typed here. A name has no digits, and capital
- * letters only at the beginning of its parts.
+ * Whether a search text looks like a voting code, which a clerk must never type. Unlike a code, a name has no
+ * digits, and no capital letter directly after a small one.
  */
 export function looksLikeCode(text: string): boolean {
   return /\d|[a-z][A-Z]/.test(CODE.exec(text.trim())?.[0] ?? '')

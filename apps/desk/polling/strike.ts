@@ -59,7 +59,7 @@ async function checking(visit: Visit, election: ElectionVisit, mistakes: Mistake
   }
 }
 
-/** Asks whether the clerk takes the other registrar's word for the names that this desk cannot check. */
+/** Asks whether the clerk trusts the other registrar about the names that this desk cannot check. */
 function trustHtml({ paper: t }: Texts, mistakes: Mistakes): Html {
   const options = [
     { value: 'yes', text: t.trust },
@@ -92,7 +92,7 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const people = await paperPeopleOf(election)
   const unchecked = uncheckedAmong(waiting, people)
   if (unchecked.length > 0 && trust === 'no') {
-    // Another source can have a checked line for the same voter, and that line stays.
+    // Remove only the unchecked lines. A checked line for the same voter from another source stays.
     await paper.change((before) => {
       const gone = new Set(uncheckedAmong(before.waiting, people))
       return { ...before, waiting: before.waiting.filter((line) => !gone.has(line)) }

@@ -4,9 +4,9 @@ import type { Texts } from '../../locales/compiled/desk.ts'
 import { formatOf } from '../format.ts'
 
 export interface TurnoutFigures {
-  /** People with an electronic ballot that counts. */
+  /** The number of voters with an electronic ballot that counts. */
   readonly electronic: number
-  /** People who are struck off because they voted on paper. */
+  /** The number of voters who are struck off because they voted on paper. */
   readonly paper: number
   readonly voters: number
 }

@@ -14,12 +14,16 @@ import { blocked, CLOSED, done, isRegistrar, type Rule, type Situation, type Tas
 
 /** Whether this desk knows of voters on paper. */
 export function areTotalsDue(record: ElectionRecord, { files }: Situation): boolean {
-  // One registrar alone can name a voter. That must not make the result look unfinished at other desks.
+  // Count only agreed strikes and this desk's own voters. One registrar alone can report a voter on paper,
+  // and that must not make the result look unfinished at other desks.
   const hasOwnVoters = (files.paper?.waiting ?? 0) + (files.paper?.sent ?? 0) > 0
   return votersOnPaper(record) > 0 || (record.paper !== undefined && hasOwnVoters)
 }
 
-/** The task exists only if a voter voted on paper, or a registrar has stated totals. */
+/**
+ * The task of stating the paper totals. It exists only if a voter voted on paper, or a registrar has stated
+ * totals.
+ */
 const totals: Rule = (situation) => {
   const { election, registrar, nameOf } = situation
   const record = election?.record
@@ -69,7 +73,7 @@ const putAway: Rule = (situation) => {
   return files.isPutAway === true ? done('put-away') : todo('put-away')
 }
 
-/** The task exists only while there is a list of who has voted. */
+/** The task of deleting the list of people who have voted. It exists only while the list exists. */
 const attendance: Rule = ({ files, now }) => {
   if (files.attendance === undefined) return undefined
   return now >= Date.parse(files.attendance) ? todo('attendance') : { id: 'attendance', state: 'awaited' }

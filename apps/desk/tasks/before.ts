@@ -44,8 +44,8 @@ export function rollsOf({ roll, rolls }: ElectionRecord): readonly SignedRoll[] 
 }
 
 /**
- * Returns the complete rolls of other registrars that this clerk has not signed. If the clerk has signed the
- * only one, returns that. Only one roll can be accepted, so the clerk may have to give up an own one.
+ * Returns the complete rolls of other registrars that this clerk has not signed, or the signed ones if no
+ * others exist. Only one roll can be accepted, so the clerk may have to give up this desk's own roll.
  */
 export function foreignRolls({ election, registrar }: Situation): readonly SignedRoll[] {
   if (election === undefined || registrar === undefined) return []
@@ -56,7 +56,7 @@ export function foreignRolls({ election, registrar }: Situation): readonly Signe
   return unsigned.length > 0 ? unsigned : rolls
 }
 
-/** Returns whether this clerk's signature stands under a roll that another registrar has published. */
+/** Whether this clerk has signed a roll that another registrar has published. */
 export function hasSignedForeign({ election, registrar }: Situation): boolean {
   if (election === undefined || registrar === undefined) return false
   return election.record.rolls.some(
@@ -65,7 +65,10 @@ export function hasSignedForeign({ election, registrar }: Situation): boolean {
   )
 }
 
-/** Returns whether another registrar has signed this clerk's roll, so that the ledger keeps that roll. */
+/**
+ * Whether another registrar has signed this clerk's roll, so that the ledger does not let the clerk replace
+ * it.
+ */
 export function isCosigned({ election, registrar }: Situation): boolean {
   if (election?.record.safeguards === undefined || registrar === undefined) return false
   return election.record.rolls.some(
@@ -74,12 +77,15 @@ export function isCosigned({ election, registrar }: Situation): boolean {
   )
 }
 
-/** A new signature withdraws the earlier one, so a clerk who has signed is not asked to sign again. */
+/**
+ * Returns the task of signing a roll. It is optional if the clerk has signed another registrar's roll,
+ * because a new signature would withdraw that one.
+ */
 function toSign(id: 'codes' | 'compare', situation: Situation): Omit<Task, 'part'> {
   return hasSignedForeign(situation) ? { ...todo(id), isOptional: true } : todo(id)
 }
 
-/** Whether another registrar has published codes, and this one has not. */
+/** Whether another registrar has published a roll, and this desk has not. */
 function hasOthersCodes(situation: Situation): boolean {
   const { election, files } = situation
   const hasPublished = election && rollsOf(election.record).some(({ hash }) => hash === files.roll)
@@ -87,7 +93,7 @@ function hasOthersCodes(situation: Situation): boolean {
 }
 
 /**
- * Whether the clerk has published a roll from another desk with the same key. Only that desk has the codes.
+ * Whether a roll was published with this clerk's key from another desk. Only that desk has the voting codes.
  */
 function hasCodesElsewhere({ election, files, registrar }: Situation): boolean {
   const rolls = election === undefined ? [] : rollsOf(election.record)
@@ -98,8 +104,8 @@ function hasCodesElsewhere({ election, files, registrar }: Situation): boolean {
 }
 
 /**
- * Returns whether the clerk can make codes although another registrar has published some. Otherwise one false
- * roll would stop all desks.
+ * Whether the clerk can make codes although another registrar has published a roll. Without this option, one
+ * false roll would block all desks.
  */
 export function mayMakeCodes(situation: Situation): boolean {
   const { election, files } = situation
@@ -135,7 +141,10 @@ const codes: Rule = (situation) => {
   return files.voters === undefined ? blocked('codes', 'no-voters') : toSign('codes', situation)
 }
 
-/** Any of the registrars can make the codes. */
+/**
+ * Returns the task of making codes, as shown to a clerk who is no registrar. It waits for any one of the
+ * registrars.
+ */
 function codesOfOthers({ nameOf }: Situation, record: ElectionRecord): Omit<Task, 'part'> {
   if (rollsOf(record).some(({ isComplete }) => isComplete)) return done('codes')
   const { registrars, opensAt } = record.draft
@@ -157,7 +166,7 @@ const compare: Rule = (situation) => {
 
 const signatures: Rule = (situation) => {
   const { election, registrar, nameOf } = situation
-  // With log-ins, a registrar's task of enrolment already shows the missing signatures.
+  // If voters log in, a registrar's enrolment task already shows the missing signatures.
   if (election === undefined || (logsIn(situation) && isRegistrar(situation))) return undefined
   const { record } = election
   if (record.roll !== undefined) return done('signatures')
@@ -179,7 +188,10 @@ const signatures: Rule = (situation) => {
   }
 }
 
-/** The key of each exchange is needed before voters can log in. */
+/**
+ * The task of waiting for the trustees' keys. Exchanges come first, because voters cannot log in without
+ * their keys.
+ */
 const key: Rule = ({ election, exchanges = [] }) => {
   if (election === undefined) return undefined
   const waiting = [...exchanges, election].find(

@@ -1,6 +1,6 @@
 /**
- * The tasks of an election whose voters log in. If there is an exchange, the list of voters follows from it,
- * and registrars first sign the lists of the exchanges.
+ * The tasks of an election whose voters log in. If there are exchanges, the registrars first sign the
+ * exchanges' rolls, and the election's roll follows from the exchanges' results.
  */
 
 import type { ElectionWithCeremony } from '../../../client/index.ts'
@@ -16,8 +16,8 @@ export function logsIn({ files, exchanges = [] }: Situation): boolean {
 }
 
 /**
- * Whether this registrar's desk cannot know yet if voters log in. Only the draft, an exchange or evidence
- * says so.
+ * Whether this registrar's desk cannot know yet if voters log in. The desk learns that only from its own
+ * draft, an exchange or imported evidence.
  */
 export function mayLogIn(situation: Situation): boolean {
   const { election, files } = situation
@@ -26,8 +26,8 @@ export function mayLogIn(situation: Situation): boolean {
 }
 
 /**
- * Returns the exchanges that are held: the first ones, and those in reserve whose first one was abandoned. It
- * leaves out a group only if its people could enrol, and none did.
+ * Returns the exchange in use for each group of voters: the first exchange, or its reserve if the first was
+ * abandoned. A group is left out only if its people could enrol and none did.
  */
 export function heldExchanges({
   exchanges = [],
@@ -46,15 +46,17 @@ export function heldExchanges({
     })
     const group = reserve === undefined ? [first] : [first, reserve]
     if (group.some(hasKey) && !group.some(hasVoters)) return []
-    // The only voter of a group can hand in a ticket for the reserve alone. Then the first one gets no roll.
+    // A group's only voter can hand in a ticket for the reserve exchange alone. The first exchange then gets
+    // no roll.
     const isLost = first.record.phase === 'abandoned' || (!hasVoters(first) && group.some(hasVoters))
     return isLost ? [reserve ?? first] : [first]
   })
 }
 
 /**
- * Returns the held exchanges that are not abandoned. The others do not stop the election: one helper of a
- * cheating desk can be the only voter of a group. The clerk is told of them before signing.
+ * Returns the exchanges in use that are not abandoned. An abandoned exchange must not stop the election,
+ * because the only voter of its group may be the accomplice of a cheating enrolment desk. The clerk is warned
+ * of abandoned exchanges before signing.
  */
 export function livingExchanges(situation: Situation): readonly ElectionWithCeremony[] {
   return heldExchanges(situation).filter(({ record }) => record.phase !== 'abandoned')
@@ -84,8 +86,8 @@ function signersOf({ roll, rolls }: ElectionRecord): readonly Uint8Array[] {
 }
 
 /**
- * Returns the task of signing. It is to do until this registrar has signed all these rolls; then it awaits
- * the others.
+ * Returns the task of signing the rolls of `elections`. Once this registrar has signed them all, the task
+ * waits for the other registrars.
  */
 function signing(
   id: Task['id'],
@@ -105,7 +107,7 @@ function signing(
   return { id, state: 'awaited', awaited: { names: others.map(nameOf), needed, until: opensAt } }
 }
 
-/** Voters log in; afterwards the registrars sign who has enrolled. */
+/** The task of signing the rolls of the voters who have logged in and enrolled. */
 const enrolment: Rule = (situation) => {
   if (!logsIn(situation) || !isRegistrar(situation)) return undefined
   const { election, files } = situation
@@ -121,7 +123,7 @@ const enrolment: Rule = (situation) => {
   return signing('enrolment', situation, living.length === 0 ? held : living)
 }
 
-/** The clerk only waits: the enrolment desks and the trustees carry out the exchange. */
+/** The task of waiting while the enrolment desks and the trustees carry out the exchange. */
 const exchange: Rule = (situation) => {
   if (heldExchanges(situation).length === 0) return undefined
   const living = livingExchanges(situation)
@@ -135,7 +137,7 @@ const exchange: Rule = (situation) => {
   return { id: 'exchange', state: 'awaited', awaited }
 }
 
-/** All registrars compute the same list from the exchange. */
+/** The task of signing the roll that results from the exchanges. All registrars compute the same roll. */
 const exchanged: Rule = (situation) => {
   const held = heldExchanges(situation)
   const { election } = situation

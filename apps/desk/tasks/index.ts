@@ -1,6 +1,7 @@
 /**
- * The tasks of an election, from the draft to the archive. They follow only from the certified record, this
- * desk's files and the clerk's offices. So they are right after any interruption, and at every desk.
+ * The tasks of an election, from the draft to the archive. The tasks are derived only from the certified
+ * record, this desk's files and the clerk's offices. So they are correct after any interruption, and at every
+ * desk.
  */
 import { AFTER } from './after.ts'
 import { BEFORE } from './before.ts'

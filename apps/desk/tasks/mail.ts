@@ -1,6 +1,6 @@
 /**
- * The tasks of e-mails. An election also works without them; only voters whom an e-mail has not reached must
- * be reached in another way.
+ * The tasks of sending e-mails. They are optional, except for contacting the voters whose e-mail was refused
+ * or returned.
  */
 import { toHex } from '../../../core/base/index.ts'
 import { letters } from './before.ts'
@@ -9,7 +9,7 @@ import { CLOSED, done, type Rule, type Situation, todo } from './task.ts'
 const isOver = ({ election }: Situation): boolean => CLOSED.some((phase) => phase === election?.record.phase)
 const isOpen = ({ election }: Situation): boolean => election?.record.phase === 'open'
 
-/** E-mails announce or bring the codes, so they wait for the same things as letters. */
+/** E-mails announce or contain the voting codes, so whatever blocks the letters also blocks e-mails. */
 const mail: Rule = (situation) => {
   const letter = letters(situation)
   if (letter === undefined || (isOver(situation) && situation.files.mails?.isAnnounced !== true))
@@ -25,7 +25,10 @@ const remind: Rule = (situation) => {
   return { ...(files.mails?.isReminded === true ? done('remind') : todo('remind')), isOptional: true }
 }
 
-/** Shows the task in the current part of the election: before or during the voting. */
+/**
+ * The task of contacting voters whose e-mail failed. It is listed under "before" or "during", whichever
+ * applies now.
+ */
 const unreached =
   (isDuring: boolean): Rule =>
   (situation) => {

@@ -15,11 +15,11 @@ export interface DeskFiles {
   /** Whether voters log in, instead of getting voting codes from this desk. */
   readonly logsIn?: boolean
   /**
-   * The uuids of the exchanges with voters. Known once enrolment is over and the clerk has brought the desks'
-   * files.
+   * The uuids of the exchanges that have voters. Known once enrolment is over and the clerk has imported the
+   * evidence.
    */
   readonly exchangesWithVoters?: readonly string[] | undefined
-  /** Whether people have gone through the voters' page of this draft. */
+  /** Whether the draft has had a trial run on the voters' page. */
   readonly isTried?: boolean
   /** The number of voters on the accepted list; undefined without a list. */
   readonly voters?: number | undefined
@@ -66,7 +66,7 @@ export interface Situation {
   /** The public keys of the offices that the clerk holds. */
   readonly administrator?: Uint8Array | undefined
   readonly registrar?: Uint8Array | undefined
-  /** The name of a registrar. */
+  /** Returns the name of a registrar. */
   readonly nameOf: (registrar: Uint8Array) => string
 }
 
@@ -124,7 +124,7 @@ export interface Task {
   readonly awaited?: {
     readonly names: readonly string[]
     readonly needed: number
-    /** How many of the first names no other person can replace. They count towards `needed`. */
+    /** How many people at the start of `names` cannot be replaced by others. They count towards `needed`. */
     readonly mandatory?: number
     readonly until: number
   }
@@ -142,7 +142,8 @@ export const done = (id: TaskId): Omit<Task, 'part'> => ({ id, state: 'done' })
 export const todo = (id: TaskId): Omit<Task, 'part'> => ({ id, state: 'todo' })
 
 /**
- * Whether the clerk is one of the election's registrars. Before it is published, every registrar can be one.
+ * Whether the clerk is one of the election's registrars. For an unpublished election, any registrar's key
+ * counts.
  */
 export function isRegistrar({ election, registrar }: Situation): boolean {
   if (registrar === undefined) return false

@@ -7,7 +7,9 @@ import type { TrialElection, TrialQuestion } from '../../pages/index.ts'
 import { accessOf, type DraftContent, finishedQuestions } from '../draft/content.ts'
 import { groupNames } from '../draft/groups.ts'
 
-/** The false voting code of every trial. It has the form of a real one, because people should type it. */
+/**
+ * The dummy voting code for trial runs. It looks like a real code, so that people can practise typing one.
+ */
 export const TRIAL_CODE = 'TRiAL-7nKw4p-Hx9Qd-m3VbYe'
 
 const DAY_MS = 86_400_000
@@ -18,8 +20,8 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
   const title = name || texts.elections.unnamed
   const timeOf = (text: string): number => {
     const time = readTime(text, now, timeZone)
-    // A missing date is in a week. It stays the same for the whole day, so that the preview only changes with
-    // the draft.
+    // Replace a missing date with midnight a week from now. Rounding to the day keeps the preview from
+    // changing while the draft does not.
     return time.ok ? time.value : (Math.floor(now / DAY_MS) + 7) * DAY_MS
   }
   return {
@@ -52,7 +54,7 @@ export function trialQuestion(question: AnyQuestion): TrialQuestion {
   return method === undefined ? shown : { ...shown, method }
 }
 
-/** Numbers repeated answers, because two may be the same while the clerk types. */
+/** Appends a number to repeated answers, because two answers may be equal while the clerk types. */
 function distinct(answers: readonly string[]): readonly string[] {
   return answers.map((answer, k) => (answers.indexOf(answer) < k ? `${answer} ${k + 1}` : answer))
 }

@@ -1,9 +1,12 @@
 /** Keeps the preview beside a draft's form up to date, and shows the question that the clerk is writing. */
 import type { PreviewNews } from '../../pages/index.ts'
 
-/** Connects a form with the preview on the same page, if there is one. The form has an event `saved`. */
+/**
+ * Connects a form with the preview on the same page, if there is one. The preview updates on the form's
+ * `saved` event.
+ */
 export function followForm(form: HTMLFormElement): void {
-  // The sentence `clocks` names the earlier time zone, so a new choice removes it.
+  // The paragraph `clocks` names the stored time zone, so remove it when the clerk chooses another zone.
   document
     .getElementById('zone')
     ?.addEventListener('change', () => document.getElementById('clocks')?.remove())
@@ -11,7 +14,7 @@ export function followForm(form: HTMLFormElement): void {
   if (frame === null) return
   const tell = (news: PreviewNews): void => frame.contentWindow?.postMessage(news, location.origin)
   let shown = placeOf((document.activeElement as HTMLInputElement | null)?.name)
-  // The preview says when it can listen.
+  // The preview sends a message when it is ready. Answer with the question to show.
   addEventListener('message', ({ source }) => {
     if (source === frame.contentWindow && shown !== undefined) tell({ place: shown })
   })
@@ -24,7 +27,10 @@ export function followForm(form: HTMLFormElement): void {
   })
 }
 
-/** Returns the question of a field, counted from 0, or -1 for the start page. Undefined for buttons. */
+/**
+ * Returns the index of the question that a field belongs to, or -1 for a field of the start page. Undefined
+ * for buttons.
+ */
 function placeOf(name = ''): number | undefined {
   const [, number] = /^(?:question|answer|max|blank)-(\d+)/.exec(name) ?? []
   if (number !== undefined) return Number(number) - 1

@@ -32,7 +32,7 @@ export const trialLetterPage: Page = electionPage({
     return {
       content: [lettersHead(content, 1), letter(content, voter), LETTERS_END].join(''),
       type: 'text/html; charset=utf-8',
-      // The letter has a policy of its own that allows its one style by its hash.
+      // The letter itself carries a stricter policy, which allows only its own style, by hash.
       policy: "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'self'",
     }
   },

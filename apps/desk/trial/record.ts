@@ -12,7 +12,7 @@ interface Checks {
   readonly version: 1
   /** The version of the texts that were tried. */
   readonly tried: string
-  /** The name of a second person; empty if there was none. */
+  /** The name of the person who proof-read the draft; empty if there was none. */
   readonly proofreader: string
 }
 

@@ -1,6 +1,6 @@
 /**
- * Serves the voters' page for drafts: `vote/`, and what it loads. Only the desk's own pages can show it in a
- * frame.
+ * Serves the voters' page for trying out drafts (`vote/`), and the data that it loads. Only the desk's own
+ * pages may show it in a frame.
  */
 
 import { pollIdIn } from '../../../core/ledger/index.ts'
@@ -16,7 +16,10 @@ import { TRIAL_CODE, trialElection } from './draft.ts'
 /** The folder of the page, relative to the other pages of the desk. */
 export const VOTERS_PAGE = 'vote/'
 
-/** Like the real page's policy, it allows WebAssembly, which makes ballots faster. */
+/**
+ * The content security policy. Like that of the real voters' page, it allows WebAssembly, which speeds up
+ * encryption.
+ */
 const POLICY = [
   "default-src 'none'",
   "script-src 'self' 'wasm-unsafe-eval'",
@@ -39,7 +42,7 @@ export const votersTrialPage: Page = {
   }),
 }
 
-/** The page links to the results, which a trial does not have. */
+/** A placeholder for the results page. The voters' page links to it, but a trial has no results. */
 export const trialResultsPage: Page = {
   path: `${VOTERS_PAGE}results.html`,
   show: async ({ texts, query: { election } }) => {
@@ -74,7 +77,7 @@ ${body}
 `.text
 }
 
-/** Serves the drafts for the voters' page: one, or all of this desk. */
+/** Serves the requested draft, or all drafts of this desk, to the voters' page. */
 export const trialDraftsPage: Page = {
   path: `${VOTERS_PAGE}drafts.json`,
   show: async (visit) => {

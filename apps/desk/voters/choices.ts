@@ -1,4 +1,4 @@
-/** Lets the clerk choose how a list is read: sheet, columns, spelling and hidden rows. */
+/** Lets the clerk choose how a list is read: sheet, columns, encoding and hidden rows. */
 
 import type { Texts } from '../../locales/compiled/desk.ts'
 import type { Html } from '../../office/html.ts'
@@ -8,17 +8,20 @@ import { actions, details, stack } from '../frame/components.ts'
 import { button, choices, electionForm, labelFor, select } from '../frame/fields.ts'
 import type { ListView } from './list.ts'
 
-/** Maximum characters of a cell that a choice shows. */
+/** Maximum number of characters of a sample cell in a drop-down list. */
 const CELL_SHOWN = 24
 
-/** Draws the form with the choices that fit this list. It is open if the desk cannot decide by itself. */
+/**
+ * Draws the form with the reading options that apply to this list. `isOpen` is set if the desk cannot read
+ * the list without them.
+ */
 export function optionsForm(
   texts: Texts,
   uuid: string,
   { sheets, spellings, list }: ListView,
   options: VoterOptions,
   isOpen: boolean,
-  /** The page that takes the choices. */
+  /** The page to which the form is posted. */
   page = 'voters',
 ): Html | undefined {
   const t = texts.voters
@@ -81,7 +84,7 @@ function dropDown(
   return stack([labelFor(name, label), select({ id: name, name, chosen: chosen ?? '', options: all })])
 }
 
-/** Reads the choices. A choice that the clerk leaves to the desk is left out. */
+/** Reads the reading options from the form. Options that the clerk leaves to the desk's guess are omitted. */
 export function optionsFrom(sent: Form): VoterOptions {
   const hiddenRows = sent.text('hiddenRows')
   const texts = (['sheet', 'nameColumn', 'weightColumn', 'encoding'] as const).flatMap((name) => {

@@ -17,13 +17,16 @@ import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { versionOf } from '../folder/json-file.ts'
 import { useAddresses } from './newer-addresses.ts'
 
-/** Digits of a roll's hash in the name of its directory. Paths on Windows must be short. */
+/** Number of digits of a roll's hash in the name of its set's directory. Paths on Windows must be short. */
 const NAME_DIGITS = 16
 
-/** Orders all changes, because a page can settle the sets while a roll is being replaced. */
+/** Serialises all changes, because a page can call `settleCodes` while a roll is being replaced. */
 const turns = new Turns()
 
-/** Makes `voters` the list of this election. Codes that were made from an earlier list keep that one. */
+/**
+ * Makes `voters` the election's list of voters. Existing codes stay linked to the list from which they were
+ * made.
+ */
 export function useList(folder: ElectionFolder, voters: StoredList): Promise<void> {
   return turns.take(async () => {
     const { voters: earlier } = await folder.journal.read()
@@ -33,7 +36,7 @@ export function useList(folder: ElectionFolder, voters: StoredList): Promise<voi
   })
 }
 
-/** Keeps the codes in `directory` as a set that is not in use yet. `hash` is that of their roll. */
+/** Stores the codes in `directory` as a set that is not in use yet. `hash` is the hash of the codes' roll. */
 export function keepCodes(
   folder: ElectionFolder,
   directory: string,
@@ -52,8 +55,9 @@ export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
 }
 
 /**
- * Uses the codes of the accepted roll, with the addresses of the newest list, and deletes the other sets.
- * If no set is for that roll, all stay, because it may have the credentials of one of them.
+ * Switches to the codes of the accepted roll, gives them the addresses of the newest list, and deletes the
+ * other sets. If no set matches the accepted roll, all sets stay, because that roll may still contain the
+ * credentials of one set.
  */
 export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promise<void> {
   return turns.take(async () => {
@@ -61,7 +65,7 @@ export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promi
     if (lists === undefined) return
     const accepted = await setOf(folder, acceptedHash)
     if (accepted === undefined) return
-    // This comes first, because the journal forgets the newest list in the switch.
+    // Copy the addresses before `switchTo`, which replaces the newest list in the journal.
     if (newest !== undefined && versionOf(newest) !== versionOf(lists[accepted])) {
       const aside = directoryOf(folder, accepted)
       await useAddresses(folder, (await exists(aside)) ? aside : folder.credentials, newest)
@@ -71,12 +75,13 @@ export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promi
     const { codeSets = {} } = await folder.journal.read()
     for (const hash of Object.keys(codeSets))
       await rm(directoryOf(folder, hash), { recursive: true, force: true })
-    // The list of the desk's own codes counts, also if the clerk has compared their roll with another one.
+    // Drop `comparedLists` too. The list from which this desk made the codes applies, even if the clerk has
+    // compared their roll with a different list.
     await folder.journal.change((before) => ({ ...before, codeSets: undefined, comparedLists: undefined }))
   })
 }
 
-/** Finds the set of a roll, which may have been accepted in its other form. */
+/** Finds the set of codes for the accepted roll, whether or not that roll spells out weights of 1. */
 async function setOf(folder: ElectionFolder, acceptedHash: string): Promise<string | undefined> {
   for (const hash of Object.keys((await folder.journal.read()).codeSets ?? {})) {
     const aside = join(directoryOf(folder, hash), 'roll.json')
@@ -87,7 +92,10 @@ async function setOf(folder: ElectionFolder, acceptedHash: string): Promise<stri
   return undefined
 }
 
-/** Does nothing if there is no such set. A call that was interrupted can be repeated. */
+/**
+ * Makes a stored set the one in use. Does nothing if there is no such set. An interrupted call can be
+ * repeated.
+ */
 async function switchTo(folder: ElectionFolder, hash: string): Promise<void> {
   const { codeSets, voters: listInUse } = await folder.journal.read()
   const voters = codeSets?.[hash]

@@ -46,7 +46,10 @@ function isToDo(situation: Situation): boolean {
   return tasksOf(situation).find(({ id }) => id === 'codes')?.state === 'todo' || mayMakeCodes(situation)
 }
 
-/** Whether the codes were made from an earlier list of voters, as after a replacement that has failed. */
+/**
+ * Whether the codes were made from an older list of voters than the current one, as after a failed
+ * replacement.
+ */
 function areOutdated({ journal, situation }: ElectionVisit): boolean {
   const list = journal.codeSets?.[situation.files.roll ?? '']
   return list !== undefined && versionOf(list) !== versionOf(journal.voters)

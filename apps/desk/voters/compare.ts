@@ -1,6 +1,6 @@
 /**
- * A second registrar compares the people on a published roll with its own list of voters, keeps the register,
- * and signs.
+ * The page on which a second registrar compares a published roll with its own list of voters, stores the
+ * register, and signs the roll.
  */
 
 import { rm } from 'node:fs/promises'
@@ -46,8 +46,8 @@ export const comparePage: Page = electionPage({ path: 'compare', show: screenOf,
 const NAMES_SHOWN = 20
 
 /**
- * Returns what this registrar can do: sign, only keep the register of a roll that is accepted already, or
- * nothing.
+ * Returns what this registrar can do: `sign` the roll, only `keep` the register of an already accepted roll,
+ * or nothing.
  */
 export async function comparingOf(election: ElectionVisit): Promise<'sign' | 'keep' | undefined> {
   const { situation } = election
@@ -112,7 +112,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   }
 }
 
-/** Asks where the register comes from, if the last one had no valid seal. */
+/** Asks whether the clerk trusts the register's source, if the last imported register had no valid seal. */
 function trustHtml({ texts: { compare: t }, work }: Visit, place: string): Html | undefined {
   if (codeOf(work.at(place)?.error) !== 'register-unproven') return undefined
   const options = [
@@ -168,7 +168,10 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   return { goTo: place }
 }
 
-/** Returns the files with which signing compares the people of an exchange with those of the other groups. */
+/**
+ * For an exchange, returns the list of voters and the register. Signing needs both files to check that no
+ * person is also in another group.
+ */
 async function exchangeList(
   { folder, journal, situation }: ElectionVisit,
   roll: string,
@@ -185,7 +188,8 @@ async function exchangeList(
 }
 
 /**
- * Compares the files of the other registrar, and keeps them only if they agree. Returns the path of the roll.
+ * Compares the other registrar's roll and register with this desk's list of voters, and stores them only if
+ * they match. Returns the path of the roll.
  */
 async function compareAndKeep(
   { network }: Visit,
@@ -207,7 +211,8 @@ async function compareAndKeep(
     const { roll, standing, people } = await checkRoll(offeredRoll, checking, prompter)
     if (standing?.isPublished !== true)
       throw new OfficeError('roll-unknown', `this roll is not published for election ${uuid}`)
-    // The register of an exchange is also noted beside the key, where the first one stays.
+    // Never replace an exchange's register: signing also records it beside the registrar's key, and that
+    // record keeps the first register.
     const isExchange = exchangeIn(situation.election!.record.draft.questions) !== undefined
     const replaces = unproven === 'refuse' && !standing.accepted && !isExchange
     await keepRegister(folder, roll.hash, people, replaces)
@@ -215,7 +220,7 @@ async function compareAndKeep(
     await moveDurably(offeredRoll, path)
     return path
   } catch (error) {
-    // Elsewhere this code means that a file of the desk itself is damaged.
+    // Change the error code, because the desk reports `register-invalid` as damage to one of its own files.
     if (error instanceof OfficeError && error.code === 'register-invalid')
       throw new OfficeError('register-unfit', error.message, error)
     throw error

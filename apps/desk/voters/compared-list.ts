@@ -1,13 +1,16 @@
 /**
- * The list of voters with which a registrar has compared another registrar's roll. Once that roll is
- * accepted, this list counts. A newer one can give namesakes other numbers, and a strike would then hit the
- * wrong one.
+ * Remembers the list of voters with which a registrar has compared another registrar's roll. Once that roll
+ * is accepted, the desk uses this list. A newer list can give namesakes different numbers, and the wrong
+ * person would then be struck off.
  */
 import { toHex } from '../../../core/base/index.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { versionOf } from '../folder/json-file.ts'
 
-/** Notes the list of a roll. Unless `replaces` is set, the first one stays, as the kept register does. */
+/**
+ * Stores the list of voters that was compared with a roll. Unless `replaces` is set, an already stored list
+ * stays.
+ */
 export async function noteComparedList(
   { journal }: ElectionFolder,
   rollHash: Uint8Array,
@@ -21,7 +24,10 @@ export async function noteComparedList(
   })
 }
 
-/** Returns to the list with which the accepted roll was compared, if the clerk has brought another since. */
+/**
+ * Switches back to the list that was compared with the accepted roll, if the clerk has imported another list
+ * since.
+ */
 export async function settleComparedList({ journal }: ElectionFolder, acceptedHash: string): Promise<void> {
   const { comparedLists, voters } = await journal.read()
   const compared = comparedLists?.[acceptedHash]

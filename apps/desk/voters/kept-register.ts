@@ -1,6 +1,7 @@
 /**
- * The register that a registrar keeps of a roll that another registrar made. It has the names of this desk's
- * own list, and its file is named after the roll. Strikes are checked against it.
+ * The register that a registrar stores for another registrar's roll. The register uses the names from this
+ * desk's own list of voters, and its file name contains the roll's hash. Voters on paper are checked against
+ * it before they are struck off.
  */
 
 import { rm } from 'node:fs/promises'
@@ -23,8 +24,8 @@ export function keptPath({ path }: ElectionFolder, rollHash: Uint8Array): string
 }
 
 /**
- * Keeps the register of a roll. Unless `replaces` is set, the first one stays, and a later one that gives a
- * voter another credential is refused.
+ * Stores the register of a roll. Unless `replaces` is set, an already stored register stays, and a new
+ * register that gives a voter a different credential is refused.
  */
 export async function keepRegister(
   folder: ElectionFolder,
@@ -65,9 +66,9 @@ export async function keptRegister({ folder, situation }: ElectionVisit): Promis
 }
 
 /**
- * Replaces the compared list by one that the clerk brings after the roll was accepted. The new list must have
- * exactly the people of the kept register, with their numbers and e-mail addresses. The maker of the codes
- * may have sent it as a correction.
+ * Replaces the compared list of voters with a list that the clerk imports after the roll was accepted. The
+ * new list must have exactly the people of the stored register, with the same numbers and e-mail addresses,
+ * because the registrar who made the codes may have sent it as a supposed correction.
  */
 export async function adoptIfFitting(
   election: ElectionVisit,

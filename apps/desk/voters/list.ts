@@ -1,7 +1,4 @@
-/**
- * Lists of voters in the folder of an election: storing what the clerk brings, reading it, and comparing two
- * lists.
- */
+/** Stores, reads and compares the lists of voters that the clerk imports into an election's folder. */
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Result } from '../../../core/base/index.ts'
@@ -26,8 +23,8 @@ export interface ListView {
   /** Sheets with text; none if the file cannot be read. */
   readonly sheets: readonly Sheet[]
   /**
-   * How the first name with a foreign letter reads in each encoding that fits the file. Only for text that is
-   * not Unicode.
+   * The first cell with a non-ASCII character, decoded in each encoding that fits the file. Empty for Unicode
+   * files.
    */
   readonly spellings: readonly { readonly encoding: string; readonly text: string }[]
 }
@@ -60,8 +57,8 @@ export async function viewList(
 }
 
 /**
- * Reads the first cell with a letter beyond ASCII in all encodings, and leaves out those that give the same
- * text.
+ * Decodes the first cell with a non-ASCII character in every encoding, and keeps one encoding for each
+ * distinct result.
  */
 function spellingsOf(bytes: Uint8Array): ListView['spellings'] {
   const found = new Map<string, string>()
@@ -78,11 +75,14 @@ function spellingsOf(bytes: Uint8Array): ListView['spellings'] {
 export interface Differences {
   readonly added: readonly string[]
   readonly removed: readonly string[]
-  /** Voters with another number of votes. */
+  /** The names of the voters whose weight has changed. */
   readonly changed: readonly string[]
 }
 
-/** Compares two lists. A person is the same with the same name and the same number or address. */
+/**
+ * Compares two lists. Two entries are the same person if they have the same name, and the same number or
+ * e-mail address.
+ */
 export function differencesOf(before: readonly Voter[], after: readonly Voter[]): Differences {
   const keyOf = ({ name, id, email }: Voter): string => `${nameKey(name)}\n${nameKey(id ?? email ?? '')}`
   const [old, now] = [before, after].map((list) => new Map(list.map((voter) => [keyOf(voter), voter])))

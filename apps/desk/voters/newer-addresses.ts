@@ -1,4 +1,4 @@
-/** Gives the codes of an older list of voters the addresses of a newer one. */
+/** Copies the addresses from a newer list of voters to the voting codes that were made from an older list. */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { moveDurably } from '../../../node/file-system.ts'
@@ -16,8 +16,9 @@ import type { ElectionFolder, StoredList } from '../folder/election.ts'
 type Named = Pick<Voter, 'name'>
 
 /**
- * Rewrites `credentials.csv` in `directory` for letters, and writes `register-for-mails.csv` for e-mails,
- * because the register is sealed. Names, numbers, weights and codes stay. The call can be repeated.
+ * Puts the addresses of `list` into `credentials.csv` in `directory`, for letters. For e-mails, writes them
+ * to `register-for-mails.csv`, because the sealed register must not change. Names, numbers, weights and codes
+ * stay the same. The call can be repeated.
  */
 export async function useAddresses(
   folder: ElectionFolder,
@@ -26,7 +27,7 @@ export async function useAddresses(
 ): Promise<void> {
   const read = (bytes: Uint8Array) => readVoterList(bytes, list.options)
   const table = tableOf(await readBytesAs(join(folder.path, list.file), VOTERS_BYTES_MAX, read))
-  // A leftover of this name is deleted with the codes.
+  // If this temporary file is left behind, its name ensures that it is deleted together with the codes.
   const draft = `${folder.credentials}.new-addresses.csv`
   const rewrite = async (from: string, to: string, newer: VoterTable): Promise<void> => {
     if (!(await exists(join(directory, from)))) return
@@ -38,7 +39,10 @@ export async function useAddresses(
   await rewrite('register.csv', 'register-for-mails.csv', { ...table, otherColumns: [] })
 }
 
-/** A person without a match keeps the e-mail address, and the cells of columns that both lists have. */
+/**
+ * Writes the people in `path` to `out`, with their details from `table`. A person who is not found in `table`
+ * keeps the old e-mail address, and the old cells of columns that both lists have.
+ */
 async function writeMerged(path: string, table: VoterTable, out: string): Promise<void> {
   const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
   const columns = Object.keys(holders[0]?.columns ?? {})
@@ -60,8 +64,8 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
 }
 
 /**
- * Pairs the people of two lists by a name that is unique in both. Numbers cannot tell namesakes apart,
- * because some lists only count their lines.
+ * Pairs the people of two lists by names that are unique in both lists. Voters' numbers cannot tell namesakes
+ * apart, because in some lists they are only line numbers.
  */
 function matchesOf(before: readonly Named[], after: readonly Voter[]): ReadonlyMap<Named, Voter> {
   const matches = new Map<Named, Voter>()
@@ -73,7 +77,7 @@ function matchesOf(before: readonly Named[], after: readonly Voter[]): ReadonlyM
   return matches
 }
 
-/** A name that several people have gives undefined. */
+/** Indexes people by name. A name that several people share maps to undefined. */
 function byUniqueName<T extends Named>(people: readonly T[]): ReadonlyMap<string, T | undefined> {
   const found = new Map<string, T | undefined>()
   for (const person of people) {

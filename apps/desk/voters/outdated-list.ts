@@ -1,4 +1,7 @@
-/** Tells a clerk that an earlier list of voters was accepted, which people that affects, and what to do. */
+/**
+ * Tells the clerk that the accepted roll comes from an outdated list of voters, which people are affected,
+ * and what to do.
+ */
 
 import type { Texts } from '../../locales/compiled/desk.ts'
 import type { Html } from '../../office/html.ts'
@@ -13,14 +16,17 @@ import { differencesOf, viewList } from './list.ts'
 /** Maximum number of names that are shown of each kind of difference. */
 const NAMES_SHOWN = 100
 
-/** Draws the warning for the page of tasks; undefined if the newest list counts. */
+/** Draws the warning for the page of tasks; undefined if the accepted roll matches the newest list. */
 export function outdatedListHtml({ elections }: Texts, { uuid, journal }: ElectionVisit): Html | undefined {
   if (journal.newerVoters === undefined) return undefined
   const toVoters = link(linkTo('voters', { election: uuid }), elections.outdatedLink)
   return largePanel([paragraph(elections.outdatedList), paragraph(toVoters)])
 }
 
-/** Draws the differences between the accepted list and the newest one; undefined if the newest one counts. */
+/**
+ * Draws the differences between the accepted list of voters and the newest list; undefined if there is no
+ * newer list.
+ */
 export async function outdatedPeopleHtml(
   texts: Texts,
   { folder, journal }: ElectionVisit,
@@ -44,8 +50,8 @@ export async function outdatedPeopleHtml(
 }
 
 /**
- * Returns the names that `list` has more often than `other`, once for each surplus. Voters' numbers are
- * ignored, because they can change.
+ * Returns the names that occur more often in `list` than in `other`, once for each extra occurrence. Voters'
+ * numbers are ignored, because they can change.
  */
 function namesOnlyIn(list: readonly Voter[], other: readonly Voter[]): readonly string[] {
   const left = new Map<string, number>()

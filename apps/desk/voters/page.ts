@@ -82,7 +82,8 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   }
   if (voters === undefined) return { title: t.title, mistakes, body: bringing(visit, uuid, mistakes) }
   const { list } = await viewList(folder, voters)
-  // A registrar without codes can still correct its own list, to compare the register of an accepted roll.
+  // A registrar that has made no codes can still correct its list of voters, to compare it with an accepted
+  // roll's register.
   const record = election.reading.value?.record
   const areMade = isFixed(election) || (record?.roll !== undefined && !mayFixRegister(record))
   return {
@@ -103,7 +104,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   }
 }
 
-/** Whether the voters have codes from this desk that cannot be replaced. */
+/** Whether this desk has made voting codes that can no longer be replaced. */
 function isFixed({ situation }: ElectionVisit): boolean {
   return situation.files.roll !== undefined && !mayReplaceRoll(situation)
 }
@@ -127,7 +128,7 @@ function bringing({ texts }: Visit, uuid: string, mistakes: Mistakes): Html {
   ])
 }
 
-/** Draws the question that the clerk must answer about the file, or the file's fault. */
+/** Draws why the list cannot be read: a question that the clerk must answer, or a fault in the file. */
 export function refused({ texts }: Visit, { list }: ListView): Html {
   if (list.ok) return html``
   const option = optionOf(list.error)
@@ -151,14 +152,14 @@ const REASONS: Readonly<Record<string, keyof Texts['reasons']['list']>> = {
   'csv-malformed': 'malformed',
 }
 
-/** Says what kind of fault a list has, and in which line if the refusal begins with one. */
+/** Returns a translated description of a list's fault, with the line number if the refusal gives one. */
 function reasonOf(texts: Texts, { code, detail }: Refusal): string {
   const reason = texts.reasons.list[REASONS[code] ?? 'other']
   const [, number] = /^line (\d+)\b/.exec(detail) ?? []
   return number === undefined ? reason : `${texts.voters.line({ number })} ${reason}`
 }
 
-/** Maximum rows and names that the page shows. */
+/** Maximum number of rows and of names that the page shows. */
 const ROWS_SHOWN = 6
 const NAMES_SHOWN = 8
 
@@ -217,7 +218,10 @@ function understood(
   ])
 }
 
-/** Whether a new list leads to new codes. A roll that another registrar has signed cannot be replaced. */
+/**
+ * Whether accepting a new list of voters replaces the codes and their roll. A roll that another registrar has
+ * signed cannot be replaced.
+ */
 function replacesRoll(situation: Situation): boolean {
   return mayReplaceRoll(situation) && !isCosigned(situation)
 }
@@ -265,7 +269,10 @@ function firstRows({ texts }: Visit, { voters, isWeighted, layout }: VoterList):
   })
 }
 
-/** Ignores a form if the list cannot change any more, or while a roll is being replaced. */
+/**
+ * Wraps an action so that it is ignored if the list of voters can no longer change, or while a roll is being
+ * replaced.
+ */
 function unlessFixed(action: Action): Action {
   return async (visit, election, sent) => {
     const isBusy = visit.work.at(linkTo('voters', { election: election.uuid }))?.state === 'running'
@@ -295,8 +302,8 @@ async function readAgain(_visit: Visit, election: ElectionVisit, sent: Form): Pr
 }
 
 /**
- * Accepts the list that the clerk has seen. If another window has changed it meanwhile, the clerk sees it
- * again.
+ * Accepts the list that the clerk has seen. If another window has changed the list meanwhile, shows it again
+ * instead.
  */
 async function accept(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const { uuid, folder, journal, situation } = election
@@ -314,7 +321,8 @@ async function accept(visit: Visit, election: ElectionVisit, sent: Form): Promis
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(visit.folder, 'registrar', passphrase)))
     return screenOf(visit, election, { passphrase: visit.texts.errors['passphrase-wrong'] })
-  // If the replacement fails, the clerk needs the new list to compare another registrar's roll.
+  // Store the list first. If replacing the roll fails, the clerk needs the new list to compare another
+  // registrar's roll.
   await useList(folder, voters)
   await visit.work.begin(goTo, (prompter) => replaceRoll(visit, election, voters, prompter), passphrase)
   return { goTo }

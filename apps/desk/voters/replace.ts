@@ -1,4 +1,6 @@
-/** Makes codes, and replaces a published roll that is not accepted yet by one for a newer list of voters. */
+/**
+ * Makes voting codes. When the list of voters changes, replaces a published roll that is not accepted yet.
+ */
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'

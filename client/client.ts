@@ -7,12 +7,14 @@ import * as methods from './methods.ts'
 import type { VotingReader } from './voting/cast.ts'
 import { prepareBallot } from './voting/prepare.ts'
 
-/** A question as a method: without the reader, and with errors as values. */
+/** The type of a question function as a method: it takes no reader, and returns errors as values. */
 type Method<F> = F extends (reader: VotingReader, ...rest: infer A) => Promise<infer T>
   ? (...rest: A) => Promise<Result<T, ClientError>>
   : never
 
-/** The client's interface. Every wait ends, after `timeoutMs` or at the network's own limits. */
+/**
+ * The client's interface. No method waits for ever: each ends after `timeoutMs` or a timeout of the network.
+ */
 export type Client = { readonly [K in keyof typeof methods]: Method<(typeof methods)[K]> } & {
   /** The light client, which verifies the head of every certified answer. */
   readonly light: LightClient

@@ -15,7 +15,7 @@ import { databaseShelf, keptBallots, memoryShelf } from './voting/kept.ts'
 
 /** The dependencies of {@link connect}, which opens the transport and the database itself. */
 export interface ConnectDependencies extends Omit<ClientDependencies, 'transport'> {
-  /** Creates a transport that sends requests but serves none. */
+  /** Creates a transport that sends requests but answers none. */
   readonly createTransport: (networkId: Uint8Array, send?: Fetch) => Promise<Transport>
   /** Sends requests to web addresses. Default: the platform's `fetch`. */
   readonly send?: Fetch | undefined

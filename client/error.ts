@@ -17,13 +17,13 @@ export type PsephosErrorCode =
   | 'expired'
   /** The network uses a protocol version that this release does not know; the message names the version. */
   | 'upgrade-needed'
-  /** A quorum certified a board that no longer contains what it had certified before. */
+  /** A quorum certified a board that lacks ballots of a board that was certified earlier. */
   | 'rewritten'
   /** A quorum certified a result that does not follow from the partial decryptions. */
   | 'result-wrong'
   /**
-   * A quorum certified a board that lacks ballots of voters who were not struck off, or contains ballots of
-   * voters who were.
+   * A quorum certified a board that lacks a ballot of a voter who was not struck off, or contains a ballot of
+   * a struck-off voter.
    */
   | 'urn-wrong'
   /** The election has no result yet. */
@@ -34,9 +34,9 @@ export type PsephosErrorCode =
   | 'not-open'
   /** Nobody can enrol in the election now: it is too early or too late, or it was abandoned. */
   | 'not-enrolling'
-  /** An exchange of the election would not hide who votes, or one is missing. */
+  /** An exchange of the election would not hide who votes, or a required exchange is missing. */
   | 'exchange-invalid'
-  /** There is no enrolment desk at this address, or it does not answer. */
+  /** There is no enrolment server at this address, or it does not answer. */
   | 'desk-failed'
   /** The credential has a typing error (`isTypingError`), or it is not on the roll. */
   | 'unknown-credential'
@@ -52,7 +52,7 @@ export type PsephosErrorCode =
    */
   | 'not-final-in-time'
   /**
-   * An earlier ballot could still override the new one, so the new one was not cast. Cast again through other
+   * The new ballot was not cast, because an earlier ballot could still replace it. Cast again through other
    * peers.
    */
   | 'earlier-not-final'
@@ -79,7 +79,8 @@ export class PsephosError extends Error {
   override readonly name = 'PsephosError'
   readonly code: PsephosErrorCode
   /**
-   * Whether the text cannot be a credential at all, so that the voter must compare it with the letter again.
+   * Whether the typed text cannot be a credential at all. The voter should compare it with the printed
+   * letter.
    */
   readonly isTypingError: boolean
 
@@ -90,7 +91,10 @@ export class PsephosError extends Error {
   }
 }
 
-/** The codes for `node/` and `apps/cli/`. They also read records, which `psephos/client` does not offer. */
+/**
+ * The error codes for `node/` and `apps/cli/`. These callers need one more code than `psephos/client`,
+ * because they also read an election's records.
+ */
 export type ClientErrorCode =
   | PsephosErrorCode
   /** The peers leave out acts that must exist according to the certified record of the election. */

@@ -4,8 +4,8 @@
  */
 
 /**
- * Calls `work` as soon as fewer than `most` calls with the same key are running, in the order of the calls.
- * Rejects with the signal's reason if the signal aborts first.
+ * Calls `work` as soon as fewer than `most` calls with the same key are running. Waiting calls start in order
+ * of arrival. Rejects with the signal's reason if the signal aborts before the call starts.
  */
 export type FewAtOnce = <T>(
   key: string,

@@ -3,34 +3,43 @@
 /** Number of peers that a read asks at once. With two, an honest peer can contradict a liar. */
 export const READ_PEERS = 2
 /**
- * How long to wait for a peer, in addition to twice the time that another peer needed. This is short compared
- * with a step of a key ceremony.
+ * How long to wait for a slow peer, in addition to twice the time that the first usable answer took. A step
+ * of a key ceremony lasts much longer, so the wait does not endanger it.
  */
 export const GRACE_MS = 2000
 /** Replaces `GRACE_MS` for a peer that was late recently. */
 export const SHORT_GRACE_MS = 500
-/** How long a late peer is asked after all others. This covers several steps of a key ceremony. */
+/**
+ * How long a peer that was late stays last in the order of asking. This time covers several steps of a key
+ * ceremony.
+ */
 export const LATE_FOR_MS = 60_000
-/** How long a request may continue after its question has ended. A peer has this long for a submission. */
+/**
+ * How long a request to a late peer may continue after the client has stopped waiting for it. Peers are
+ * allowed the same time to answer a submission.
+ */
 export const LINGER_MS = 60_000
 /** How long any answer may take: a fixed time, plus the time to transfer its bytes on a slow mobile line. */
 export const ANSWER_PATIENCE_MS = 90_000
 export const SLOWEST_BYTES_PER_MS = 1
 /**
- * How many parallel requests a client leaves unused below a peer's limit. A request that has ended here may
- * still be open at the peer.
+ * Safety margin below a peer's limit on parallel requests. A request that has ended at the client may still
+ * count as open at the peer.
  */
 export const ENDING_REQUESTS = 2
-/** Maximum peers that get a submission. Of 22 validators, at most 7 are faulty. */
+/**
+ * Maximum number of peers that get a submission. In a network of 22 validators at most 7 are faulty, so 8
+ * include an honest one.
+ */
 export const SUBMIT_PEERS_MAX = 8
 /**
- * Maximum addresses that a client keeps: two (TCP and WebSockets) for each member of the largest validator
- * set.
+ * Maximum number of addresses that a client keeps: two (TCP and WebSockets) for each member of the largest
+ * validator set.
  */
 export const ADDRESSES_MAX = 512
 /**
- * Maximum transactions in one submission request. A peer verifies all of them before it answers, within the
- * protocol's time limit.
+ * Maximum number of transactions in one submission request. A peer verifies all of them before it answers,
+ * within the protocol's time limit.
  */
 export const SUBMIT_BATCH_MAX = 8
 /**
@@ -38,21 +47,19 @@ export const SUBMIT_BATCH_MAX = 8
  * transaction.
  */
 export const SUBMIT_BATCH_BYTES_MAX: number = 512 * 1024
-/** Maximum elections in one answer: ten times the number for which a network is designed. */
+/** Maximum number of elections in one answer: ten times the number for which a network is designed. */
 export const ELECTIONS_MAX = 10_000
 /**
- * Maximum length of a list that a client reads whole: three full answers. Of a longer one it reads the live
- * and the newest elections.
+ * Maximum number of elections in a list that a client reads whole: three full answers. From a longer list,
+ * the client reads only the live and the newest elections.
  */
 export const WHOLE_LIST_MAX: number = 3 * 4096
 /**
- * Minimum elections in each piece of a list but the last. A peer can always send this many, and the longest
- * whole list then needs 48 pieces.
+ * Minimum number of elections in each piece of the election list, except the last piece. A peer can always
+ * send this many, so a list of `WHOLE_LIST_MAX` needs at most 48 pieces.
  */
 export const ELECTIONS_PIECE_MIN = 256
-/**
- * Maximum electorates of a poll that are read at once. Each read asks two peers.
- */
+/** Maximum number of a poll's electorates that are read in parallel. Each read asks two peers. */
 export const ELECTORATES_AT_ONCE = 4
 /**
  * Maximum bytes of an answer with one record and its proofs: the largest draft, a tally and all decryptions.
@@ -62,20 +69,20 @@ export const ANSWER_BYTES_MAX: number = 64 * 1024 * 1024
  * Maximum bytes of an archive in memory, so that it fits one buffer: about 400,000 ballots with five choices.
  */
 export const ARCHIVE_BYTES_MAX: number = 2 * 1024 * 1024 * 1024
-/** Maximum data files that one event of a board names. The Setup event has four. */
+/** Maximum number of data files that one event of a board names. The Setup event has four. */
 export const EVENT_DATA_MAX = 4
 /** Maximum bytes of a data file that names other files. It contains only some hashes and numbers. */
 export const EVENT_DATA_BYTES_MAX = 4096
 /**
  * How long the client keeps asking peers that are too busy to send an archive. Another client may need this
- * long to download a large one.
+ * long to download a large archive from them.
  */
 export const ARCHIVE_PATIENCE_MS = 3_600_000
 /** How long to wait before asking a busy peer for an archive again. */
 export const BUSY_WAIT_MS = 5000
 /**
- * Maximum chunks and bytes of an answer with ballots that were left out of the board. Peers send no more at
- * once.
+ * Maximum number of chunks, and of bytes, in an answer with ballots that were left out of the board. Honest
+ * peers send no more in one answer.
  */
 export const LEFT_OUT_CHUNKS_MAX = 4096
 export const LEFT_OUT_BYTES_MAX: number = 64 * 1024 * 1024
@@ -85,32 +92,33 @@ export const LEFT_OUT_BYTES_MAX: number = 64 * 1024 * 1024
  */
 export const RECEIPT_CHARACTERS_MAX: number = 16 * 1024 * 1024
 /**
- * Maximum characters of a challenge: a receipt, the largest ballot and election as quoted JSON, and the
- * randomness of all their proofs.
+ * Maximum length of a challenge file, in characters. The file holds a receipt, the ballot and the election as
+ * quoted JSON, and the randomness of all proofs.
  */
 export const CHALLENGE_CHARACTERS_MAX: number = 20 * 1024 * 1024
-/** Maximum answers in a challenge, and maximum choices in an answer. No ballot has more. */
+/** Maximum number of answers in a challenge file, and of choices in one answer. No ballot has more. */
 export const CHALLENGE_LIST_MAX = 512
 /**
- * Maximum heads that a client remembers to notice a fork between two of its own reads. A head with 100
- * signatures takes about 20 kB.
+ * Maximum number of heads that a client remembers to notice a fork between two of its own reads. A head with
+ * 100 signatures takes about 20 kB.
  */
 export const HEADS_REMEMBERED = 256
-/** How long to pause between the first checks for finality: the time of a few blocks. */
+/** How long to pause between the first checks whether a ballot is final: the time of a few blocks. */
 export const POLL_INTERVAL_MS = 250
 /**
- * Maximum pause between two checks for a ballot or an election. 1,000 waiting voters then ask 500 questions a
- * second, which one node can answer.
+ * Maximum pause between two checks of a ballot's or an election's status. At this pause, 1,000 waiting voters
+ * send 500 requests a second, which one node can answer.
  */
 export const POLL_INTERVAL_MAX_MS = 2000
 /**
- * Maximum unanswered checks whether one ballot is final. A voter on another continent starts this many before
- * the first answer arrives.
+ * Maximum number of pending checks whether one ballot is final. A voter on another continent starts this many
+ * checks before the first answer arrives.
  */
 export const LOOKS_MAX = 4
 /**
- * Number of initial checks for finality in which the client compares heads in advance, because the ballot is
- * likely to be final. Doing so for longer would overload the peers if many voters wait.
+ * Number of initial finality checks during which the client compares peers' heads in advance, because the
+ * ballot is then likely to be final. Comparing in later checks too would overload the peers if many voters
+ * wait.
  */
 export const HOPEFUL_LOOKS = 8
 /**
@@ -119,29 +127,30 @@ export const HOPEFUL_LOOKS = 8
  */
 export const RESUBMIT_AFTER_MS = 5000
 /**
- * Maximum unanswered submissions of one ballot. More than one, so that a silent peer does not delay the
- * others.
+ * Maximum number of pending submissions of one ballot. More than one, so that a silent peer does not delay
+ * the submission to other peers.
  */
 export const DELIVERIES_MAX = 3
 /**
- * How long a voter waits by default until a ballot is final. That takes a tenth of a second, or some seconds
- * when the proposer changes.
+ * How long a voter waits by default for a ballot to become final. A ballot usually needs a tenth of a second,
+ * or some seconds if the proposer changes.
  */
 export const CAST_TIMEOUT_MS = 60_000
 /**
- * Maximum kept ballots that are read at once: enough for a device on which a whole village votes while the
- * network is down.
+ * Maximum number of pending ballots that are read from the device's store at once. It is enough for a whole
+ * village that votes on one device while the network is down.
  */
 export const KEPT_BALLOTS_MAX = 1024
 /** Number of ballots that a recount verifies in one batch. */
 export const RECOUNT_BATCH = 256
 /**
- * How long one peer may take for a batch of replaced ballots: about as long as reading them one by one takes.
+ * How long one peer may take to send a batch of replaced ballots. Fetching the same ballots one by one would
+ * take about as long.
  */
 export const REPLACED_BATCH_MS = 30_000
 /**
- * Maximum attempts to read one replaced ballot. After that the recount is postponed, and must verify all
- * ballots again.
+ * Maximum number of attempts to read one replaced ballot. If all fail, the recount is postponed, and must
+ * then verify all ballots again.
  */
 export const REPLACED_TRIES = 5
 /**
@@ -151,12 +160,13 @@ export const REPLACED_TRIES = 5
 export const RECOUNT_PATIENCE_MS = 120_000
 export const RECOUNT_BYTES_PER_MS = 64
 /**
- * An export drops a peer that is slower than this. If two peers are, it assumes that its own line is slow.
+ * Minimum speed of a peer that sends an archive for export. If two peers are slower, the client assumes that
+ * its own connection is slow, and lowers the minimum.
  */
 export const EXPORT_BYTES_PER_MS = 16
 /**
- * Maximum bytes of the parts of an archive: the election or its trustees, a line of the roll, a ciphertext
- * with its proofs, and an event with its short files and their tar headers.
+ * Maximum bytes of each part of an archive. `setup`: the election or its trustees. `voter`: a line of the
+ * roll. `choice`: a ciphertext with its proofs. `event`: an event with its short files and their tar headers.
  */
 export const ARCHIVE_PART_BYTES: Readonly<Record<'setup' | 'voter' | 'choice' | 'event', number>> = {
   setup: 5 * 1024 * 1024,
@@ -171,22 +181,30 @@ export const ARCHIVE_PART_BYTES: Readonly<Record<'setup' | 'voter' | 'choice' | 
 export const SECRETS_WAIT_MS = 1000
 
 // ---- enrolment ------------------------------------------------------------------------------------------------------------
-/** Maximum exchanges of one election: enough for a million voters, and as many again in reserve. */
+/**
+ * Maximum number of exchanges of one election: enough for a million voters, with a reserve for each exchange.
+ */
 export const EXCHANGES_MAX = 256
-/** How long an enrolment desk may take to answer. It asks nobody else, but it may be busy on the last day. */
+/**
+ * How long an enrolment server may take to answer. The server waits for no other service, but may be busy on
+ * the last day of enrolment.
+ */
 export const DESK_TIMEOUT_MS = 20_000
-/** Maximum bytes of an enrolment desk's answer, which contains only some addresses and signatures. */
+/** Maximum bytes of an enrolment server's answer, which contains only some addresses and signatures. */
 export const DESK_ANSWER_BYTES_MAX: number = 64 * 1024
 
 // ---- records --------------------------------------------------------------------------------------------------------------
 /**
- * Minimum ballots in a row of the turnout by day, so that the day does not reveal when an individual voted
- * (T34).
+ * Minimum number of ballots in one row of the daily turnout table, so that the table does not reveal on which
+ * day an individual voted (T34).
  */
 export const DAY_BALLOTS_MIN = 20
-/** Maximum rows of the turnout by day: one month. */
+/** Maximum number of rows in the daily turnout table: one month. */
 export const DAY_ROWS_MAX = 31
-/** Maximum blocks searched backwards for a day's last ballot: eleven hours on a quiet network, or 20 MB. */
+/**
+ * Maximum number of blocks searched backwards for a day's last ballot: eleven hours on a quiet network, or 20
+ * MB.
+ */
 export const QUIET_BLOCKS_MAX = 40_000
 
 // ---- light client -------------------------------------------------------------------------------------------------------
@@ -196,11 +214,14 @@ export const QUIET_BLOCKS_MAX = 40_000
  */
 export const MAX_DRIFT_MS = 600_000
 /**
- * Maximum requests to one peer for verifying one head: enough for years of validator changes, and for some
- * steps of bisection.
+ * Maximum number of requests to one peer for verifying one head: enough for years of validator changes, and
+ * for some steps of bisection.
  */
 export const LIGHT_REQUESTS_MAX = 64
-/** Maximum light blocks from one peer for verifying one head. With 100 validators, 64 blocks take 0.3 s. */
+/**
+ * Maximum number of light blocks from one peer for verifying one head. With 100 validators, verifying 64
+ * blocks takes 0.3 s.
+ */
 export const LIGHT_BLOCKS_MAX = 1024
 /** Maximum bytes of one answer with light blocks. A light block of 256 validators has 33 kB. */
 export const LIGHT_ANSWER_BYTES_MAX: number = 4 * 1024 * 1024
@@ -210,25 +231,31 @@ export const LIGHT_ANSWER_BYTES_MAX: number = 4 * 1024 * 1024
  */
 export const LIGHT_TIMEOUT_MS = 60_000
 /**
- * Maximum peers asked for the newest head if the first two show an old one. Of 22 validators, at most 7 are
- * faulty.
+ * Maximum number of peers asked for the newest head if the first two peers show a stale head. In a network of
+ * 22 validators at most 7 are faulty, so 8 include an honest one.
  */
 export const LIGHT_PEERS_MAX = 8
 /**
- * Maximum blocks read in a search for ids with the same first 8 digits. By chance, only 1 id in 2^32 matches.
+ * Maximum number of blocks read in a search for motions whose ids share their first 8 digits. By chance, only
+ * 1 id in 2^32 matches.
  */
 export const BLOCKS_WITH_LIKE_IDS_MAX = 16
-/** Maximum recent heads that the store keeps, to compare them with the head of a peer that is behind. */
+/**
+ * Maximum number of recent heads that the store keeps, to compare them with the head of a peer that is
+ * behind.
+ */
 export const STORED_HEADS_MAX = 16
-/** Maximum validator changes that the store keeps, to verify past heads: decades of yearly changes. */
+/**
+ * Maximum number of validator changes that the store keeps, to verify past heads: decades of yearly changes.
+ */
 export const STORED_ENDS_MAX = 256
 /**
- * Maximum characters of a fork file: several times the size of two light blocks with the most validators, in
- * hexadecimal and base64.
+ * Maximum length of a fork file, in characters. It is several times the encoded size of two light blocks of
+ * the largest validator set.
  */
 export const FORK_CHARACTERS_MAX: number = 512 * 1024
 /**
- * How far a head may lag behind another peer's head or the clock before it is stale. If three heartbeats are
- * longer, they are the limit.
+ * How far a head may lag behind another peer's head or the clock before it is stale. The limit is three
+ * heartbeats instead, if that is longer.
  */
 export const STALE_AFTER_MS = 30_000

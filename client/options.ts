@@ -13,13 +13,13 @@ export interface ClientOptions {
   /** Web addresses or multiaddrs of peers. The client asks them in this order. */
   readonly peers: readonly string[]
   /**
-   * Whether each question begins with the next peer. Otherwise a client could ask the same two peers for
-   * months, and they could conceal something.
+   * Whether the client changes the first peer with each question. Otherwise it could ask the same two peers
+   * for months, and those two could conceal something.
    */
   readonly rotates?: boolean | undefined
   /**
-   * Whether an address can be dialled. If given, the client also asks validators that joined later, as soon
-   * as `peers` are too few.
+   * Says whether this platform can dial an address. If this function is given, the client also asks
+   * validators that joined after the genesis, whenever `peers` are too few.
    */
   readonly canDial?: ((address: string) => boolean) | undefined
   /**
@@ -35,7 +35,7 @@ export interface ClientOptions {
 
 /** The dependencies of a client. All but the transport have a default. */
 export interface ClientDependencies {
-  /** The caller starts and stops it. */
+  /** The caller starts and stops the transport. */
   readonly transport: Transport
   /** Default: the randomness of the system. */
   readonly random?: Random | undefined
@@ -50,8 +50,8 @@ export interface ClientDependencies {
    */
   readonly wallClock?: (() => number) | undefined
   /**
-   * Replaces a missing `wallClock`, but only to tell whether a head is fresh. `connect` passes the system's
-   * clock by default.
+   * Milliseconds since 1970, used only to tell whether a head is fresh when `wallClock` is missing. `connect`
+   * passes the system's clock by default.
    */
   readonly timeOfDay?: (() => number) | undefined
   /** Stores trusted heads. Default: in memory, starting from the genesis. */

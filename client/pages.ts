@@ -13,20 +13,23 @@ import { openLightClient, openVoter, type Platform } from './voter.ts'
 export type * from './api.ts'
 export { PsephosError, type PsephosErrorCode } from './error.ts'
 
-/** A multiaddr of a WebSocket. Only the transport parses it, so that other pages need not load the parser. */
+/**
+ * Matches the multiaddr of a WebSocket. Only the transport parses multiaddrs, so that pages without WebSocket
+ * peers need not load the parser.
+ */
 const WEB_SOCKET = /^\/.+\/wss?(?:\/|$)/
 
 const BROWSER: Platform = {
   createTransport: createPageTransport,
-  // No Web Locks here: they would keep out a second tab. Each write is one transaction, and each entry is
-  // checked when it is read.
+  // No Web Locks here, because a lock would stop a second tab from opening the store. Sharing is safe: each
+  // write is one transaction, and each entry is checked when it is read.
   openDatabase: (name) => openIndexedDatabase(name, { indexedDB, IDBKeyRange }),
-  // Without the kernel, the first multiplication by a secret takes a telephone half a second. A server may
-  // never send it.
+  // Without the kernel, the first multiplication by a secret takes half a second on a phone. The wait for the
+  // kernel is limited, because the web server may never send it.
   loadSecrets: (hasNumbers = false) =>
     Promise.race([
-      // Finding the point for some numbers takes thirty times as long without this kernel, and a time that
-      // depends on them.
+      // Ranks and grades also need the arithmetic kernel. Without it, encoding some numbers as a point takes
+      // thirty times as long, and the time depends on the secret numbers.
       Promise.all([loadSecrets(), hasNumbers && loadArithmetic()]),
       new Promise((resolve) => setTimeout(resolve, SECRETS_WAIT_MS)),
     ]),

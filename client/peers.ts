@@ -49,8 +49,8 @@ export interface Answers<T> {
 /** The peers that a client talks to. */
 export interface Peers {
   /**
-   * Asks `enough` peers at a time until there are `enough` credible answers or no peer is left that answers
-   * in time.
+   * Asks up to `enough` peers in parallel. Ends when `enough` answers have passed their check, or when no
+   * remaining peer answers in time.
    */
   ask<T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>>
   /** Collects the answer of one peer. Queues the request if the peer would otherwise answer "busy". */
@@ -64,12 +64,12 @@ export interface Peers {
   leaveOut(peer: PeerName, detail: string): void
   /**
    * Discards this peer's answer to the current question, because the peer did not send what is needed to
-   * verify it. Returns a function that withdraws the doubt.
+   * verify it. Returns a function that makes the answer count again.
    */
   doubt(peer: PeerName, detail: string): () => void
   /**
-   * Awaits a short answer of one peer that is needed to check another peer's. Rejects after the grace period,
-   * but does not abort the request.
+   * Awaits one peer's short answer that is needed to check another peer's answer. Rejects after the grace
+   * period, but does not abort the request.
    */
   promptly<T>(answer: Promise<T>): Promise<T>
 }
@@ -84,11 +84,11 @@ interface Entry {
 }
 
 export interface PeersOptions {
-  /** Whether each question begins with the next peer. */
+  /** Whether the peer that is asked first changes with each question. */
   readonly rotates?: boolean | undefined
   /**
-   * Finds further addresses. Called when all known peers are too few for a question: once, or with `rotates`
-   * once in each round.
+   * Finds further addresses when the known peers are too few for a question. Called at most once, or with
+   * `rotates` at most once in each cycle through the peers.
    */
   readonly more?: (() => Promise<readonly string[]>) | undefined
   readonly now?: (() => number) | undefined
@@ -96,8 +96,8 @@ export interface PeersOptions {
 }
 
 /**
- * The outcome of asking one peer. `ahead`: its certified head has an unknown protocol version. `again`: it
- * was asked before, at another address.
+ * The outcome of asking one peer. `ahead`: the peer's certified head has an unknown protocol version.
+ * `again`: the same peer was already asked at another address.
  */
 type Outcome<T> =
   | ({ readonly kind: 'answer' } & Answer<T>)
@@ -118,13 +118,13 @@ export function createPeers(
   let turn = 0
   let hasLearned = false
   let isLearning = false
-  /** How long the deciding answer to the latest question took. It estimates the speed of the line. */
+  /** How long the answer that settled the latest question took. It estimates the speed of the connection. */
   let paceMs = 0
   const wasLate = ({ lateAt }: Entry): boolean => lateAt !== undefined && now() - lateAt < LATE_FOR_MS
 
   /**
-   * Returns the entries in the order of the next question. With `rotates`, each round forgets which peers did
-   * not answer.
+   * Returns the peers in the order in which the next question asks them. With `rotates`, each new cycle
+   * through the peers forgets which of them were silent.
    */
   const inOrder = (askedLast: ReadonlySet<PeerName> = new Set()): Entry[] => {
     const first = rotates && entries.length > 0 ? turn++ % entries.length : 0
@@ -186,8 +186,8 @@ export function createPeers(
       leaveOut(peer, detail)
       return { kind: 'lie', fault: { peer, detail } }
     } catch (error) {
-      // The transport's reason may begin with the address or the name, which are mentioned already, or with
-      // the protocol, which tells people nothing.
+      // Remove the prefixes of the transport's message: the fault already names the peer, and the protocol's
+      // name means nothing to people.
       const reason = error instanceof Error ? error.message : 'does not answer'
       const detail = [entry.address, peer, question.protocol].reduce(
         (text, name) => text.replace(`${name}: `, ''),
@@ -197,7 +197,10 @@ export function createPeers(
     }
   }
 
-  /** Finds and returns new entries. The search is itself a question, which goes only to known peers. */
+  /**
+   * Finds and returns the addresses of further peers. The search is itself a question, which goes only to
+   * known peers.
+   */
   const learn = async (): Promise<readonly Entry[]> => {
     if (more === undefined || hasLearned) return []
     hasLearned = true
@@ -212,7 +215,7 @@ export function createPeers(
   }
 
   const ask = async <T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>> => {
-    /** In the order of asking; undefined until the peer has answered. */
+    /** The outcome for each peer, in the order of asking; undefined until the peer has answered. */
     const outcomes = new Map<Entry, Outcome<T> | undefined>()
     const asked = new Set<PeerName>()
     const waiting = inOrder(question.askedLast)
@@ -221,8 +224,8 @@ export function createPeers(
     const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
     const askedAt = new Map<Entry, number>()
     /**
-     * How long the answer that settled the question took. Other peers count as late only in comparison with
-     * it.
+     * How long the answer that settled the question took. Another peer counts as late only if it takes
+     * longer.
      */
     let firstMs: number | undefined
     const late = await race({
@@ -280,7 +283,10 @@ export function createPeers(
   return { ask, collect: collected, greet, leaveOut, promptly, doubt }
 }
 
-/** Sorts the outcomes so far. An answer does not count if its peer was found at fault afterwards. */
+/**
+ * Sorts the outcomes so far into answers, lies and silent peers. An answer does not count if its peer was
+ * found at fault afterwards.
+ */
 function summary<T>(
   outcomes: readonly (Outcome<T> | undefined)[],
   left: ReadonlyMap<PeerName, string>,

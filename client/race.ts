@@ -1,9 +1,9 @@
 /**
- * Puts one question to several peers, so that a slow one does not hold up the answers of the others.
+ * Puts one question to several peers, so that a slow peer does not hold up the other peers' answers.
  *
- * A question is settled once the answers so far are enough for the caller. Until then, a late peer may
- * continue, and one more peer is asked in parallel, so lateness alone never fails a question. Afterwards,
- * another peer replaces a late one.
+ * A question is *settled* once the answers so far are enough for the caller. Before that, the client keeps
+ * waiting for a late peer and asks one more peer in parallel, so lateness alone never fails a question. Once
+ * the question is settled, the client stops waiting for a late peer and asks another instead.
  */
 import { GRACE_MS, LINGER_MS, READ_PEERS } from './limits.ts'
 
@@ -24,7 +24,7 @@ export interface Race<P> {
   isSettled(): boolean
   /** How long to wait for this peer once the question is settled. */
   graceMs(peer: P): number
-  /** Adds peers to `waiting`. False if there are none. */
+  /** Adds newly found peers to `waiting`. Returns false if it found none. */
   learn(): Promise<boolean>
   /** Whether two peers must never answer at the same time. */
   readonly isSerial: boolean
@@ -40,7 +40,7 @@ interface Runner<P> {
 }
 
 /**
- * Asks until no answer is missing or no peer is worth waiting for. Returns the late peers that have not
+ * Asks peers until no answer is missing or no peer is worth waiting for. Returns the late peers that have not
  * answered.
  */
 export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
@@ -52,7 +52,8 @@ export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
   const wind = (runner: Runner<P>): void => {
     if (isOver) return
     runner.timer?.cancel()
-    // Wait twice as long for an answer that has arrived, because its check may itself wait for another peer.
+    // Wait twice as long if the answer has arrived and is being checked, because the check may itself wait
+    // for another peer.
     const ms = (isSettled ? rules.graceMs(runner.peer) : GRACE_MS) * (runner.hasArrived ? 2 : 1)
     runner.timer = setTimer(ms, () => {
       runner.isLate = true
@@ -70,7 +71,7 @@ export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
     }
     void rules.run(peer, runner.stop.signal, onArrival).then(() => {
       runner.timer?.cancel()
-      // Removes the listeners from the caller's signal.
+      // Aborting removes this request's listeners from the caller's signal.
       runner.stop.abort()
       running.delete(runner)
       wake()
@@ -86,7 +87,8 @@ export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
     }
     const late = [...running].filter(({ isLate }) => isLate).length
     const awaited = running.size - (isSettled ? late : 0)
-    // Beside a late peer, ask only a few others at once, because more would only compete for a slow line.
+    // While waiting for a late peer, keep only `READ_PEERS` requests running. More requests would only
+    // compete for a slow connection.
     const least = late > 0 && !isSettled && !rules.isSerial ? READ_PEERS : 0
     if (waiting.length > 0 && awaited < Math.max(rules.missing(), least)) start(waiting.shift()!)
     else if (awaited > 0) await new Promise<void>((resolve) => (wake = resolve))
@@ -95,7 +97,8 @@ export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
   isOver = true
   for (const runner of running) {
     runner.timer?.cancel()
-    // Let the request continue: a missing answer may reveal a fork, and a submission must arrive.
+    // If answers are still missing, let the request continue: a late answer may reveal a fork, and a
+    // submission must reach its peer.
     if (rules.missing() > 0) runner.timer = setTimer(LINGER_MS, () => runner.stop.abort())
     else runner.stop.abort()
   }

@@ -56,13 +56,13 @@ export interface ProofCheck<P, T> {
   readonly decode: (bytes: Uint8Array) => Result<P, Refusal>
   readonly verify: (head: SignedHead, proof: P) => Result<T, Refusal>
   /**
-   * Whether anything depends on the answer. If not, the client verifies its head, but does not compare it
-   * with the heads of other peers.
+   * Whether the caller will rely on this answer. If not, the client verifies the answer's head, but does not
+   * compare it with other peers' heads.
    */
   readonly matters?: (proof: P) => boolean
 }
 
-/** A proved value, and its head. */
+/** A proved value, and the head that certifies it. */
 export interface Proved<T> {
   readonly head: SignedHead
   readonly value: T
@@ -73,7 +73,7 @@ export interface ProvedAnswer<P, T> extends Proved<T> {
   readonly proof: P
 }
 
-/** Asks two peers for a proof and returns the value under the newer head. */
+/** Asks two peers for a proof, and returns the answer with the newer head. */
 export function askProved<P, T>(
   reader: Reader,
   protocol: Protocol,
@@ -152,8 +152,8 @@ export function requireUuid(uuid: string): void {
 }
 
 /**
- * Returns a proved value with its height and time. Throws if it is undefined, because the election is proved
- * not to exist.
+ * Returns a proved value with its height and time. Throws `unknown-election` if the value is undefined, which
+ * proves that the election does not exist.
  */
 export function existing<T extends object>(uuid: string, { head, value }: Proved<T | undefined>): T & ReadAt {
   const { height, time } = head.header
@@ -230,8 +230,8 @@ function ballotCheck(question: BallotQuestion): ProofCheck<BallotProof, BallotSt
 }
 
 /**
- * Asks one peer whether a ballot is on the board. Peers in `askedLast` come last. Returns the proof if the
- * ballot is there.
+ * Asks one peer whether a ballot is on the board, and returns the proof if it is. Peers in `askedLast` are
+ * tried last.
  */
 export async function readFinal(
   reader: Reader,

@@ -10,7 +10,10 @@ interface AnyQuestion<T> {
   readonly onAsk?: ((peer: PeerName) => void) | undefined
   /** Called for each credible answer as it arrives, while other peers have not answered yet. */
   readonly onAnswer?: ((peer: PeerName, value: T) => void) | undefined
-  /** Whether these answers are enough for the caller if other peers are late. Default: any one answer is. */
+  /**
+   * Whether these answers are enough for the caller to stop waiting for late peers. By default, one answer is
+   * enough.
+   */
   readonly settles?: ((values: readonly T[]) => boolean) | undefined
   /** Peers to ask after all others, only if they are still needed. */
   readonly askedLast?: ReadonlySet<PeerName> | undefined
@@ -18,14 +21,15 @@ interface AnyQuestion<T> {
 }
 
 /**
- * A request, and the check that makes an answer credible. A refusal means that the peer lies; if the check
- * throws, the peer counts as silent.
+ * A request, and the check that an answer must pass. If the check returns a refusal, the peer has lied. If
+ * the check throws, the peer counts as silent.
  */
 export interface Question<T> extends AnyQuestion<T> {
   readonly chunksMax: number
   readonly bytesMax: number
   /**
-   * Checks an answer. If its head is far ahead, the check may ask the same peer for the blocks in between.
+   * Checks an answer. If the answer's head is far ahead of the trusted head, the check may ask the same peer
+   * for the blocks in between.
    */
   readonly check: (
     chunks: readonly Uint8Array[],
@@ -63,7 +67,8 @@ export async function collect(
     bytes += chunk.length
     if (chunks.length > chunksMax || bytes > bytesMax)
       throw new Error(`sends a longer answer to ${protocol} than is allowed`)
-    // Between two chunks, the protocol's limit for silence applies.
+    // This check runs only when a chunk arrives. The protocol's own timeout covers a peer that stays silent
+    // between chunks.
     if (now() - since > ANSWER_PATIENCE_MS + bytes / SLOWEST_BYTES_PER_MS) throw new Error(LATE)
   }
   return chunks
@@ -85,7 +90,7 @@ export async function askLong<T>(
   }
 }
 
-/** Returns a signal that aborts with another one, or after a time. */
+/** Returns a signal that aborts when `signal` does, or after `timeoutMs`. */
 export function within(timeoutMs: number | undefined, signal?: AbortSignal): AbortSignal | undefined {
   return timeoutMs === undefined ? signal : either(AbortSignal.timeout(timeoutMs), signal)
 }

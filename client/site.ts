@@ -3,7 +3,7 @@
  * are the same on every server, so that anybody can compare them with a release.
  */
 
-/** The name of the file, beside the pages. */
+/** The name of the settings file, which is served from the pages' folder. */
 export const SITE_FILE = 'site.json'
 
 /** The office that helps voters. */
@@ -26,7 +26,9 @@ export interface Site {
    */
   readonly hosts: readonly string[]
   readonly office?: Office | undefined
-  /** Web addresses of enrolment desks, at which voters log in to get on a roll. Missing if there are none. */
+  /**
+   * Web addresses of enrolment servers, at which voters log in to get on a roll. Missing if there are none.
+   */
   readonly enrolment?: readonly string[] | undefined
 }
 

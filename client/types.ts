@@ -25,11 +25,14 @@ export interface Trust {
 export interface ElectionWithCeremony {
   readonly record: ElectionRecord
   readonly ceremony: Ceremony
-  /** The exchanges whose trustees open the tickets. Present only while the count waits for tickets. */
+  /**
+   * The exchanges whose trustees must open tickets. Present only while the election's count waits for these
+   * tickets.
+   */
   readonly exchanges?: readonly ExchangeCeremony[]
 }
 
-/** The key ceremony of an exchange, with the number of that exchange among those of its election. */
+/** The key ceremony of an exchange, and the exchange's number within its election. */
 export interface ExchangeCeremony {
   readonly number: number
   readonly ceremony: Ceremony
@@ -48,23 +51,21 @@ export interface Electorate {
   readonly paper?: PaperTotals
 }
 
-/**
- * A poll over several electorates, none of them left out. They are read one by one, so their heights differ.
- */
+/** A poll with all its electorates. The electorates are read one by one, so their heights may differ. */
 export interface CertifiedPoll {
   readonly id: string
   readonly name: string
   readonly electorates: readonly Electorate[]
-  /** Whether both sums have the votes of all electorates. */
+  /** Whether `sum` and `paper` include the votes of all electorates. */
   readonly isComplete: boolean
   /**
-   * Names the electorates whose description, with its translations, differs from that of the first one.
-   * The same answer can mean something else there. Absent if there are none.
+   * The names of the electorates whose description or translations differ from the first electorate's. The
+   * same answer can mean something else in these electorates. Absent if there are none.
    */
   readonly otherDescriptions?: readonly string[]
   /** The sum of all results so far, without paper ballots. */
   readonly sum?: Counts
-  /** The sum of all totals of paper ballots. */
+  /** The sum of the electorates' paper totals. */
   readonly paper?: PaperTotals
 }
 
@@ -98,8 +99,8 @@ export interface CertifiedValidators extends api.ReadAt {
 }
 
 /**
- * The validators' decisions and open motions. They refer to validators by their position in `keys`, the
- * validators of the next block.
+ * The validators' decisions and open motions. Decisions and motions refer to a validator by its position in
+ * `keys`, the validator set of the next block.
  */
 export interface CertifiedGovernance extends api.ReadAt {
   readonly keys: readonly Uint8Array[]
@@ -117,13 +118,13 @@ export interface CertifiedGenesis extends api.ReadAt {
    */
   at(height: number): Genesis
   /**
-   * Lists all holders of an office at the next height and before. An election keeps the parties that its
-   * draft named, even after they leave office.
+   * Lists all current and former holders of an office. Former holders matter because an election keeps the
+   * parties that its draft named, even after they leave office.
    */
   everyone(office: Office): readonly Party[]
   /**
    * Returns the name under which a key holds an office at a height, or last held it before. `height` defaults
-   * to that of the next block.
+   * to the next block's height.
    */
   nameOf(office: Office, key: Uint8Array, height?: number): string | undefined
 }
@@ -144,7 +145,7 @@ export interface Submission {
 
 /** What a receipt proves. */
 export interface ReceiptContent extends api.ReceiptContent {
-  /** The public credential on the roll with which the ballot was cast, and its weight. */
+  /** The public credential with which the ballot was cast, and the credential's weight on the roll. */
   readonly credential: Uint8Array
   readonly weight: bigint
 }
@@ -160,8 +161,8 @@ export interface ChallengeContent {
   /** The chosen answers of each question, as text. */
   readonly choices: readonly { readonly question: string; readonly chosen: readonly string[] }[]
   /**
-   * Height of the head at which the file proves the election. Absent if no genesis file was given to check
-   * it.
+   * The height at which the challenge file proves the election's hash. Absent if no genesis file was given to
+   * check that proof.
    */
   readonly certifiedAt?: number
 }

@@ -76,7 +76,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
   const session = await openSession(options, platform)
   const { network, trust, reader, close } = session
   const verified = (receipt: string): ReceiptContent => orThrow(verifyReceipt(receipt, trust))
-  /** The election that was read last, which voters usually vote in next. */
+  /** The election that was read last. It is cached because the voter usually votes in it next. */
   let known: CertifiedElection | undefined
   const loadKernels = (): Promise<unknown> | undefined =>
     platform.loadSecrets?.(known?.record.draft.questions.some(isNumbers))
@@ -100,7 +100,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     },
     election: async (uuid) => {
       known = await readElection(reader(), uuid)
-      // Voters who look at an election will next type their credential.
+      // Load the kernels now, because a voter who looks at an election will type a credential next.
       void loadKernels()
       return electionOf(known)
     },
@@ -191,7 +191,7 @@ function votesOf(counts: Counts): Votes {
   return counts.map((row) => row.map(Number))
 }
 
-/** Returns the numbers of each ballot, for each question. */
+/** Returns the decrypted rankings or grades of each ballot, for each question. */
 function numbersIn(record: ElectionRecord): readonly Votes[] {
   return (resultOf(record) ?? []).map((row) => row.filter((one) => typeof one !== 'bigint'))
 }
@@ -236,7 +236,7 @@ function electionOf({ record, height, time }: CertifiedElection): Election {
 /** The connection on which `LightClient` and `Voter` are built. */
 type Session = Awaited<ReturnType<typeof openSession>>
 
-/** Connects to the network of the options. */
+/** Connects to the network that `options` describes. */
 async function openSession(options: OpenOptions, { canDial, openDatabase, dials, ...platform }: Platform) {
   const { peers, store, trustingPeriodMs, onWarning, fetch: send } = options
   const trust = trustIn(options)
@@ -248,7 +248,7 @@ async function openSession(options: OpenOptions, { canDial, openDatabase, dials,
       `none of the peers' addresses can be dialled from here: ${named.join(', ') || 'there are none'}. Possible are ${dials}`,
     )
   const connection = await connect(
-    // If the caller names peers, the client asks only those.
+    // If the caller names peers, the client asks only those peers, and looks for no others.
     { trust, peers: dialled, canDial: peers === undefined ? canDial : undefined, trustingPeriodMs },
     {
       ...platform,
@@ -274,7 +274,10 @@ async function openSession(options: OpenOptions, { canDial, openDatabase, dials,
   }
 }
 
-/** Returns the trust in a genesis file, after checking that the file belongs to the named network. */
+/**
+ * Parses the genesis file as the client's root of trust. Throws if the file is invalid or is not that of the
+ * network in `network`.
+ */
 function trustIn({ genesis, network }: OpenOptions): Trust {
   const networkId = networkIdOf(genesis)
   const named = network === undefined ? networkId : parseNetworkId(network)
@@ -294,8 +297,8 @@ function trustIn({ genesis, network }: OpenOptions): Trust {
 }
 
 /**
- * Parses a network id as people copy it. A shortened one is refused: somebody can create another network
- * whose id begins with the same digits.
+ * Parses a network id, ignoring case and the blanks and punctuation that copying adds. A shortened id is
+ * refused, because somebody can create another network whose id begins with the same digits.
  */
 export function parseNetworkId(text: string): Uint8Array | undefined {
   const digits = text

@@ -31,8 +31,8 @@ export interface Choice {
  */
 export type CastProgress =
   /**
-   * The ballot goes to several peers. From now on it may become final, even if `cast` fails. `attempt` counts
-   * from 1.
+   * The ballot is being sent to several peers. From now on it may become final, even if `cast` fails.
+   * `attempt` counts from 1.
    */
   | { readonly step: 'sent'; readonly attempt: number; readonly tracker: string }
   /** A peer says that it accepted the ballot. `peers` is the number of peers that have said so. */
@@ -43,11 +43,11 @@ export type CastProgress =
    */
   | { readonly step: 'refused'; readonly peer: string; readonly code: string; readonly detail: string }
   /**
-   * An earlier ballot of this credential is not final yet. It goes first, because otherwise it could override
-   * the new one.
+   * An earlier ballot of this credential is not final yet. The earlier ballot is sent first, because
+   * otherwise it could replace the new ballot.
    */
   | { readonly step: 'earlier'; readonly tracker: string }
-  /** The earlier ballot is final. The new one is next. */
+  /** The earlier ballot is final. The new ballot is sent next. */
   | { readonly step: 'earlier-final'; readonly tracker: string; readonly height: number }
   /** The ballot is final. This is the last step. */
   | { readonly step: 'final'; readonly height: number }
@@ -63,7 +63,7 @@ export interface CastOptions {
   readonly ignoreEarlier?: boolean
 }
 
-/** A choice to encrypt and cast in one step. */
+/** A voter's answers, to be encrypted and cast in one step. */
 export interface Order extends Choice, CastOptions {
   /** How long to wait, in milliseconds, until the ballot is final. Default: one minute. */
   readonly timeoutMs?: number
@@ -85,8 +85,9 @@ export interface PreparedBallot {
    */
   cast(timeoutMs?: number, options?: CastOptions): Promise<CastBallot>
   /**
-   * Returns the text of a file that reveals what was encrypted. `psephos challenge check` verifies it on
-   * another device. Throws and reveals nothing if no peer showed the changes of validators that it needs.
+   * Returns the text of a file that reveals what was encrypted. `psephos challenge check` verifies the file
+   * on another device. The file must contain the changes of the validator set; if no peer has sent them, this
+   * method throws and reveals nothing.
    */
   challenge(): string
 }
@@ -105,10 +106,11 @@ export interface Enrolment {
   readonly entry: string
 }
 
-/** A new credential in exchange for a letter, not handed in yet. */
+/** A new credential that replaces the code in a voter's letter. It has not been sent to the exchange yet. */
 export interface PreparedExchange {
   /**
-   * The id (UUID) of the exchange that takes the letter now: the one that it names, or the one in reserve.
+   * The id (UUID) of the exchange that accepts the letter now: the exchange named in the letter, or its
+   * reserve if that exchange was abandoned.
    */
   readonly exchange: string
   /** The id (UUID) of the election in which the voter votes with the credential. */
@@ -121,11 +123,14 @@ export interface PreparedExchange {
   /** Until when the letter can be exchanged, in milliseconds since 1970. */
   readonly closesAt: number
   /**
-   * Whether somebody has exchanged this letter before. If it was not the voter: exchange it now, because the
-   * last one counts, and tell the registrars.
+   * Whether this letter has already been exchanged. If somebody else exchanged it, the voter should tell the
+   * registrars and exchange it again now, because only the last exchange counts.
    */
   readonly wasExchanged: boolean
-  /** Hands the credential in, encrypted, and waits until that is final. After a failure, call it again. */
+  /**
+   * Sends the encrypted credential to the exchange, and waits until it is final. After a failure, call this
+   * method again.
+   */
   cast(timeoutMs?: number, options?: CastOptions): Promise<CastBallot>
 }
 
@@ -138,7 +143,7 @@ export interface CastBallot {
    * board.
    */
   readonly receipt: string
-  /** Height of the block at which the receipt proves it. */
+  /** The height at which the receipt proves that the ballot is on the board. */
   readonly height: number
 }
 
@@ -153,7 +158,7 @@ export interface ReceiptContent extends ReadAt {
   readonly counts: boolean
 }
 
-/** The status of a ballot at a certified head. */
+/** The status of a ballot, as certified at one block. */
 export interface Standing extends ReadAt {
   /** The id (UUID) of the election. */
   readonly election: string
@@ -168,13 +173,13 @@ export interface Standing extends ReadAt {
    */
   readonly isStruckOff: boolean
   /**
-   * The tracker of the ballot that counts instead. It was cast with the same credential, perhaps by somebody
-   * else who has it.
+   * The tracker of the ballot that replaced this one. That ballot was cast with the same credential, perhaps
+   * by somebody else who knows the credential.
    */
   readonly replacedBy?: string
 }
 
-/** The status of a credential at a certified head. */
+/** The status of a credential, as certified at one block. */
 export interface VoterStatus extends ReadAt {
   /** The id (UUID) of the election. */
   readonly election: string

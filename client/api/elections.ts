@@ -16,7 +16,7 @@ export interface Question {
    * candidate of it. `numbers`: they give each answer a number, such as a rank or a grade.
    */
   readonly kind?: 'lists' | 'numbers'
-  /** With `lists`: how many of the answers belong to each list. The first one of each is its name. */
+  /** For kind `lists`: the number of answers that belong to each list. A list's first answer is its name. */
   readonly lists?: readonly number[]
   /** With `numbers`: the counting method, as JSON that Belenios defines. */
   readonly extra?: string
@@ -42,7 +42,7 @@ export interface ListedElection {
 /** Votes for each answer of each question. If a question allows a blank vote, the blank votes come first. */
 export type Votes = readonly (readonly number[])[]
 
-/** The count of the paper ballots, on which enough registrars agree. The network does not verify it. */
+/** The count of the paper ballots. Enough registrars agree on it, but the network cannot verify it. */
 export interface PaperCount {
   /** Number of ballots in the box, including invalid ones. */
   readonly ballots: number
@@ -110,11 +110,11 @@ export interface Poll {
   readonly result?: Votes
   /** The sum of the counts of paper ballots so far. */
   readonly paper?: PaperCount
-  /** Names the electorates whose description or translations differ from those of the first. */
+  /** The names of the electorates whose description or translations differ from the first electorate's. */
   readonly otherDescriptions?: readonly string[]
   /**
-   * Whether both sums are complete: each electorate has a result, and a count of paper ballots if voters were
-   * struck off.
+   * Whether the sums `result` and `paper` are complete: each electorate has a result, and a count of paper
+   * ballots if voters were struck off.
    */
   readonly isComplete: boolean
 }

@@ -25,8 +25,8 @@ export interface OpenOptions {
    */
   readonly store?: string
   /**
-   * How long, in milliseconds, the client may continue from a trusted head. Default: no limit, because trust
-   * begins with the genesis file.
+   * How long, in milliseconds, a trusted head stays usable for verifying newer heads. Default: no limit,
+   * because trust begins with the genesis file.
    */
   readonly trustingPeriodMs?: number
   /** Receives a sentence about each peer that lied, or that did not answer while others did. */
@@ -42,7 +42,7 @@ export interface Opener<T> {
   readonly open: (options: OpenOptions) => Promise<T>
 }
 
-/** The block that certifies what was read. */
+/** The height and time of the block that certifies an answer. */
 export interface ReadAt {
   readonly height: number
   /** Milliseconds since 1970, by the clock of the validator that proposed the block. */

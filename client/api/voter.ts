@@ -23,13 +23,13 @@ export interface Voter extends LogInVoter {
   /** The light client that certifies all answers. */
   readonly light: LightClient
   /**
-   * Lists all elections of the network, certified to be complete. Above 12,288, only the live and the newest
-   * ones.
+   * Lists all elections of the network, with a proof that none is missing. If there are more than 12,288,
+   * lists only the live and the newest elections.
    */
   elections(): Promise<readonly ListedElection[]>
   /** Reads an election as certified by a quorum. Asks two peers and returns the newer answer. */
   election(uuid: string): Promise<Election>
-  /** Reads the exchanges that count for an election, certified. None if its roll is made without one. */
+  /** Reads the certified exchanges that are valid for an election. Empty if the election uses no exchange. */
   exchanges(uuid: string): Promise<readonly Election[]>
   /**
    * Generates a credential for a voter, offline, in elections whose voters make their own. `name` is the
@@ -37,9 +37,9 @@ export interface Voter extends LogInVoter {
    */
   enrol(voter: { readonly election: string; readonly name: string }): Enrolment
   /**
-   * Prepares to exchange a letter for a new credential, so that not even the printers of the letter learn who
-   * votes. `election` and `credential` are those of the letter. Fails with `not-open` if letters cannot be
-   * exchanged now; the message says what is possible.
+   * Prepares to exchange the code in a voter's letter for a new credential, so that not even the people who
+   * printed the letter learn who votes. `election` and `credential` are taken from the letter. Fails with
+   * `not-open` if letters cannot be exchanged now; the message says what the voter can do instead.
    */
   prepareExchange(letter: {
     readonly election: string
@@ -97,7 +97,7 @@ export interface Voter extends LogInVoter {
    */
   poll(id: string): Promise<Poll>
   /**
-   * Reads who can decrypt an election. It compares keys with those of the network's trustees, never names.
+   * Reads who can decrypt an election. Trustees of the network are recognised by their keys, never by names.
    */
   custody(uuid: string): Promise<Custody>
   /** Verifies a receipt offline and returns what it proves. */

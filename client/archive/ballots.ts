@@ -1,11 +1,11 @@
-/** Reads which public credentials have cast the ballots of a verified archive. */
+/** Reads the id and the public credential of each ballot in a verified archive. */
 import { fromUtf8, ok, type Refusal, type Result } from '../../core/base/index.ts'
 import { archiveParts, type ByteSource, parseEvent } from '../../core/election/index.ts'
 
 /** A ballot on the board. */
 export interface ArchivedBallot {
   readonly id: Uint8Array
-  /** The public credential that cast it, in hexadecimal. */
+  /** The public credential that signed the ballot, in hexadecimal. */
   readonly credential: string
 }
 

@@ -1,7 +1,7 @@
 /**
- * Checks, file by file, that an archive is a board that ends in a certified head. Each event must follow from
- * the one before it, and exactly the data that it names must stand between the two. So the check keeps only
- * the data that the next event needs.
+ * Checks, file by file, that an archive is a board that ends in the certified board head. Each event must
+ * follow from the previous event, and the files between two events must be exactly the data that the later
+ * event names. So the check keeps only the data that the next event needs.
  */
 import {
   equalBytes,
@@ -35,8 +35,9 @@ export interface BoardCheck {
 }
 
 /**
- * Creates the check that an archive ends in this head. No hash covers the timestamp, or the order and number
- * of data files. They must be as nodes write them, or audits and comparisons would blame the validators.
+ * Creates a check that an archive ends in the board head `certified`. No hash covers the archive's timestamp,
+ * or the order and number of its data files. The check also requires these to be as nodes write them;
+ * otherwise audits and comparisons would blame the validators for a peer's changes.
  */
 export function createBoardCheck(certified: BoardHead, timestamp?: number): BoardCheck {
   /**
@@ -91,8 +92,8 @@ export function createBoardCheck(certified: BoardHead, timestamp?: number): Boar
 }
 
 /**
- * Lists the hashes of the data that an event names, in order: the data that its payload names, then the
- * payload.
+ * Lists the hashes of an event's data files in the archive's order: first the files that the payload names,
+ * then the payload itself.
  */
 function namedBy(
   type: EventType,

@@ -48,7 +48,7 @@ interface BallotToVerify {
   readonly ballot: AnyBallot
   /** The ballot in compact form. */
   readonly encoded: Uint8Array
-  /** Hexadecimal. */
+  /** The ballot's id, in hexadecimal. */
   readonly id: string
 }
 
@@ -94,7 +94,7 @@ export class Count {
   readonly #unnamed = new Map<string, string>()
   #head: BoardHead | undefined
   readonly #roll = new Map<string, bigint>()
-  /** Ids of the ballots that count, by credential. Both are in hexadecimal. */
+  /** The id of the ballot that counts for each credential. Ids and credentials are in hexadecimal. */
   readonly #counting = new Map<string, string>()
   /**
    * The ballots that a later one with the same credential replaced. Their ciphertexts are still in the sum
@@ -157,7 +157,10 @@ export class Count {
     this.#tally = addBallots(this.#tally, negative)
   }
 
-  /** The first invalid ballot or shuffle so far. Before the certified head, the peer may have invented it. */
+  /**
+   * Describes the first invalid ballot or shuffle so far. Until the archive has reached the certified head,
+   * the peer may have invented that ballot or shuffle.
+   */
   get flaw(): string | undefined {
     return this.#fault
   }
@@ -206,7 +209,8 @@ export class Count {
     if (this.#fault !== undefined) return
     const ballot = parseAnyBallot(json)
     if (!ballot.ok) return this.#wrong(id, ballot.error.detail)
-    // The verifier takes only compact forms that can be decoded. JSON can hold a larger ballot than these.
+    // The verifier accepts only ballots whose compact form can be decoded. A ballot in JSON can be too large
+    // for the compact form.
     const compact = decodeAnyBallot(encodeAnyBallot(ballot.value))
     if (!compact.ok) return this.#wrong(id, compact.error.detail)
     this.#batch.push({ id, ballot: ballot.value })

@@ -34,7 +34,7 @@ export interface CertifiedExport extends ReadAt {
 
 /** Receives an archive while it arrives. The archive is certified only when the export has succeeded. */
 export interface ArchiveSink {
-  /** Writes the next bytes. The export waits for it before it passes more. */
+  /** Writes the next bytes. The export waits for this write before it passes more bytes. */
   write(piece: Uint8Array): Promise<void> | void
   /** Discards everything written so far, because the archive begins again from another peer. */
   restart(): Promise<void> | void
@@ -49,7 +49,7 @@ export interface ExportOptions {
     readonly of: number
     readonly bytes: number
   }) => void
-  /** Called when all peers are too busy. They are asked again after a while. */
+  /** Called when all peers are too busy. The export asks the peers again after a while. */
   readonly onBusy?: () => void
 }
 
@@ -102,8 +102,8 @@ export async function exportArchiveTo(
   signal?.throwIfAborted()
   signal?.addEventListener('abort', () => stop.abort(signal.reason), { once: true, signal: stop.signal })
   /**
-   * Number of peers dropped for being slow. After two, or after all, the client assumes that its own line is
-   * slow.
+   * Number of peers dropped for being slow. Once two peers, or all peers, were slow, the client assumes that
+   * its own connection is slow and accepts a lower speed.
    */
   let slow = 0
   let mayRetry = true
@@ -128,8 +128,8 @@ export async function exportArchiveTo(
           `the board of ${uuid} has ${board.height + 1} events, but the peers send archives with fewer; try again, or name other peers`,
         )
       const { head, value } = credible(reader, found)[0]!
-      // If the peer's head is older, keep the known record. The board is the same, but the older record may
-      // lack strikes and paper totals.
+      // If the peer's chain head is older than the record read at the start, keep that record. Both records
+      // have the same board, but the peer's may lack strikes and paper totals.
       const { record, height, time } =
         head.header.height < known.height ? known : { ...head.header, record: value.record }
       return { record, bytes: value.bytes, height, time }
@@ -155,7 +155,10 @@ function says({ silent, unknownVersion }: Answers<unknown>, reason: RegExp): boo
   return unknownVersion === undefined && silent.some(({ detail }) => reason.test(detail))
 }
 
-/** Accepts the archive of the first peer that has the whole board, and writes it while it is checked. */
+/**
+ * Returns the request for an archive. It accepts the first peer that has the whole board, and writes the
+ * archive to the sink while checking it.
+ */
 function archiveQuestion(
   reader: Reader,
   uuid: string,
@@ -186,7 +189,8 @@ function archiveQuestion(
       const board = value?.record.board
       if (value === undefined || board === undefined || board.height < known.board.height)
         throw new Error('has an older board than others')
-      // A board shrinks when it loses the ballots of struck-off voters, so a longer one can be older.
+      // A board shrinks when the ballots of struck-off voters are removed. So a board that is longer than the
+      // known board can still be older.
       if (head.header.height < known.height && !equalBytes(board.hash, known.board.hash))
         throw new Error('has an older board than others')
       if (isBegun) await toSink(() => sink.restart())

@@ -1,6 +1,6 @@
 /**
- * Limits how much one peer may send as an archive, and how slowly. An archive is verified only once it has
- * ended, so the limits must come from the certified record.
+ * Limits the size of the archive that one peer may send, and sets a minimum speed. An archive is verified
+ * only once it has ended, so the limits must come from the certified record.
  */
 import { arrivingParts, choiceCount } from '../../core/election/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
@@ -32,8 +32,8 @@ export function archiveBounds(record: ElectionRecord): { readonly file: number; 
 }
 
 /**
- * Reads the parts of an archive. Throws if the peer sends too much or too slowly; the caller's time does not
- * count.
+ * Reads the parts of an archive. Throws if the peer sends too much or too slowly. Time that the caller spends
+ * on a part does not count against the peer.
  */
 export async function* pacedParts(
   pieces: AsyncIterator<Uint8Array>,

@@ -17,8 +17,8 @@ export function factorProofsOf({
 }
 
 /**
- * Returns the content of the file of proofs, which an audit takes with the archive. Undefined if there are
- * none.
+ * Returns the content of the proofs file, which an audit reads along with the archive. Undefined if the
+ * election has no factor proofs.
  */
 export function proofsFileOf(record: ElectionRecord): Uint8Array | undefined {
   const proofs = factorProofsOf(record)

@@ -107,7 +107,7 @@ async function recountFrom(
   const pace = { record: election.record, bytesPerMs: RECOUNT_BYTES_PER_MS, now: () => clock.monotonic() }
   let isWhole = false
   try {
-    // The first chunk proves the certified record, which is known.
+    // Skip the first chunk. It proves the election's record, which the caller already has.
     await chunks.next()
     for await (const part of pacedParts(chunks, pace)) {
       signal.throwIfAborted()

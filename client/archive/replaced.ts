@@ -1,4 +1,6 @@
-/** Reads the ballots that their voters have replaced. One voter can cause thousands of them. */
+/**
+ * Reads the ballots that voters have replaced by voting again. One voter can replace thousands of ballots.
+ */
 import { toHex } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
 import { decodeTransaction, MAX_TRANSACTION_BYTES, transactionId } from '../../core/ledger/index.ts'

@@ -35,8 +35,8 @@ export interface Urn {
 }
 
 /**
- * Verifies that the archive lacks only ballots of struck-off voters, and counts them. Undefined if none is
- * missing.
+ * Verifies that the archive lacks only ballots of struck-off voters, and counts those ballots. Returns
+ * undefined if no ballot was left out.
  */
 export async function readUrn(
   reader: Reader,
@@ -66,8 +66,8 @@ export async function readUrn(
 }
 
 /**
- * Returns the credentials, in hexadecimal, that enough registrars have struck off with lists that they
- * signed.
+ * Returns the credentials, in hexadecimal, that at least `threshold` registrars have struck off in signed
+ * lists.
  */
 async function readStruckOff(reader: Reader, acts: readonly Act[], threshold: number): Promise<Set<string>> {
   const strikers = new Map<string, Set<string>>()
@@ -88,7 +88,7 @@ const ID_BYTES = 32
 
 /**
  * Returns the concatenated ids of a verified archive's ballots. Keeps at most `cast + 1` ids, which is enough
- * to show a surplus.
+ * to show that the archive has more ballots than were cast.
  */
 function archivedIds(
   archive: Uint8Array | ByteSource,
@@ -122,7 +122,7 @@ function areAll({ ballots, ballotsRoot }: ElectionRecord, archived: Uint8Array, 
 
 interface LeftOutBallot {
   readonly id: Uint8Array
-  /** In hexadecimal. */
+  /** The public credential, in hexadecimal. */
   readonly credential: string
 }
 
@@ -167,8 +167,8 @@ async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uin
 }
 
 /**
- * Checks one answer. It must have at least one ballot, in order, because the client asks only while some are
- * missing.
+ * Checks one page of left-out ballots. The ballots must be in order. The page must not be empty, because the
+ * client asks only while ballots are still missing.
  */
 function checkPage(
   chunks: readonly Uint8Array[],

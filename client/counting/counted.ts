@@ -8,7 +8,7 @@ import {
 } from '../../core/election/counting/index.ts'
 import { type NumbersQuestion, statedMethod } from '../../core/election/internal.ts'
 
-/** For each ballot, the numbers that it gave to the answers. */
+/** The decrypted ballots of one question. Each ballot has a number, such as a rank, for each answer. */
 export type Numbers = readonly (readonly number[])[]
 
 /** The outcome of counting the ballots for one question. */

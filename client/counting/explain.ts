@@ -18,7 +18,10 @@ import { gradesParts, pairsParts, pointsParts } from './rankings.ts'
 import { roundsParts } from './rounds.ts'
 import type { CountWords } from './texts.ts'
 
-/** Explains a count. Invalid ballots are only counted, because an unusual one can identify its voter. */
+/**
+ * Explains a count. Shows only the number of invalid ballots, because an unusual ballot can identify its
+ * voter.
+ */
 export function explainCount(original: Counted, words: CountWords): readonly CountPart[] {
   const { texts, number, name } = words
   const { method, outcome, answers, grades } = original
@@ -39,8 +42,8 @@ export function explainCount(original: Counted, words: CountWords): readonly Cou
 }
 
 /**
- * Says by which method a question will be counted, and for how many seats. Undefined if it states none that
- * is known here. An exchange has no votes to count.
+ * Says by which method a question will be counted, and for how many seats. Undefined if the question states
+ * no known method. For an exchange, returns the text that explains exchanges, since it has no votes to count.
  */
 export function methodText(question: NumbersQuestion, { texts, number }: CountWords): string | undefined {
   if (exchangeIn([question]) !== undefined) return texts.exchange
@@ -64,9 +67,9 @@ export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords
 }
 
 /**
- * Explains the ballots for a question by the method that it states. If the method is unknown, only shows how
- * often each answer got each number. It does the same with `hasPaper`, because winners computed from only a
- * part of the ballots would mislead.
+ * Explains the result of a question by the counting method that the question states. If the method is
+ * unknown, only shows how often each answer got each number. With `hasPaper` it also shows no winners,
+ * because winners computed without the paper ballots would mislead.
  */
 export function explainNumbers(
   question: NumbersQuestion,
@@ -75,7 +78,7 @@ export function explainNumbers(
   hasPaper = false,
 ): readonly CountPart[] {
   const { texts, number } = words
-  // The decrypted credentials look like numbers, but these mean nothing.
+  // The decrypted credentials of an exchange look like ranks or grades, but counting them would mean nothing.
   if (exchangeIn([question]) !== undefined)
     return [
       { kind: 'text', lines: [texts.exchanged({ count: number(ballots.length) })], isResult: true },
@@ -93,7 +96,9 @@ export function explainNumbers(
   return [...textPart(all, texts.noMethod), givenNumbers(question, ballots, words)]
 }
 
-/** Explains the result of a ranked or graded question. Warns if votes on paper are unknown. */
+/**
+ * Explains the result of a ranked or graded question. Warns if it is unknown whether anybody voted on paper.
+ */
 export function explainResult(
   { question, ballots, hasPaper }: NumbersResult,
   words: CountWords,
@@ -143,8 +148,8 @@ function tieText(
 }
 
 /**
- * Highest number with a column of its own, unless the question has more answers. Higher numbers share a
- * column, because an unusual number can identify a voter.
+ * Highest rank or grade with a table column of its own; the number of answers applies instead if it is
+ * higher. All higher values share one column, because an unusual value can identify a voter.
  */
 const COLUMNS_MAX = 10
 

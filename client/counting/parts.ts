@@ -9,7 +9,7 @@ export type CountPart = TextPart | TablePart | PicturePart
 
 export interface TextPart {
   readonly kind: 'text'
-  /** Sentences that stand on a line of their own. */
+  /** Sentences, each shown on its own line. */
   readonly lines: readonly string[]
   /** Whether these lines name the winners. */
   readonly isResult?: boolean
@@ -20,11 +20,11 @@ export interface TablePart {
   readonly caption: string
   readonly head: readonly string[]
   readonly rows: readonly (readonly string[])[]
-  /** How many columns have text. The others have numbers. */
+  /** The number of leading columns that hold text. The remaining columns hold numbers. */
   readonly texts: number
 }
 
-/** For each answer, its ballots from the best grade to the worst. A table beside it has the same figures. */
+/** A chart of each answer's grades, from the best to the worst. A table beside it has the same figures. */
 export interface PicturePart {
   readonly kind: 'picture'
   readonly caption: string
@@ -32,7 +32,7 @@ export interface PicturePart {
     readonly answer: string
     /** How many ballots gave the grades 1, 2, 3 and so on. */
     readonly counts: readonly number[]
-    /** The grade that decides, from 1. */
+    /** The answer's median grade, counted from 1. */
     readonly middle: number
   }[]
 }
@@ -46,7 +46,7 @@ export function winnerLines(parts: readonly CountPart[]): readonly string[] {
   return parts.flatMap((part) => (part.kind === 'text' && part.isResult === true ? part.lines : []))
 }
 
-/** Decimal places in tables of votes that are not whole. */
+/** Decimal places in a table that has fractional votes. */
 const PLACES = 2
 
 /** Returns how many decimal places a table of these numbers needs. */
@@ -54,7 +54,7 @@ export function placesFor(fractions: readonly (Fraction | undefined)[]): number 
   return fractions.every((one) => one === undefined || one.numerator % one.denominator === 0n) ? 0 : PLACES
 }
 
-/** Writes votes that need not be whole, rounded down. */
+/** Formats a possibly fractional number of votes, rounded down. */
 export function votesText(
   votes: Fraction,
   { number }: CountWords,
@@ -64,8 +64,7 @@ export function votesText(
 }
 
 /**
- * Lists the answers of a ranking with their places. Two answers in first place are followed by the third
- * place.
+ * Lists the answers of a ranking with their places. If two answers share first place, the next one is third.
  */
 export function placesIn(
   ranking: RankedOutcome['ranking'],

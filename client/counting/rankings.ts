@@ -1,9 +1,12 @@
-/** Explains the methods that put all answers in an order: pairs, grades and points. */
+/** Explains the counting methods that rank all answers: pairwise comparison, grades and points. */
 import type { GradesOutcome, PairsOutcome, PointsOutcome } from '../../core/election/counting/index.ts'
 import { type CountPart, placesFor, placesIn, textPart, votesText } from './parts.ts'
 import type { CountWords } from './texts.ts'
 
-/** Explains a comparison of pairs: the ranking, the table of pairs, and why chains decided if they did. */
+/**
+ * Explains a pairwise comparison: the ranking, the table of pairs and, if the winner lost a direct
+ * comparison, the chains of wins that decided.
+ */
 export function pairsParts(
   outcome: PairsOutcome,
   answers: readonly string[],
@@ -55,8 +58,8 @@ function reasonLines(
 }
 
 /**
- * Explains a count of grades: how many ballots gave which grade, also as a picture, and the middle grade of
- * each answer.
+ * Explains a count of grades: how many ballots gave each grade, as a table and a chart, and each answer's
+ * median grade.
  */
 export function gradesParts(
   { ranking, grades, middles, valid }: GradesOutcome,
@@ -90,7 +93,7 @@ export function pointsParts(
   words: CountWords,
 ): readonly CountPart[] {
   const { texts, number } = words
-  // Only Borda has halves.
+  // Only the Borda count gives fractions, and only halves, so one decimal place is enough.
   const places = Math.min(1, placesFor(points))
   const rows = placesIn(ranking).map(({ place, answer }) => [
     number(place),

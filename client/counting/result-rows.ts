@@ -19,11 +19,11 @@ import { PLAIN_ENGLISH } from './texts.ts'
 
 /** The columns of a result. */
 export const RESULT_HEADING: readonly string[] = ['question', 'answer', 'electronic', 'paper', 'sum']
-/** The columns of a poll's result. The sum of all electorates has an empty name. */
+/** The columns of a poll's result. In the rows with the sum of all electorates, `electorate` is empty. */
 export const POLL_HEADING: readonly string[] = ['electorate', ...RESULT_HEADING]
 
 const OTHER_DESCRIPTION = 'warning: another description than the first electorate'
-/** U+2800 and U+1D159 are symbols that look like a space. */
+/** Matches a visible character. U+2800 and U+1D159 are excluded because these symbols look like a space. */
 const VISIBLE = /[^\p{Z}\p{C}\p{M}\p{Default_Ignorable_Code_Point}\u2800\u{1d159}]/u
 
 /** Returns the columns for these questions. Rankings and grades add a column that names each row's figure. */
@@ -58,7 +58,10 @@ export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
   ]
 }
 
-/** Returns the uuid if the name has no visible character, because the rows of the sum have an empty name. */
+/**
+ * Returns an electorate's name, or its uuid if the name has no visible character. An invisible name would
+ * look like the empty name that marks the rows of the sum.
+ */
 function labelOf({ name, read }: Electorate): string {
   return VISIBLE.test(name) ? name : read.record.draft.uuid
 }

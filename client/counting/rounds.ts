@@ -91,7 +91,7 @@ function transferText(
     ...(ended.numerator === 0n ? [] : [texts.votesToNobody({ votes: votesText(ended, words) })]),
   ]
   if (parts.length === 0) return texts.noVoteMoves
-  // Names and numbers can have commas.
+  // Semicolons separate the parts, because names and numbers can contain commas.
   const moved = parts.join('; ')
   return isSurplus
     ? texts.surplusMoves({ name: answers[from]!, votes: moved })

@@ -1,21 +1,20 @@
 /**
- * The texts with which a count explains itself. The build compiles the English ones from
- * `apps/locales/en/counting.json`.
+ * The texts that explain a count. The build compiles the English ones from `apps/locales/en/counting.json`.
  */
 import { TEXTS, type Texts } from '../compiled/counting.ts'
 
-/** The form of the texts in every language. */
+/** The type of the counting texts, which is the same for every language. */
 export type CountTexts = Texts
 
 /** The English texts. */
 export const COUNT_TEXTS: CountTexts = TEXTS
 
-/** The texts of a language, and how it writes numbers and lists of names. */
+/** The counting texts of a language, and its formats for numbers and lists of names. */
 export interface CountWords {
   readonly texts: CountTexts
-  /** Writes a number with this many decimal places, or none. */
+  /** Formats a number with `places` decimal places; none by default. */
   readonly number: (value: number, places?: number) => string
-  /** Writes an answer or a grade so that it keeps its direction of writing in a sentence. */
+  /** Formats an answer or a grade so that it keeps its own writing direction inside a sentence. */
   readonly name: (name: string) => string
   /** Joins names, as in `A, B and C`. */
   readonly all: (names: readonly string[]) => string

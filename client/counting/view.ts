@@ -26,9 +26,9 @@ export function countView({ answers, method, outcome, grades }: Counted): object
 }
 
 /**
- * Counts the ballots for a question by its stated method, and returns the JSON. For an unknown method or an
- * exchange, it has only the number of ballots. With `hasPaper`, `lacksPaperBallots` says that `winners` are
- * not those of the election.
+ * Counts the ballots for a question by its stated method, and returns the count as JSON. For an unknown
+ * method or an exchange, the JSON gives only the number of ballots. With `hasPaper`, it has the field
+ * `lacksPaperBallots`, which warns that `winners` ignores the paper ballots.
  */
 export function numbersView(question: NumbersQuestion, ballots: Numbers, hasPaper = false): object {
   if (exchangeIn([question]) !== undefined) return { exchanged: ballots.length }

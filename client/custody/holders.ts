@@ -24,9 +24,9 @@ export interface Drafted {
 export type Offices = Pick<CertifiedGenesis, 'next' | 'nameOf'>
 
 /**
- * Says who holds the key of an election, and which holders can decrypt without the others. The dangers take
- * every trustee of the draft into account, even one that was left out of this ceremony. That trustee can
- * still hold a share of an exchange's key, because an exchange has its own ceremony.
+ * Says who holds the key of an election, and which holders can decrypt without the others. `alone` and
+ * `outsideSuffice` take every trustee of the draft into account, even one that was left out of this ceremony.
+ * Such a trustee can still hold a share of an exchange's key, because an exchange has its own ceremony.
  */
 export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Custody {
   const { draft, administrator } = record
@@ -41,7 +41,7 @@ export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Cust
   const threshold = draft.trusteeThreshold
   const suffice = (isOne: (holder: KeyHolder) => boolean): boolean =>
     mandatory.every(isOne) && sharing.filter(isOne).length >= threshold
-  // An institution that has changed its key can have several places in a draft.
+  // An institution that has changed its key can appear several times among a draft's trustees.
   const distinct = holders.filter(
     (holder, i, all) => all.findIndex((other) => isSameHolder(holder, other)) === i,
   )
@@ -85,8 +85,8 @@ function isSameHolder(a: KeyHolder, b: KeyHolder): boolean {
 }
 
 /**
- * Maximum number of characters of a name that the administrator chose, so that it cannot push the warning
- * beside it out of sight.
+ * Maximum length of a name that the administrator chose. A longer name could push the warning beside it out
+ * of sight.
  */
 const NAME_MAX = 64
 

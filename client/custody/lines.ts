@@ -5,7 +5,7 @@ import type { Custody, KeyHolder } from './types.ts'
 
 /** The sentences that people must read before they publish a draft, sign its roll, or vote. */
 export interface CustodyLines {
-  /** The ways in which one party could read every ballot. */
+  /** Warnings about each way in which one party could read every ballot. */
   readonly dangers: readonly string[]
   readonly facts: readonly string[]
 }
@@ -42,7 +42,10 @@ export function custodyLines(custody: Custody, words: CustodyWords = ENGLISH_CUS
   return { dangers: dangers.filter((line) => line !== false), facts: facts.filter((line) => line !== false) }
 }
 
-/** Warns of the electorates of a poll in which one registrar decides alone, and so can change the sum. */
+/**
+ * Returns warnings for the electorates of a poll in which one registrar alone decides on the roll. That
+ * registrar can change the poll's total.
+ */
 export function loneRegistrarLines(
   electorates: readonly { readonly name: string; readonly custody: Custody }[],
   { texts, all, name }: CustodyWords = ENGLISH_CUSTODY,

@@ -4,17 +4,17 @@
  */
 import { TEXTS, type Texts } from '../compiled/custody.ts'
 
-/** The form of the texts in every language. */
+/** The type of the custody texts, which is the same for every language. */
 export type CustodyTexts = Texts
 
 /** The English texts. */
 export const CUSTODY_TEXTS: CustodyTexts = TEXTS
 
-/** The texts of a language, and how it writes numbers and names. */
+/** The custody texts of a language, and its formats for numbers and names. */
 export interface CustodyWords {
   readonly texts: CustodyTexts
   readonly number: (value: number) => string
-  /** Writes a name so that it keeps its direction of writing in a sentence. */
+  /** Formats a name so that it keeps its own writing direction inside a sentence. */
   readonly name: (name: string) => string
   /** Joins names, as in `A, B and C`. */
   readonly all: (names: readonly string[]) => string

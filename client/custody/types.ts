@@ -7,7 +7,7 @@ export interface KeyHolder {
    * chose.
    */
   readonly name: string
-  /** Hexadecimal. */
+  /** The trustee's public key, in hexadecimal. */
   readonly publicKey: string
   /** Whether the key belongs to a trustee of the network, belonged to one earlier, or never did. */
   readonly standing: 'network' | 'former' | 'outside'
@@ -15,11 +15,11 @@ export interface KeyHolder {
 
 /** Who can decrypt an election, and who decides on its roll. */
 export interface Custody {
-  /** Trustees that are always needed. */
+  /** Trustees that must take part in every decryption. */
   readonly mandatory: readonly KeyHolder[]
   /**
-   * The other trustees, of which `threshold` are needed. Excludes trustees that were left out of the key
-   * ceremony.
+   * The trustees that are not mandatory; `threshold` of them are needed to decrypt. Excludes trustees that
+   * were left out of the key ceremony.
    */
   readonly members: readonly KeyHolder[]
   /** Trustees that were left out of the key ceremony, if any. They can hold shares of an exchange's key. */
@@ -28,8 +28,8 @@ export interface Custody {
   /** Trustees that can each decrypt alone, including those that were left out of the key ceremony. */
   readonly alone: readonly KeyHolder[]
   /**
-   * Whether the outside trustees, with those that were left out, can decrypt without the others. One person
-   * may hold all their keys.
+   * Whether the outside trustees, including any left out of the key ceremony, can decrypt without the
+   * network's trustees. One person may hold the keys of all outside trustees.
    */
   readonly outsideSuffice: boolean
   /** The certified names of the election's registrars. */
@@ -37,8 +37,10 @@ export interface Custody {
   readonly registrarThreshold: number
   /** The certified name of the administrator who signed the draft. */
   readonly administrator?: string
-  /** The name that the draft gives its administrator, if it is not the certified one. */
+  /** The administrator's name as written in the draft, if it differs from the certified name. */
   readonly claimedAdministrator?: string
-  /** The name that the draft gives its credential authority, if it is not that of one of its registrars. */
+  /**
+   * The credential authority's name as written in the draft, if no registrar of the election has this name.
+   */
   readonly claimedCredentialAuthority?: string
 }

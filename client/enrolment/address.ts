@@ -1,4 +1,4 @@
-/** The addresses of enrolment desks. */
+/** The addresses of enrolment servers. */
 import { webAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import type { LogInOptions } from './types.ts'
@@ -6,8 +6,8 @@ import type { LogInOptions } from './types.ts'
 const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\//
 
 /**
- * Normalises the address of an enrolment desk. Throws unless it uses HTTPS or is on this machine, because a
- * log-in is as valuable as a password until the entry is stored.
+ * Normalises the address of an enrolment server. Throws unless the address uses HTTPS or is on this machine,
+ * because the token of a log-in is as valuable as a password until the voter's entry is stored.
  */
 export function deskAddress(address: string): string {
   const found = webAddress(address.trim())

@@ -1,4 +1,6 @@
-/** Reads the JSON with which enrolment desks answer. Fields that this release does not know are left out. */
+/**
+ * Reads the JSON with which enrolment servers answer. Fields that this release does not know are left out.
+ */
 import type { DeskKey, DeskNotice, DeskRefusal, EntryReceipt } from './messages.ts'
 import type { EnrolledAs } from './types.ts'
 
@@ -22,8 +24,8 @@ function fieldsIn<T>(value: unknown, types: Types<T>): T | undefined {
 }
 
 /**
- * Maximum length of a desk's text, as in its settings. A longer one could push the page's own text off the
- * screen.
+ * Maximum length of a text from an enrolment server; the server's settings have the same limit. A longer text
+ * could push the page's own text off the screen.
  */
 const TEXT_LENGTH_MAX = 300
 
@@ -39,7 +41,7 @@ function withShortTexts<T extends object>(fields: T): T {
 
 export function parseRefusal(json: unknown): DeskRefusal | undefined {
   const fields = fieldsIn<DeskRefusal>(json, { code: 'string', message: 'string' })
-  // Programs use the code as their own, so it must not be a sentence.
+  // Programs pass the code on as their own error code, so it must not be a sentence.
   return fields && /^[a-z-]{1,40}$/.test(fields.code) ? withShortTexts(fields) : undefined
 }
 
@@ -57,13 +59,16 @@ export function parseReceipt(json: unknown): EntryReceipt | undefined {
 
 type SignedPerson = EnrolledAs & { readonly signature: string }
 
-/** Reads the person that a desk names in its answer to an entry. Older desks name none. */
+/** Reads the person that an enrolment server names in its answer to an entry. Older servers name nobody. */
 export function parsePerson(json: unknown): SignedPerson | undefined {
   const { person } = (json ?? {}) as Fields
   return fieldsIn<SignedPerson>(person, { name: 'string', votes: 'string', signature: 'string' })
 }
 
-/** Parses a desk's notice. The caller checks the version, which may be newer than this release knows. */
+/**
+ * Parses an enrolment server's notice. The caller checks the version, which may be newer than this release
+ * knows.
+ */
 export function parseNotice(json: unknown): DeskNotice | undefined {
   const fields = fieldsIn<Omit<DeskNotice, 'key' | 'desks' | 'contact'>>(json, {
     version: 'number',

@@ -1,5 +1,5 @@
 /**
- * Sends the requests of a voter's device to enrolment desks, over HTTPS and without cookies or a referrer.
+ * Sends the requests of a voter's device to enrolment servers, over HTTPS and without cookies or a referrer.
  */
 import { reasonOf } from '../../core/base/index.ts'
 import { webAddress } from '../../network/index.ts'
@@ -14,14 +14,14 @@ import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from './types
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** The answer of a desk. `json` is undefined if the body is not JSON. */
+/** The answer of an enrolment server. `json` is undefined if the body is not JSON. */
 interface Answer {
   readonly isOk: boolean
   readonly status: number
   readonly json: unknown
 }
 
-/** Reads a desk's notice. `network` is the id of this network, in hexadecimal. */
+/** Reads an enrolment server's notice. `network` is the id of this network, in hexadecimal. */
 export async function readDesk(address: string, network: string): Promise<DeskNotice> {
   const desk = deskAddress(address)
   const { json, status, isOk } = await ask(desk, 'enrolment.json')
@@ -35,7 +35,7 @@ export async function readDesk(address: string, network: string): Promise<DeskNo
   return notice
 }
 
-/** Asks a desk whether it has an entry in the name of the person who has logged in. */
+/** Asks an enrolment server whether it has an entry in the name of the person who has logged in. */
 export async function askStanding({
   desk: address,
   ...entry
@@ -47,7 +47,9 @@ export async function askStanding({
   throw failed(desk, parseRefusal(json)?.message ?? `its answer makes no sense (status ${status})`)
 }
 
-/** Gets the token of a log-in for the reference with which the voter came back. */
+/**
+ * Fetches the token of a log-in. The voter came back from the log-in with only a `reference` to the token.
+ */
 export async function takeToken(logIn: {
   readonly desk: string
   readonly reference: string
@@ -59,7 +61,7 @@ export async function takeToken(logIn: {
   throw failed(desk, parseRefusal(json)?.message ?? `its answer makes no sense (status ${status})`)
 }
 
-/** Hands an entry in at all desks at once. */
+/** Sends a voter's entry to all enrolment servers at the same time. */
 export async function handInAt(
   desks: readonly string[],
   entry: LoggedIn,
@@ -100,7 +102,7 @@ async function handInAtOne(
   }
 }
 
-/** Returns the JSON that is sent to desks: the entry with the log-in's token. */
+/** Returns the JSON that is sent to enrolment servers: the entry with the log-in's token. */
 function entryText({ entry, token }: LoggedIn): string {
   let parts: unknown
   try {

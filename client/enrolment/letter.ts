@@ -1,7 +1,7 @@
 /**
- * Letters as log-ins: a letter has the private part of a ticket, and the voter's device exchanges it for a
- * credential of its own. So not even the printers of the letter learn who votes. The same letter is valid
- * for the exchange in reserve, if the first one is abandoned.
+ * Lets a voter enrol with a letter instead of a log-in. The letter has the private part of a ticket, which
+ * the voter's device exchanges for a credential that it generates. So not even the people who printed the
+ * letter learn who votes. If the exchange is abandoned, the same letter is valid for its reserve exchange.
  */
 
 import { isoTime } from '../../core/base/index.ts'
@@ -18,8 +18,8 @@ import { castBallot, type SignedBallot, type VotingReader } from '../voting/cast
 import { credentialOf } from '../voting/prepare.ts'
 
 /**
- * Makes a credential for the election that an exchange serves, and the ballot that exchanges a letter's
- * ticket for it. `typed` is the letter's code.
+ * Makes a new credential, and the ballot that exchanges a letter's ticket for this credential. `uuid` is the
+ * exchange's id, and `typed` is the code in the letter.
  */
 export async function prepareExchange(
   reader: VotingReader,
@@ -64,8 +64,8 @@ export async function prepareExchange(
 }
 
 /**
- * Reads the exchange, or its reserve if it was abandoned, and the election that it serves. Throws if letters
- * cannot be exchanged now.
+ * Reads an exchange and the election that it serves. If the exchange was abandoned, reads its reserve
+ * instead. Throws if letters cannot be exchanged now.
  */
 async function openExchange(
   reader: VotingReader,
@@ -96,7 +96,10 @@ async function openExchange(
   return { read, election }
 }
 
-/** Says why a letter cannot be exchanged now, and what is still possible; undefined if it can. */
+/**
+ * Says why a letter cannot be exchanged now, and what the voter can still do. Undefined if the letter can be
+ * exchanged.
+ */
 function problemOf({ record }: CertifiedElection, election: CertifiedElection): string | undefined {
   const { phase, draft, reason = 'no reason is given' } = record
   const { uuid, opensAt } = election.record.draft

@@ -1,4 +1,6 @@
-/** The methods of `LogInVoter` that ask a network or a desk. Pages load this module on demand. */
+/**
+ * The methods of `LogInVoter` that ask a network or an enrolment server. Pages load this module on demand.
+ */
 import { toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import { PsephosError } from '../error.ts'
@@ -10,7 +12,10 @@ export { askStanding, readDesk, takeToken } from './desks.ts'
 export { prepareExchange } from './letter.ts'
 export { prepareLogIn } from './prepare.ts'
 
-/** Hands an entry in. The registrars who may give receipts for it come from the certified record. */
+/**
+ * Sends an entry to the enrolment servers. The election's certified record says which registrars may give
+ * receipts.
+ */
 export async function handIn(
   reader: Reader,
   { desks, ...entry }: LoggedIn & { readonly desks: readonly string[] },

@@ -1,13 +1,13 @@
 /**
- * The messages between voters' devices and enrolment desks, as JSON over HTTPS. A desk is a service of a
- * registrar. `docs/log-in.md` has its addresses.
+ * The messages between voters' devices and enrolment servers, as JSON over HTTPS. A registrar runs each
+ * server. `docs/log-in.md` lists the routes.
  *
  * All bytes are in hexadecimal, and all times are milliseconds since 1970.
  */
 
 /**
- * A desk's description of itself, at `enrolment.json`. A device relies on it only for where to log in, and
- * until when.
+ * An enrolment server's description of itself, at `enrolment.json`. A device uses it only to learn where and
+ * until when the voter can log in.
  */
 export interface DeskNotice {
   readonly version: 1
@@ -16,9 +16,9 @@ export interface DeskNotice {
   readonly election: string
   readonly opensAt: number
   readonly closesAt: number
-  /** The addresses of all desks of the election. Each entry goes to all of them. */
+  /** The addresses of all enrolment servers of the election. Each entry goes to all of them. */
   readonly desks: readonly string[]
-  /** The registrar that runs this desk, by its name in the genesis file. */
+  /** The name, as in the genesis file, of the registrar that runs this enrolment server. */
   readonly registrar: string
   /** The name under which voters know the identity provider. */
   readonly provider: string
@@ -28,8 +28,8 @@ export interface DeskNotice {
 }
 
 /**
- * The key of a desk. A registrar has signed it for one election and until a date, so that the registrar's own
- * key is not on a server.
+ * The key of an enrolment server. A registrar has signed it for one election and until a date, so that the
+ * registrar's own key need not be on a server.
  */
 export interface DeskKey {
   readonly publicKey: string
@@ -43,13 +43,16 @@ export interface HandedTicket {
   /** The id (UUID) of the election or exchange. */
   readonly election: string
   readonly credential: string
-  /** `createEnrolment` with the nonce of the log-in as the name. Older devices make none for an exchange. */
+  /**
+   * The proof from `createEnrolment`, made with the log-in's nonce in place of the voter's name. Older
+   * devices make no proof for a ticket of an exchange.
+   */
   readonly proof?: string
   /** The ballot of the exchange, as Belenios' JSON. */
   readonly ballot?: string
 }
 
-/** The entry that a device hands in to each desk after a log-in: `POST entries`. */
+/** The entry that a device hands in to each enrolment server after a log-in: `POST entries`. */
 export interface Entry {
   readonly network: string
   readonly tickets: readonly HandedTicket[]
@@ -58,7 +61,10 @@ export interface Entry {
   readonly token: string
 }
 
-/** The answer to an entry: a desk's signature over SHA-256 of the tickets, for complaints. */
+/**
+ * The answer to an entry: an enrolment server's signature over the SHA-256 of the tickets. The voter keeps it
+ * as evidence for a complaint.
+ */
 export interface EntryReceipt {
   readonly tickets: string
   readonly time: number
@@ -66,7 +72,7 @@ export interface EntryReceipt {
   readonly signature: string
 }
 
-/** Why a desk refuses an entry or a log-in. The texts for voters depend on the code. */
+/** Why an enrolment server refuses an entry or a log-in. The texts for voters depend on the code. */
 export type DeskRefusalCode =
   /** The request is malformed. */
   | 'malformed'
@@ -74,7 +80,10 @@ export type DeskRefusalCode =
   | 'not-open'
   /** The entry is for another network, election or exchange. */
   | 'other-election'
-  /** The token lacks the provider's signature, is too old, or has the wrong desk, nonce or issuer. */
+  /**
+   * The token lacks the provider's signature, is too old, is for another enrolment server, or has the wrong
+   * nonce or issuer.
+   */
   | 'token-invalid'
   /** The voter did not finish the log-in. */
   | 'not-logged-in'
@@ -84,13 +93,13 @@ export type DeskRefusalCode =
   | 'not-on-list'
   /** Several people on the list of voters fit this log-in. */
   | 'several-on-list'
-  /** The desk has an entry from a later log-in of the same person. */
+  /** The enrolment server has an entry from a later log-in of the same person. */
   | 'newer-entry'
-  /** Another entry came from the same log-in, and it may count. The voter logs in again. */
+  /** Another entry came from the same log-in, and that entry may count. The voter must log in again. */
   | 'log-in-used'
   /** The provider does not answer. */
   | 'provider-down'
-  /** The desk has too much to do, or its disk is full. */
+  /** The enrolment server is overloaded, or its disk is full. */
   | 'busy'
 
 /** The body of a refusal, with a status of 400 or more. */

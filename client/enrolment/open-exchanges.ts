@@ -15,8 +15,8 @@ export interface ReadyExchange extends Exchange {
 }
 
 /**
- * Reads the exchanges that take credentials for an election now; none if its roll is made without one. Throws
- * if enrolment is over or cannot begin yet, and if an exchange would not hide who votes.
+ * Reads the exchanges that accept credentials for an election now; empty if the election uses no exchange.
+ * Throws if enrolment is over or cannot begin yet, or if an exchange would not hide who votes.
  */
 export async function openExchanges(reader: Reader, uuid: string): Promise<readonly ReadyExchange[]> {
   const election = await readElection(reader, uuid)
@@ -52,7 +52,7 @@ async function requireNoFalseExchange(reader: Reader, election: CertifiedElectio
   )
 }
 
-/** Throws unless each group of each weight has an exchange that is not abandoned. */
+/** Throws unless every group of voters, for every weight, has an exchange that is not abandoned. */
 function requireComplete(uuid: string, exchanges: readonly CertifiedExchange[]): void {
   for (const weight of new Set(exchanges.map((one) => one.weight))) {
     const own = exchanges.filter((one) => one.weight === weight)

@@ -1,10 +1,10 @@
 /**
- * Makes a credential on a voter's device, and the tickets with which it gets onto the roll after a log-in.
+ * Makes a credential on a voter's device, and the tickets that put the credential on the roll after a log-in.
  *
  * If the election has exchanges, the credential is encrypted in a ballot for each exchange that may accept
- * it, and signed with a new ticket. The device does not know the voter's weight, so it makes a ticket for
- * each weight. All keys come from certified records. A desk that could name a key of its own would see the
- * credential.
+ * it, and each ballot is signed with a new ticket. The device does not know the voter's weight, so it makes a
+ * ticket for each weight. All keys come from certified records, because an enrolment server that could supply
+ * its own key would see the credential.
  */
 import { assert, bigEndian, fromHex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -33,7 +33,10 @@ interface Drawn {
   readonly ticket: HandedTicket
 }
 
-/** Makes the credential, its tickets and the nonce of the log-in. It keeps the groups of `earlierEntry`. */
+/**
+ * Makes the credential, its tickets and the log-in's nonce. The tickets are in the same groups as those of
+ * `earlierEntry`.
+ */
 export async function prepareLogIn(
   reader: Reader & { readonly random: Random },
   uuid: string,
@@ -53,7 +56,8 @@ export async function prepareLogIn(
     drawn.map(({ ticket }) => ({ election: ticket.election, credential: fromHex(ticket.credential)! })),
     salt,
   )
-  // Desks see tickets and ballots. Without this proof, a desk could hand them in under another log-in.
+  // Enrolment servers see tickets and ballots. Without this proof, a server could submit them under another
+  // person's log-in.
   const proven = drawn.map(({ code, ticket }) => {
     const { proof } = enrolmentTexts(createEnrolment(ticket.election, nonce, code, random))
     return { ...ticket, proof }
@@ -99,9 +103,7 @@ function exchangeTicket(exchange: ReadyExchange, credential: Uint8Array, random:
   return { code, ticket }
 }
 
-/**
- * Draws private codes until one's ticket belongs to the group. Draws them in batches, which is faster.
- */
+/** Draws random private codes until the ticket of one code belongs to `group`. Works in batches for speed. */
 function drawTicket({ uuid }: AnyElection, group: number, groups: number, random: Random): string {
   for (let tries = 0; tries < TRIES_MAX; tries++) {
     const codes = Array.from({ length: groups }, () => createCredential(random))
@@ -115,5 +117,5 @@ function drawTicket({ uuid }: AnyElection, group: number, groups: number, random
   assert(false, 'a thousand draws for each group contain a ticket of each')
 }
 
-/** Maximum batches of codes to draw. About two of three batches contain a suitable ticket. */
+/** Maximum number of batches of codes to draw. About two in three batches contain a ticket of the group. */
 const TRIES_MAX = 1000

@@ -1,8 +1,9 @@
 /**
- * The bytes that enrolment desks and registrars sign. Desks and voters' devices share this code.
+ * The bytes that enrolment servers and registrars sign. The servers and voters' devices share this code.
  *
- * A registrar signs the key of its desk for one election and until a date. With this key, the desk signs a
- * receipt for each entry that it stores. A voter who is missing on the roll shows the receipt.
+ * A registrar signs its server's key for one election and until a date. With this key, the server signs a
+ * receipt for each entry that it stores. A voter who is missing from the roll can show the receipt as
+ * evidence.
  */
 import { fromHex, utf8 } from '../../core/base/index.ts'
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, sha256Hex, verifySignature } from '../../core/crypto/index.ts'
@@ -12,8 +13,8 @@ import type { DeskKey, EntryReceipt, HandedTicket } from './messages.ts'
 import type { DeskFailure, DeskReceipt, HandedIn } from './types.ts'
 
 /**
- * Returns the bytes that a registrar signs for the key of its desk. `network` is the network id in
- * hexadecimal, `election` the id (UUID) of the election whose roll is being made.
+ * Returns the bytes that a registrar signs for the key of its enrolment server. `network` is the network id
+ * in hexadecimal, `election` the id (UUID) of the election whose roll is being made.
  */
 export function deskKeyBytes(
   network: string,
@@ -23,7 +24,10 @@ export function deskKeyBytes(
   return utf8(['psephos/enrolment-desk/1', network, election, publicKey, registrar, until].join('|'))
 }
 
-/** Returns the hash of an entry's tickets, in hexadecimal. Proofs and ballots have no line breaks. */
+/**
+ * Returns the hash of an entry's tickets, in hexadecimal. Line breaks can separate the tickets, because
+ * proofs and ballots contain none.
+ */
 export function ticketsHash(tickets: readonly HandedTicket[]): string {
   const lines = tickets.map(({ election, credential, proof = '', ballot = '' }) =>
     [election, credential, proof, ballot].join('|'),
@@ -31,7 +35,7 @@ export function ticketsHash(tickets: readonly HandedTicket[]): string {
   return sha256Hex(['psephos/tickets/1', ...lines].join('\n'))
 }
 
-/** Returns the bytes that a desk signs when it has stored an entry. */
+/** Returns the bytes that an enrolment server signs when it has stored an entry. */
 export function receiptBytes(
   network: string,
   election: string,
@@ -64,19 +68,27 @@ export function receiptProblem(
     : 'its signature is wrong'
 }
 
-/** Counts the registrars behind verified receipts. One desk can answer under many addresses. */
+/**
+ * Counts the distinct registrars of these verified receipts. Counting addresses would be wrong, because one
+ * enrolment server can answer at many addresses.
+ */
 export function registrarsIn(receipts: readonly DeskReceipt[]): number {
   return new Set(receipts.map(({ receipt }) => receipt.key.registrar)).size
 }
 
 /**
- * Returns the refusals that cast doubt on an entry although it has a majority of receipts. `desk` is where
- * the voter logged in. If the majority depends on the receipt of `desk`, all refusals but `unreachable`
- * count: `desk` may have obtained a second log-in for an entry of its own, and could form a majority with a
- * refusing desk. Otherwise a refusal counts only if `desk` says that it holds another entry of the person,
- * because an entry from an earlier log-in at a cheating desk can arrive just before the voter's. If a desk
- * supplied some of the addresses, pass the voter's own addresses as `named`. Only these count as other desks,
- * because a desk can list itself under a second address.
+ * Returns the refusals that cast doubt on an entry although a majority of registrars gave receipts. `desk` is
+ * the enrolment server at which the voter logged in.
+ *
+ * If the majority depends on the receipt from `desk`, every refusal except `unreachable` is returned. `desk`
+ * may have obtained a second log-in for a forged entry, and could form a majority for that entry with a
+ * server that refused the voter's.
+ *
+ * Otherwise a refusal is returned only if `desk` itself says that it holds another entry of the person. An
+ * entry from an earlier log-in at a cheating server can arrive just before the voter's entry.
+ *
+ * If a server supplied some of the addresses, pass the addresses that the voter gave as `named`. Only named
+ * addresses count as other servers, because a server can list itself under a second address.
  */
 export function doubtsIn(
   { receipts, refusals, needed }: HandedIn,
@@ -89,7 +101,7 @@ export function doubtsIn(
   return refusals.filter((one) => OTHER_ENTRY.has(one.code) && webAddress(one.desk) === deskAddress(desk))
 }
 
-/** Refusals of a desk that holds another entry of the person. */
+/** The refusal codes that mean that an enrolment server holds another entry of the same person. */
 const OTHER_ENTRY: ReadonlySet<DeskFailure['code']> = new Set(['log-in-used', 'newer-entry'])
 
 /** Verifies a signature. Signature and key are in hexadecimal; returns false if either is malformed. */

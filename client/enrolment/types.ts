@@ -11,25 +11,28 @@ export interface PreparedLogIn {
   /** The value that the identity provider signs, so that the log-in is valid for this entry only. */
   readonly nonce: string
   /**
-   * The entry to hand in, as JSON, still without the log-in. It contains no secret. Store it, too: the voter
-   * leaves the page to log in.
+   * The entry to hand in, as JSON, still without the log-in's token. It contains no secret. Store it along
+   * with the credential, because the voter leaves the page to log in.
    */
   readonly entry: string
-  /** Whether an exchange prevents registrars from seeing who votes. If not, tell the voter. */
+  /**
+   * Whether an exchange prevents registrars from seeing who votes. If false, tell the voter that they can see
+   * it.
+   */
   readonly hidesWhoVotes: boolean
 }
 
-/** How the token of a log-in comes back. */
+/** Options for how the voter's device receives the token of a log-in. */
 export interface LogInOptions {
   /**
    * Keeps the token out of the browser's history: the voter comes back with
-   * `#log-in-reference=NONCE.REFERENCE`, and {@link LogInVoter.takeToken} gets the token. An older desk still
-   * answers with `#log-in=TOKEN`.
+   * `#log-in-reference=NONCE.REFERENCE`, and {@link LogInVoter.takeToken} gets the token. An older enrolment
+   * server still answers with `#log-in=TOKEN`.
    */
   readonly isByReference?: boolean
 }
 
-/** An entry to hand in, and the log-in that it needs. */
+/** An entry to hand in, and the token of the voter's log-in. */
 export interface LoggedIn {
   /** `entry` of {@link PreparedLogIn}. */
   readonly entry: string
@@ -40,23 +43,23 @@ export interface LoggedIn {
   readonly token: string
 }
 
-/** A desk that has stored the entry. */
+/** The receipt of an enrolment server that has stored the entry. */
 export interface DeskReceipt {
-  /** The address of the desk. */
+  /** The address of the enrolment server. */
   readonly desk: string
   /**
-   * The desk's signature. Keep it: it proves that the voter has enrolled, if the credential is missing on the
-   * roll.
+   * The enrolment server's signed receipt. Keep it: if the credential is missing from the roll, the receipt
+   * proves that the voter enrolled.
    */
   readonly receipt: EntryReceipt
 }
 
-/** A desk that has not stored the entry. */
+/** Why an enrolment server has not stored the entry. */
 export interface DeskFailure {
   readonly desk: string
   /**
-   * The reason. `unreachable`: no answer came in time, or it was not a desk's. `receipt-invalid`: the receipt
-   * proves nothing.
+   * The reason. `unreachable`: no answer came in time, or the answer was not from an enrolment server.
+   * `receipt-invalid`: the receipt proves nothing.
    */
   readonly code: DeskRefusalCode | 'unreachable' | 'receipt-invalid'
   readonly message: string
@@ -65,44 +68,45 @@ export interface DeskFailure {
 /** A person on the list of voters. */
 export interface EnrolledAs {
   readonly name: string
-  /** The number of votes, in decimal digits. */
+  /** The number of votes that this person has, in decimal digits. */
   readonly votes: string
 }
 
-/** The desks' answers to an entry. */
+/** The enrolment servers' answers to an entry. */
 export interface HandedIn {
   readonly receipts: readonly DeskReceipt[]
   readonly refusals: readonly DeskFailure[]
   /**
-   * How many registrars must give a receipt: more than half of the desks. An election has at most one desk
-   * for each registrar.
+   * How many registrars must give a receipt: more than half of the enrolment servers. An election has at most
+   * one server for each registrar.
    */
   readonly needed: number
   /**
-   * Whether `needed` registrars gave a receipt. If not, it is uncertain whether the entry counts: keep its
-   * credential, and enrol with a new one through another desk.
+   * Whether `needed` registrars gave a receipt. If not, it is uncertain whether the entry counts. Then keep
+   * the entry's credential, and enrol with a new credential through another enrolment server.
    */
   readonly hasMajority: boolean
   /**
-   * The person in whose name most desks stored the entry; `unconfirmed` if too few desks name the same
-   * person. Older desks name nobody. Missing without a majority. Show it to the voter, because the desk of
-   * the log-in may have given the device another person's token. Do not store it with the credential.
+   * The person in whose name most enrolment servers stored the entry, or `unconfirmed` if too few servers
+   * name the same person. Older servers name nobody. Missing if `hasMajority` is false. Show the name to the
+   * voter, because the server at which the voter logged in may have given the device another person's token.
+   * Do not store the name with the credential.
    */
   readonly enrolledAs?: EnrolledAs | 'unconfirmed'
 }
 
-/** A desk's record of the person who has logged in. */
+/** An enrolment server's record of the person who has logged in. */
 export interface EnrolmentStanding {
   /** Whether there is an entry in this person's name. */
   readonly enrolled: boolean
   /**
-   * Whether it is the entry that was asked about. If not, somebody has enrolled again, on another device or
-   * with a stolen log-in.
+   * Whether the stored entry is the entry in the request. If not, somebody has enrolled again in this
+   * person's name, on another device or with a stolen log-in.
    */
   readonly isOwn: boolean
 }
 
-/** How voters enrol with a log-in: at an *enrolment desk*, a service of a registrar. */
+/** The methods with which voters enrol by logging in at an *enrolment server*, which a registrar runs. */
 export interface LogInVoter {
   /**
    * Makes a new credential for an election whose voters log in, and reads the election's exchanges from the
@@ -112,31 +116,33 @@ export interface LogInVoter {
   prepareLogIn(voter: {
     readonly election: string
     /**
-     * `entry` of this device's last try. The new one gets the same groups of the exchange, because otherwise
-     * a desk could fill one group by refusing the entries for all others.
+     * The `entry` of this device's previous attempt. The new entry stays in the same exchange groups.
+     * Otherwise an enrolment server could steer voters into one group by refusing entries for all other
+     * groups.
      */
     readonly earlierEntry?: string | undefined
   }): Promise<PreparedLogIn>
   /**
-   * Asks an enrolment desk what it is for, and until when. Fails with `desk-failed` if no desk of this
-   * network answers there.
+   * Asks an enrolment server for which election it enrols voters, and until when. Fails with `desk-failed` if
+   * no enrolment server of this network answers at the address.
    */
   readDesk(address: string): Promise<DeskNotice>
   /**
-   * Returns the address where the voter logs in. The identity provider sends the voter back to `returnTo`, a
-   * page that the desk's configuration names, with `#log-in=TOKEN` or `#log-in-refused=CODE` behind it.
+   * Returns the address where the voter logs in. Afterwards the voter is sent back to `returnTo`, with
+   * `#log-in=TOKEN` or `#log-in-refused=CODE` appended. `returnTo` must be a page that the enrolment server's
+   * configuration names.
    */
   logInAddress(desk: string, nonce: string, returnTo: string, options?: LogInOptions): string
   /**
-   * Gets the token of a log-in from the desk at which the voter has logged in. A reference is valid once, for
-   * five minutes; then this fails with `desk-failed`.
+   * Fetches the token of a log-in from the enrolment server at which the voter logged in. A reference can be
+   * used once, within five minutes; otherwise this method fails with `desk-failed`.
    */
   takeToken(logIn: { readonly desk: string; readonly reference: string }): Promise<string>
   /**
-   * Hands an entry in at all these desks, and checks their receipts. Does not fail if a desk does. The same
-   * entry can be handed in again.
+   * Sends an entry to all these enrolment servers, and checks their receipts. A server that fails is listed
+   * in `refusals`, and does not make the call fail. The same entry can be sent again.
    */
   handIn(entry: LoggedIn & { readonly desks: readonly string[] }): Promise<HandedIn>
-  /** Asks a desk whether it has an entry in the name of the person who has logged in. */
+  /** Asks an enrolment server whether it has an entry in the name of the person who has logged in. */
   askStanding(entry: LoggedIn & { readonly desk: string }): Promise<EnrolmentStanding>
 }

@@ -1,7 +1,7 @@
 /**
- * The one formatter of desk, reports and pages. It always writes the digits 0 to 9, as voting codes and the
- * texts do. It removes the direction marks that `Intl` puts into Arabic numbers, because the desk's pages
- * would show them as replacement characters.
+ * The one formatter for the clerk's desk, reports and pages. It uses the digits 0 to 9 in every language, as
+ * voting codes and the translated texts do. It removes the direction marks that `Intl` puts into Arabic
+ * numbers, because the desk's pages would show these marks as replacement characters.
  */
 import { calendarTime } from '../../core/base/index.ts'
 
@@ -19,7 +19,10 @@ export interface Format {
   recentTime(ms: number, now: number): string
   /** Writes `Sunday, 2 May 2027 at 08:00 (Eastern European Time)`. */
   timeInZone(ms: number, timeZone: string): string
-  /** Writes `Sunday, 2 May 2027 at 8:00 CEST`, with the locale's own clock. Default: this device's zone. */
+  /**
+   * Writes `Sunday, 2 May 2027 at 8:00 CEST`, in the locale's 12- or 24-hour format. `timeZone` defaults to
+   * this device's zone.
+   */
   timeWithZone(ms: number, timeZone?: string): string
   /** Writes the common name of a time zone, such as `Eastern European Time`. */
   zone(timeZone: string): string
@@ -45,7 +48,8 @@ const COMMAS: Readonly<Record<string, string>> = { ar: '، ', ja: '、' }
 export function createFormat(tag: string): Format {
   const locale = tag === 'en' ? 'en-GB' : tag
   const [language = ''] = tag.split('-')
-  // A table can have thousands of numbers, and creating a formatter takes longer than using it.
+  // Formatters are cached, because creating one takes longer than using it and a table can have thousands of
+  // numbers.
   const formatters = new Map<string, Intl.NumberFormat>()
   const number = (value: number | bigint, options: Intl.NumberFormatOptions): string => {
     const key = JSON.stringify(options)
@@ -57,13 +61,14 @@ export function createFormat(tag: string): Format {
     new Intl.DateTimeFormat(locale, { ...DIGITS, ...options })
   const date = (ms: number, options: Intl.DateTimeFormatOptions): string => {
     const text = dates(options).format(calendarTime(ms))
-    // The full stop of the abbreviation for "year" would double the one that ends a sentence.
+    // Spell out the Russian word for "year". Its abbreviation ends in a full stop, so a sentence that ends
+    // with a date would have two.
     return language === 'ru' ? text.replace(/\sг\./, ' года') : text
   }
   const time = (ms: number, options: Intl.DateTimeFormatOptions): string =>
     date(ms, { ...options, ...CLOCK }) + (language === 'de' ? ' Uhr' : '')
   const zone = (timeZone: string): string => {
-    // UTC has no summer time, and so no generic name.
+    // `Intl` has no generic name for UTC, which has no summer time, so use the long name.
     const parts = dates({
       timeZone,
       timeZoneName: timeZone === 'UTC' ? 'long' : 'longGeneric',
@@ -111,12 +116,18 @@ function decimals(places: number): Intl.NumberFormatOptions {
   return { minimumFractionDigits: places, maximumFractionDigits: places }
 }
 
-/** Rounds in integers, because a floating-point quotient can fall just below an exact half. */
+/**
+ * Returns a share in thousandths, rounded half up. Uses integers, because a floating-point quotient can fall
+ * just below an exact half.
+ */
 function perMille(part: bigint, whole: bigint): number {
   return Number((part * 2000n + whole) / (2n * whole))
 }
 
-/** Splits a duration into days, hours and minutes, without zeros. Below one minute, returns the seconds. */
+/**
+ * Splits a duration into days, hours and minutes, and omits units that are zero. Below one minute, returns
+ * the seconds.
+ */
 function unitsIn(ms: number): readonly (readonly [unit: string, count: number])[] {
   const minutes = Math.floor(ms / 60_000)
   if (minutes === 0) return [['second', Math.floor(ms / 1000)]]

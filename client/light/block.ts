@@ -38,7 +38,7 @@ export interface LightBlock extends SignedHeader {
   readonly nextValidators: Keys
 }
 
-/** A trusted head, from which the next ones are verified: a verified block, or the genesis at height 0. */
+/** A trusted head, from which later heads are verified: a verified block, or the genesis at height 0. */
 export interface LightHead extends ReadAt {
   readonly networkId: Uint8Array
   /** The block id, 64 hexadecimal digits. */
@@ -106,7 +106,7 @@ export function sentLightBlock(block: LightBlock): SentLightBlock {
   return { ...sentHeader(block), nextValidators: isSame ? [] : nextValidators }
 }
 
-/** Encodes a signed header in the same form, without next validators. */
+/** Encodes a signed header as a light block without next validators. */
 export function sentHeader({ validators, ...head }: SignedHeader): SentLightBlock {
   return { ...certifiedHead(head), validators, nextValidators: [] }
 }

@@ -1,7 +1,7 @@
 /**
- * The light client. It decides which headers belong to the network's chain, from what peers show and the
- * validators signed, starting from the genesis file or from its store. Every certified answer of a client
- * rests on it.
+ * The light client. It decides which headers belong to the network's chain, using the headers that peers send
+ * and the validators' signatures. It starts from the genesis file or from its store. Every certified answer
+ * depends on the light client.
  *
  * The light client does not believe a header because a peer says so. It verifies the header by the rules of
  * `verify.ts`, and if necessary also blocks in between (`climb.ts`). These rules cannot detect that more than
@@ -32,13 +32,13 @@ export interface Followed {
   readonly from: number
   /** The head that each peer showed. All of them belong to one chain. */
   readonly peers: readonly (ReadAt & { readonly peer: PeerName })[]
-  /** The cost: light blocks that were verified, requests, and bytes of all answers. */
+  /** The cost of the call: the numbers of verified light blocks, of requests, and of bytes received. */
   readonly blocks: number
   readonly requests: number
   readonly bytes: number
 }
 
-/** The error that answers every question after a fork. */
+/** Returns the error with which every question fails once a fork is known. */
 export function forkError({ first, second, shownBy }: Fork): ClientError {
   const [one, other] = shownBy?.map((peer) => ` (from ${peer})`) ?? ['', '']
   return {
@@ -47,7 +47,7 @@ export function forkError({ first, second, shownBy }: Fork): ClientError {
   }
 }
 
-/** A peer's newest head, and the way to it. */
+/** A peer's newest head, and the verified light blocks that lead to it. */
 interface Shown {
   readonly target: LightBlock
   readonly path: Path
@@ -64,11 +64,14 @@ export class LightClient {
   readonly #staleAfterMs: number
   /** Verified headers, by block id, with their encoded certificates. The oldest are dropped first. */
   readonly #verified = new Map<string, { readonly whole: SignedHeader; readonly certificate: Uint8Array }>()
-  /** Number of answers so far, and their bytes. */
+  /** Number of requests answered so far, and the total bytes of the answers. */
   #requests = 0
   #bytes = 0
 
-  /** `peers` replaces the peers of the options if the caller shares them with others. */
+  /**
+   * Pass `peers` to share peers with other code. By default, they are created from the addresses in
+   * `options`.
+   */
   constructor(
     options: ClientOptions,
     dependencies: ClientDependencies,
@@ -99,13 +102,14 @@ export class LightClient {
     return this.#store.newest()
   }
 
-  /** Returns the way from the genesis to a verified head, as far as the store has it. */
+  /** Returns the light blocks that lead from the genesis to a verified head, as far as the store has them. */
   way(head: SignedHead): Way {
     return wayTo(head, this.#store, this.#options.trust)
   }
 
   /**
-   * Returns a way to a verified head that verifies offline, for receipts and challenges. It may ask peers.
+   * Returns the light blocks with which a verified head can be verified offline, for receipts and challenges.
+   * Asks peers if the store lacks them.
    */
   verifiedWay(head: SignedHead): Promise<Result<Way, ClientError>> {
     return findWay(head, this.way(head), this.#options.trust, this.#peers, (peer) => this.#asks(peer))
@@ -122,8 +126,8 @@ export class LightClient {
   }
 
   /**
-   * Returns the earliest time of a fresh head: one heartbeat and one failed round before now. "Now" is the
-   * clock or the newest known head, whichever is later.
+   * Returns the earliest time that a head may have to count as fresh: one heartbeat and one round timeout
+   * before now. "Now" is the clock's time or the time of the newest known head, whichever is later.
    */
   #freshFrom(): number {
     const { wallClock, timeOfDay } = this.#dependencies
@@ -161,7 +165,8 @@ export class LightClient {
       },
     }
     let found = await this.#peers.ask(question, READ_PEERS)
-    // The first two peers may withhold the newest blocks, so ask more peers.
+    // If even the newest head shown is stale, the first two peers may be withholding blocks, so ask more
+    // peers.
     if (this.#isStale(highestFirst(found)[0])) found = await this.#peers.ask(question, LIGHT_PEERS_MAX)
     signal?.throwIfAborted()
     const fork = this.fork()
@@ -194,7 +199,8 @@ export class LightClient {
     const signed = signedHead(head)
     if (!signed.ok) return signed
     const { id } = signed.value
-    // Compare the certificate too: receipts contain it, so an unverified one must not be passed on.
+    // A cached header counts only with the same certificate. Receipts contain the certificate, so it must
+    // have been verified, too.
     const known = this.#verified.get(id)
     if (known !== undefined && equalBytes(known.certificate, head.certificate)) {
       await this.#witnesses.hold(known.whole, peer, false)
@@ -220,7 +226,9 @@ export class LightClient {
     this.#witnesses.expect(peer)
   }
 
-  /** Returns why the client refuses every question now, if it does. */
+  /**
+   * Returns the error that makes every question fail now, if there is a fork or the trusted head has expired.
+   */
   #refusal(newest: LightHead): ClientError | undefined {
     const fork = this.fork()
     if (fork !== undefined) return forkError(fork)
@@ -237,7 +245,10 @@ export class LightClient {
     return now === undefined ? undefined : { now, trustingPeriodMs: this.#options.trustingPeriodMs }
   }
 
-  /** Verifies the way to the newest head of a peer, and compares the head with those of other witnesses. */
+  /**
+   * Verifies the path to a peer's newest head, and compares that head with the store and with other peers'
+   * heads.
+   */
   async #follow(
     trusted: LightHead,
     answer: Path,
@@ -246,7 +257,7 @@ export class LightClient {
   ): Promise<Result<Shown, Refusal>> {
     const target = answer.at(-1)!
     const isNewer = target.header.height > trusted.height
-    // The store is a witness, too.
+    // Also check that the peer's chain contains the trusted block from the store.
     const stored = this.#store.at(trusted.height)
     if (isNewer && stored !== undefined) {
       const same = await this.#witnesses.compare(stored, peer)
@@ -261,8 +272,8 @@ export class LightClient {
   }
 
   /**
-   * Verifies the way to a light block from the highest trusted block below it. Ignores the trusting period,
-   * because that block may be old.
+   * Verifies the path to `target` from the highest trusted block below it. Ignores the trusting period,
+   * because that trusted block may be old.
    */
   #climbTo(target: LightBlock, peer: PeerName, signal?: AbortSignal): Promise<Result<Path, LightRefusal>> {
     const from = this.#store.below(target.header.height)
@@ -275,8 +286,8 @@ export class LightClient {
   }
 
   /**
-   * Verifies a certified head and adds the keys of its validators. It needs one step, or the light blocks
-   * that the peer shows in between.
+   * Verifies a certified head and adds the keys of its validators. If the head does not follow from a trusted
+   * block in one step, asks the peer for the light blocks in between.
    */
   async #verifyHead(signed: SignedHead, peer: PeerName): Promise<Result<SignedHeader, Refusal>> {
     const store = this.#store
@@ -299,7 +310,8 @@ export class LightClient {
       return refuse('wrong-network', 'a head of another network')
     }
     const answer = await this.#blocks(peer, from.height, header.height)
-    // The answers of other peers may have raised the trusted height meanwhile.
+    // Start at `from`, not at the newest trusted head: other peers' answers may have raised the trusted
+    // height during the request.
     const path = answer.ok
       ? await climb(from, answer.value, this.#asks(peer), this.#pastTiming(), this.#options.overlap)
       : answer
@@ -313,9 +325,7 @@ export class LightClient {
     return ok(whole)
   }
 
-  /**
-   * Returns the block that a peer has at the height of a known one. Verifies it, unless it is the known one.
-   */
+  /** Fetches a peer's block at the height of `known`, and verifies the block if it differs from `known`. */
   async #show(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, Refusal>> {
     const { height } = known.header
     const answer = await this.#blocks(peer, height - 1, height)
@@ -352,7 +362,10 @@ export class LightClient {
     for (const { length } of chunks) this.#bytes += length
   }
 
-  /** Stores a way. If it contradicts a trusted block, stores the proof of the fork instead. */
+  /**
+   * Stores the blocks of a verified path. If one contradicts a trusted block, stores the proof of the fork
+   * instead.
+   */
   async #keep(path: Path): Promise<void> {
     const store = this.#store
     for (const block of path) {
@@ -362,7 +375,7 @@ export class LightClient {
     await store.add(path)
   }
 
-  /** Whether a head is older than the newest head of the network should be. False without a clock. */
+  /** Whether a peer's head lags behind the clock by more than `#staleAfterMs`. False if there is no clock. */
   #isStale(shown: Answer<Shown> | undefined): boolean {
     const now = this.#dependencies.wallClock?.()
     return (

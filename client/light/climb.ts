@@ -1,12 +1,12 @@
 /**
  * Verifies the way from a trusted block to a head, with light blocks from one peer. The peer hints at the
  * heights at which the validator set changed; the verification does not depend on these hints. Each light
- * block is a step. If a step has too little trust, the client asks the peer for the block in the middle, and
- * repeats this. With correct hints this is unnecessary, so the cost grows with the number of validator
- * changes and not with the number of blocks.
+ * block is a step. If too few trusted validators signed a step's block, the client asks the peer for the
+ * block halfway there, and so on. With correct hints no such bisection is needed, so the cost grows with the
+ * number of validator changes and not with the number of blocks.
  *
- * Each step is verified, and each answer and the whole way have limits. If the peer breaks a rule, the
- * verification ends, because the peer lies.
+ * Each step is verified, and each answer and the whole way have limits. A peer that breaks a rule is lying,
+ * and the verification ends.
  */
 import { ok, type Result, refuse } from '../../core/base/index.ts'
 import {
@@ -20,7 +20,7 @@ import type { Question } from '../peers.ts'
 import { type LightBlock, type LightHead, lightBlockOf, trustedFrom } from './block.ts'
 import { type LightRefusal, type Overlap, type Timing, verifyStep } from './verify.ts'
 
-/** Asks the peer. Rejects if it does not answer. */
+/** Sends a request for light blocks to one peer. Rejects if the peer does not answer. */
 export type AskLight = (request: LightRequest) => Promise<readonly Uint8Array[]>
 
 /** Wraps a request for light blocks as a question. The caller adds the check. */
@@ -83,7 +83,10 @@ export async function climb(
   const goals: LightBlock[] = []
   let from = trusted
   let seen = 0
-  /** Advances to a block if it follows in one step. False if the step has too little trust. */
+  /**
+   * Advances to a block if it follows in one step. Returns false if too few trusted validators signed the
+   * block.
+   */
   const advance = (block: LightBlock): Result<boolean, LightRefusal> => {
     const step = verifyStep(from, block, timing, overlap)
     if (!step.ok) return step.error.code === 'not-enough-trust' ? ok(false) : step
@@ -96,7 +99,8 @@ export async function climb(
   for (let requests = 0; ; requests++) {
     seen += blocks.length
     if (seen > LIGHT_BLOCKS_MAX) return tooFar(`more than ${LIGHT_BLOCKS_MAX} light blocks`)
-    // Use as many hints as possible. The target of the answer is the next goal.
+    // All blocks of an answer but the last are hints: advance over as many as possible. The last block
+    // becomes the next goal.
     for (const hint of blocks.slice(0, -1)) {
       const isReached = advance(hint)
       if (!isReached.ok) return isReached

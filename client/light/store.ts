@@ -3,11 +3,13 @@
  * any height can be verified, and the newest heads. The number of blocks is limited, so all of them are in
  * memory, and also in a database if there is one. The store also keeps the proof of a fork.
  *
- * All blocks in the database were verified before they were written. Each of them is checked again when it is
- * read. A damaged store is refused, and the light client can start again from the genesis.
+ * Each block is verified before it is written to the database, and checked again when it is read. A damaged
+ * store is refused, and the light client can start again from the genesis.
  *
- * Keys: 0 holds the version and the network id; 1 and a height (8 bytes, big-endian) a light block; 2 a fork,
- * its two light blocks.
+ * Database keys, by their first byte:
+ * - 0: the version and the network id
+ * - 1, followed by a height (8 bytes, big-endian): a light block
+ * - 2, followed by 0 or 1: the two light blocks of a fork
  */
 import {
   assert,
@@ -66,7 +68,7 @@ export interface LightStore {
    */
   add(blocks: readonly LightBlock[]): Promise<void>
   fork(): Fork | undefined
-  /** Stores the proof of a fork. If there is one already, keeps the first. */
+  /** Stores the proof of a fork, unless a proof is already stored. */
   addFork(fork: Fork): Promise<void>
 }
 
@@ -142,7 +144,7 @@ export function isFork({ first, second }: Fork): boolean {
   return first.header.height === second.header.height && first.id !== second.id
 }
 
-/** Creates the store of these blocks, which are in ascending order. */
+/** Creates a store that holds `blocks`, which must be in ascending order of height. */
 function storeOf(
   trust: Trust,
   database: Database | undefined,
@@ -151,7 +153,7 @@ function storeOf(
 ): LightStore {
   const genesis = genesisTrusted(trust)
   const writes = new Turns()
-  /** Writes one after the other, because the last write decides what is stored. */
+  /** Runs database writes in the order of the calls, so that an older write cannot overwrite a newer one. */
   const write = async (operations: readonly Operation[]): Promise<void> => {
     if (database === undefined || operations.length === 0) return
     await writes.take(() => database.write(operations))
@@ -204,7 +206,10 @@ function put(key: Uint8Array, sent: SentLightBlock): Operation {
   return { type: 'put', key, value: encodeLightBlock(sent) }
 }
 
-/** Returns the newest heads and the newest blocks at which the validator set changed. */
+/**
+ * Applies the store's limits: keeps the newest heads, and the newest blocks at which the validator set
+ * changed.
+ */
 function bounded(ascending: readonly LightBlock[]): readonly LightBlock[] {
   const ends = ascending.filter(isEnd).slice(-STORED_ENDS_MAX)
   const heads = ascending.filter((block) => !isEnd(block)).slice(-STORED_HEADS_MAX)

@@ -44,11 +44,13 @@ export type LightRefusal = Refusal<
   | 'upgrade-needed'
 >
 
-/** The rules that depend on the present time. */
+/** The inputs of the rules that depend on the current time. */
 export interface Timing {
   /** Milliseconds since 1970. */
   readonly now: number
-  /** How long after its block a trusted header can start a step. Without it, there is no limit. */
+  /**
+   * How long after its block's time a trusted header can be used to verify another header. Default: no limit.
+   */
   readonly trustingPeriodMs?: number | undefined
 }
 
@@ -82,7 +84,10 @@ export function verifyStep(
   return follows.ok ? verifyVersion(next) : follows
 }
 
-/** Checks L7. This comes last, so that only the network's validators can announce a new version. */
+/**
+ * Checks rule L7: this release knows the protocol version. This check comes last, so that only the network's
+ * validators can announce a new version.
+ */
 function verifyVersion({ header: { height, version = 1 } }: SignedHeader): Result<void, LightRefusal> {
   const newest = newestOf(RELEASE)
   return version <= newest
@@ -93,7 +98,7 @@ function verifyVersion({ header: { height, version = 1 } }: SignedHeader): Resul
       )
 }
 
-/** Checks L1 and L6, the rules that need no other header. */
+/** Checks rules L1 and L6, which need no other header: the network, the validator keys and the quorum. */
 export function verifyOwn(
   { header, id, certificate, validators }: SignedHeader,
   networkId: Uint8Array,
@@ -109,7 +114,7 @@ export function verifyOwn(
   return signed.ok ? signed : refuse('no-quorum', `certificate: ${signed.error.detail}`)
 }
 
-/** Checks L2, and the part of L3 about clocks. */
+/** Checks rule L2 (the trusting period), and the part of rule L3 that refuses headers from the future. */
 function verifyTiming(
   trusted: LightHead,
   { header }: SignedHeader,
@@ -129,12 +134,12 @@ function verifyTiming(
   return ok(undefined)
 }
 
-/** Whether a trusted block is too old to start a step [L2]. */
+/** Whether a trusted block is older than the trusting period (rule L2). */
 export function isExpired({ time }: LightHead, { now, trustingPeriodMs }: Timing): boolean {
   return trustingPeriodMs !== undefined && time + trustingPeriodMs <= now
 }
 
-/** Checks L4. */
+/** Checks rule L4: the next block names the trusted block as its parent, and has the announced validators. */
 function verifyAdjacent(
   trusted: LightHead,
   { header, validators }: SignedHeader,
@@ -146,7 +151,7 @@ function verifyAdjacent(
     : refuse('wrong-validators', `height ${header.height} has other validators than were announced`)
 }
 
-/** Checks L5. */
+/** Checks rule L5: enough validators of the trusted set signed the later header. */
 function verifyOverlap(trusted: LightHead, next: SignedHeader, overlap: Overlap): Result<void, LightRefusal> {
   const waiting = new Set(trusted.validators.map(toHex))
   const all = waiting.size

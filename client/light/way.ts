@@ -1,7 +1,7 @@
 /**
- * The way from the genesis to a head, for a later offline verification. It has the blocks at which the
- * validator set changed, and the head's own keys if the last of these blocks did not announce them. It is
- * empty as long as the validators do not change.
+ * A *way* holds the data with which a head can later be verified offline, starting from the genesis. It has
+ * the blocks at which the validator set changed. It also has the keys of the head's validators, if the last
+ * of these blocks did not announce them. A way is empty as long as the validators have never changed.
  */
 
 import { quorum } from '../../consensus/index.ts'
@@ -26,7 +26,9 @@ import { type LightRefusal, verifyStep } from './verify.ts'
 /** The blocks and keys between the genesis and a head. */
 export interface Way {
   readonly path: readonly SentLightBlock[]
-  /** Keys of the head's validators; empty if they are the ones that were announced last. */
+  /**
+   * Keys of the head's validators. Empty if the last block of `path`, or else the genesis, announces them.
+   */
   readonly validators: Keys
 }
 
@@ -37,7 +39,7 @@ export function wayTo(head: SignedHead, store: LightStore, trust: Trust): Way {
   return wayOver(ends, head, store.keysOf(header.validatorsRoot) ?? [], trust)
 }
 
-/** Builds the way over these blocks to a head whose validators have these keys. */
+/** Builds a way from `blocks` to a head whose validators have `keys`. */
 export function wayOver(
   blocks: readonly LightBlock[],
   { header }: SignedHead,
@@ -75,8 +77,8 @@ export function verifyWay(
 }
 
 /**
- * Encodes a head with exactly a quorum of its signatures, since further ones prove nothing. Keeps all
- * signatures if the head's validators were not announced.
+ * Encodes a head with only a quorum of its signatures, since more signatures prove nothing more. Keeps all
+ * signatures if the way's blocks do not announce the head's validators.
  */
 export function withQuorum(head: SignedHead, { path, validators }: Way, trust: Trust): CertifiedHead {
   if (validators.length > 0) return certifiedHead(head)

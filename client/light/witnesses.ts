@@ -4,8 +4,8 @@
  * chain to some clients and the other chain to others.
  *
  * Two heads at the same height are either the same block or a fork. If the heights differ, the peer with the
- * higher head is asked for its block at the lower height. If it does not answer, its answers do not count for
- * now. If it shows a block that was never certified, it is not asked again.
+ * higher head is asked for its block at the lower height. If that peer stays silent, its answer to the
+ * current question is discarded. If it shows a block that was never certified, it is never asked again.
  */
 import { ok, type Refusal, type Result } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -17,12 +17,12 @@ import type { LightStore } from './store.ts'
 /** The heads that peers have shown. */
 export interface Witnesses {
   /**
-   * Compares a verified head with those of other peers, and stores a fork. A refusal means that this peer
-   * lies. Rejects if it is silent. If `asks` is false, compares only heads at the same height, and asks no
-   * peer.
+   * Compares a peer's verified head with other peers' heads, and stores any fork found. Returns a refusal if
+   * the peer lies, and rejects if the peer is silent. If `asks` is false, compares only heads at the same
+   * height, and sends no requests.
    */
   hold(head: SignedHeader, peer: PeerName, asks?: boolean): Promise<Result<void, Refusal>>
-  /** Asks a peer for its block at the height of a verified header, and compares the two. */
+  /** Asks a peer for its block at the height of `known`, and compares that block with `known`. */
   compare(known: SignedHeader, peer: PeerName): Promise<Result<void, Refusal>>
   /**
    * Begins the comparison that {@link hold} is likely to need for the next head of this peer. Returns at once
@@ -39,8 +39,8 @@ interface Seen {
 }
 
 /**
- * Creates the comparison. `show` returns the verified header that a peer has at the height of a known one; it
- * rejects if the peer is silent.
+ * Creates the comparison of peers' heads. `show` returns a peer's verified header at the height of `known`,
+ * and rejects if the peer is silent.
  */
 export function createWitnesses(
   store: LightStore,
@@ -48,13 +48,13 @@ export function createWitnesses(
   show: (peer: PeerName, known: SignedHeader) => Promise<Result<SignedHeader, Refusal>>,
   freshFrom: () => number,
 ): Witnesses {
-  /** The first head that was seen at each height. The lowest ones are dropped first. */
+  /** The first head that was seen at each height. When the map is full, the lowest height is dropped. */
   const seen = new Map<number, Seen>()
   /** The highest head of each peer. */
   const newest = new Map<PeerName, SignedHeader>()
   /**
-   * Which blocks peers have shown, by peer and block id. An honest peer's blocks never change, so it is not
-   * asked for them again.
+   * Which blocks peers have shown, by peer and block id. An honest peer's chain never changes, so a peer is
+   * not asked for the same block twice.
    */
   const shown = new Set<string>()
   let latest = 0
@@ -64,7 +64,9 @@ export function createWitnesses(
     shown.add(`${peer} ${head.id}`)
   }
 
-  /** Remembers a verified header. Returns true if it contradicts an earlier one at its height. */
+  /**
+   * Remembers a verified header. If another header is known at its height, stores the fork and returns true.
+   */
   const note = async (head: SignedHeader, peer: PeerName): Promise<boolean> => {
     const { height } = head.header
     const stored = store.at(height)
@@ -79,11 +81,12 @@ export function createWitnesses(
     return true
   }
 
-  /** Comparisons that were begun early, by peer and block id. */
+  /** Running comparisons that `expect` has started in advance, by peer and block id. */
   const expected = new Map<string, Promise<unknown>>()
   const compare = async (known: SignedHeader, peer: PeerName): Promise<Result<void, Refusal>> => {
     const name = `${peer} ${known.id}`
-    // If the early comparison failed, ask again: the peer may not have had the block yet.
+    // Wait for the comparison that `expect` started. If it failed, ask again: the peer may not have had the
+    // block yet.
     await expected.get(name)
     if (shown.has(name)) return ok(undefined)
     const answer = await show(peer, known)
@@ -122,8 +125,8 @@ export function createWitnesses(
     try {
       const same = await peers.promptly(comparison).catch(async (error: unknown) => {
         if (isFresh) throw error
-        // An old head must not make the other peer look late. But the other peer's answers may be forged, so
-        // they do not count until it replies.
+        // This peer's head is old, so keep waiting for the other peer instead of treating it as late. But the
+        // other peer's answers may be forged, so they do not count until it replies.
         const undo = peers.doubt(other.peer, detail)
         const late = await comparison
         undo()
@@ -131,7 +134,7 @@ export function createWitnesses(
       })
       if (!same.ok) peers.leaveOut(other.peer, same.error.detail)
     } catch {
-      // Ask this peer again only after it has shown a new head, so that a silent peer delays the client only
+      // Forget the other peer's head until it shows a new one, so that a silent peer delays the client only
       // once.
       newest.delete(other.peer)
       peers.doubt(other.peer, detail)

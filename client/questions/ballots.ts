@@ -47,7 +47,7 @@ export async function readPlace(
   return { ...(onBoard && { position: onBoard.position }), height, time }
 }
 
-/** Parses a tracker as people copy it. */
+/** Converts a tracker into a ballot id. Ignores blanks, which people add when they copy a tracker. */
 export function ballotIdOf(tracker: string): Uint8Array {
   const id = fromBase64(withoutBlanks(tracker), 32)
   if (id !== undefined) return id
@@ -78,8 +78,8 @@ export async function readStanding(
   const now = counting && countingIn(counting)
   const counts = isOnBoard && now?.ballotId !== undefined && equalBytes(now.ballotId, id)
   if (isOnBoard && !counts && given !== undefined) {
-    // Check the ballot's own credential, because anyone can combine a ballot's proof with that of another
-    // credential.
+    // Check that the ballot was cast with the given credential. Anyone can combine the proof for a ballot
+    // with the proof for another credential.
     const own = (await storedBallot(reader, uuid, id))?.credential
     if (own !== undefined && !equalBytes(own, given))
       throw new PsephosError('bad-proof', 'the receipt names another credential than the one of its ballot')
@@ -105,8 +105,8 @@ async function storedBallot(reader: Reader, uuid: string, id: Uint8Array): Promi
 }
 
 /**
- * Reads the ballot that currently counts for a public credential; undefined if none does. A challenge is
- * compared with its unsigned part.
+ * Reads the ballot that currently counts for a public credential; undefined if none does. The check of a
+ * challenge file compares the challenged ballot with this one, ignoring the signature.
  */
 export async function readCounting(
   reader: Reader,

@@ -24,8 +24,8 @@ export async function readTurnout(reader: Reader, uuid: string): Promise<Turnout
 }
 
 /**
- * Reads the current board and verifies that it begins with the earlier one. Fails with `rewritten` if a
- * quorum certified that it does not.
+ * Reads the current board and verifies that it extends the board `earlier`. Fails with `rewritten` if a
+ * quorum certified a board that does not.
  */
 export async function readGrowth(reader: Reader, earlier: BoardMark): Promise<BoardMark> {
   const { uuid, ballots } = earlier
@@ -33,7 +33,7 @@ export async function readGrowth(reader: Reader, earlier: BoardMark): Promise<Bo
   const proved = await askProved(reader, 'growth', encodeGrowthRequest({ uuid, ballots }), {
     decode: decodeBoardGrowthProof,
     verify: ({ header: { height, stateRoot } }, proof) => {
-      // A peer that is behind the earlier board cannot prove anything about it, but this is not a lie.
+      // A peer below the height of the earlier board cannot prove the growth, but has not lied.
       if (height < earlier.height) throw new Error(`is at height ${height}, below ${earlier.height}`)
       return verifyBoardGrowth(stateRoot, uuid, earlier, proof)
     },

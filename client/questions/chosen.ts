@@ -3,8 +3,8 @@ import type { Question } from '../api.ts'
 import { methodOf } from './method.ts'
 
 /**
- * Returns the chosen answers: a list and its candidates, answers by place such as "1. Green", or answers with
- * their grade or points.
+ * Returns a voter's choices as text: the chosen answers, a list and its candidates, ranked answers such as
+ * "1. Green", or answers with their grade or points.
  */
 export function chosenIn(question: Question, answer: readonly number[]): readonly string[] {
   const { answers, blank, kind } = question

@@ -49,8 +49,8 @@ export async function listElections(reader: Reader, from = 0): Promise<ElectionL
 }
 
 /**
- * Waits until an election fulfils the condition, even if it does not exist yet or no peer answers. A fork and
- * an abandoned election end the wait.
+ * Waits until an election fulfils the condition. Keeps waiting if the election does not exist yet or no peer
+ * answers. Fails at once on a fork, or if the election is abandoned.
  */
 export async function waitFor(
   reader: Reader,
@@ -83,8 +83,8 @@ export async function waitFor(
 }
 
 /**
- * Returns the pause before the next check: a twentieth of the time waited so far, because a step takes
- * seconds and a vote takes hours. `leftMs` is the time until the deadline.
+ * Returns the pause before the next check: a twentieth of the time waited so far, because some waits last
+ * seconds (a ceremony step) and others hours (the voting). `leftMs` is the time until the deadline.
  */
 function pauseAfter(waitedMs: number, leftMs: number): number {
   const pause = Math.max(POLL_INTERVAL_MS, Math.min(POLL_INTERVAL_MAX_MS, Math.round(waitedMs / 20)))

@@ -1,6 +1,6 @@
 /**
- * Reads the certified and complete list of the exchanges that count for an election
- * (`core/ledger/elections/exchange.ts`).
+ * Reads the certified, complete list of an election's valid exchanges. `core/ledger/elections/exchange.ts`
+ * defines which exchanges are valid.
  */
 import { type Exchange, exchangeIn, exchangeUuid } from '../../core/election/internal.ts'
 import { countingExchanges, type ElectionDraft, isDraftedAfter } from '../../core/ledger/index.ts'
@@ -14,7 +14,7 @@ export interface CertifiedExchange extends Exchange {
   readonly read: CertifiedElection
 }
 
-/** Reads the exchanges of an election, in order of their numbers; none if its roll is made without one. */
+/** Reads the exchanges of an election, in order of their numbers. Empty if the election uses no exchange. */
 export async function readExchanges(
   reader: Reader,
   election: CertifiedElection,
@@ -26,14 +26,14 @@ export async function readExchanges(
   }))
 }
 
-/** Reads an election's exchanges by number, until one is missing or was drafted too late. */
+/** Reads an election's exchanges by number, until one is missing or was drafted after the election. */
 async function readNumbered(
   reader: Reader,
   { record }: CertifiedElection,
 ): Promise<readonly CertifiedElection[]> {
   const { uuid } = record.draft
   const found: CertifiedElection[] = []
-  // Ask for one first, because most elections have no exchange.
+  // The first request asks for only one exchange, because most elections have none.
   for (let from = 0, count = 1; from < EXCHANGES_MAX; from += count, count = ELECTORATES_AT_ONCE) {
     const numbers = Array.from({ length: count }, (_, i) => from + i)
     const reads = await Promise.all(numbers.map((number) => readIfThere(reader, exchangeUuid(uuid, number))))

@@ -1,10 +1,10 @@
 /**
  * Reads the list of elections in pieces. A list of up to `WHOLE_LIST_MAX` elections is read whole, and is
- * certified to be complete. Of a longer one the client keeps the live elections and the newest ones.
+ * certified to be complete. From a longer list, the client keeps only the live elections and the newest ones.
  *
- * No proof shows that an answer has all live elections, so the client joins the answers of two peers. Peers
- * of earlier releases refuse that question. Then the client reads the whole list once, and later only the
- * pieces that it needs.
+ * No proof shows that an answer has all live elections, so the client merges the answers of two peers. Peers
+ * of earlier releases refuse the request for live elections. With such peers, the client reads the whole list
+ * once, and later only the pieces that it needs.
  */
 import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import { decodeSummaryProof, type ElectionSummary, LIVE_FROM, verifyListed } from '../../core/ledger/index.ts'
@@ -26,23 +26,28 @@ interface Entry {
   readonly administrator: Uint8Array
 }
 
-/** Some elections of the list in its order, and the length of the whole list. */
+/** A piece of the election list, in the list's order, and the length of the whole list. */
 interface Piece {
   readonly entries: readonly Entry[]
   readonly length: number
 }
 
-/** A connection's cached knowledge of a long list. */
+/** The data that a connection caches about a list of more than `WHOLE_LIST_MAX` elections. */
 interface LongList {
   length: number
-  /** All elections before this place have ended, except those at the places in `live`. */
+  /**
+   * All elections before this position in the list have ended, except those whose positions are in `live`.
+   */
   scanned: number
   live: readonly number[]
 }
 
 const longLists = new WeakMap<Peers, LongList>()
 
-/** Reads the list, starting at position `from`. The head is that of the last piece. */
+/**
+ * Reads the election list, starting at position `from`. Returns it with the head that certifies the last
+ * piece.
+ */
 export async function askForList(reader: Reader, from: number): Promise<Proved<Piece>> {
   const long = longLists.get(reader.peers) ?? { length: 0, scanned: 0, live: [] }
   if (long.length - from <= WHOLE_LIST_MAX) {
@@ -70,8 +75,8 @@ async function readToEnd(reader: Reader, from: number): Promise<Proved<Piece>> {
 }
 
 /**
- * Asks peers for the live elections. Undefined if too few peers answer, because the others refuse the
- * question.
+ * Asks peers for the live elections. Undefined if too few peers answer, as when peers of earlier releases
+ * refuse the request.
  */
 async function askForLive(reader: Reader, long: LongList): Promise<readonly Entry[] | undefined> {
   const found = new Map<number, Entry>()
@@ -112,7 +117,7 @@ function pieceQuestion(reader: Reader, from: number): Question<Proved<Piece>> {
     request: encodeElectionsRequest({ from }),
     chunksMax: ELECTIONS_MAX,
     bytesMax: ANSWER_BYTES_MAX,
-    // The first proof comes with the head that certifies all of them.
+    // The first chunk has the first proof, and also the head that certifies all proofs.
     check: ([first, ...others], peer) =>
       checkProof(reader, first, peer, {
         decode: (proof) => ok([proof, ...others]),

@@ -1,4 +1,4 @@
-/** How voters answer a question with numbers, and how these are counted. */
+/** How voters answer a question of kind `numbers`, and how the answers are counted. */
 
 import type { AnyElection } from '../../core/election/index.ts'
 import { type StatedMethod, statedMethod } from '../../core/election/internal.ts'
@@ -7,8 +7,8 @@ import { shownQuestion } from './shown.ts'
 
 export interface QuestionMethod extends StatedMethod {
   /**
-   * The meaning of the numbers. In a `ranking`, 1 is the first place and 0 is none. With `grades`, 1 is the
-   * best grade, and every answer needs one. With `points`, more are better.
+   * The meaning of the numbers. `ranking`: 1 is the first place, and 0 means unranked. `grades`: 1 is the
+   * best grade, and every answer needs a grade. `points`: a higher number is better.
    */
   readonly numbers: 'ranking' | 'grades' | 'points'
   /** The highest number that an answer can get. */
@@ -76,7 +76,10 @@ export function numbersProblem(
     : `place ${wrong + 1} is missing, but place ${places[wrong]} is given`
 }
 
-/** Says why a counting method would leave out one of a ballot's answers; undefined if none would. */
+/**
+ * Says why a question's counting method would treat this ballot's answer as invalid. Undefined if all answers
+ * are valid.
+ */
 export function uncountableIn(
   { questions }: Pick<AnyElection, 'questions'>,
   answers: readonly (readonly number[])[],

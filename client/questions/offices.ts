@@ -1,6 +1,6 @@
 /**
- * Reads who holds the offices of the network: its validators, their decisions and open motions, and the
- * genesis file with their amendments. The file itself only names the founders.
+ * Reads who holds the offices of the network: the validators, their decisions and open motions, and the
+ * genesis file as amended by these decisions. The unamended file names only the founders.
  */
 import { equalBytes } from '../../core/base/index.ts'
 import {
@@ -43,7 +43,7 @@ export async function readGenesis(reader: Reader): Promise<CertifiedGenesis> {
   return certifiedGenesis(reader.trust.genesis, await readGovernance(reader))
 }
 
-/** Applies the amendments that were read to the genesis file. */
+/** Applies certified amendments to the genesis file. */
 export function certifiedGenesis(
   genesis: Genesis,
   { amendments, height, time }: Pick<CertifiedGovernance, 'amendments' | 'height' | 'time'>,

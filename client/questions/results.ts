@@ -1,6 +1,6 @@
 /**
- * Recomputes results on this device, from certified partial decryptions that are all verified: of an
- * election, and of a poll over several electorates.
+ * Recomputes the result of an election, or of a poll over several electorates, on this device. It verifies
+ * all certified partial decryptions.
  */
 import { loadArithmetic } from '../../core/crypto/index.ts'
 import { addCounts, type Counts } from '../../core/election/index.ts'
@@ -50,8 +50,8 @@ function resultOf({ record, ceremony, height }: CertifiedElection): Counts | und
 }
 
 /**
- * Reads a poll by its id, with all results so far and their sum. Fails with `unknown-election` if there is
- * none, if a part is missing, or if an election had that id first.
+ * Reads a poll by its id, with all results so far and their sum. Fails with `unknown-election` if the poll
+ * does not exist, if an electorate is missing, or if an election had the id before the poll.
  */
 export async function readPoll(reader: Reader, id: string): Promise<CertifiedPoll> {
   if (!isPollId(id))
@@ -61,7 +61,7 @@ export async function readPoll(reader: Reader, id: string): Promise<CertifiedPol
   const records = reads.map(({ record }) => record)
   const names = verifyPoll(reader.trust.networkId, id, records)
   if (!names.ok) throw new PsephosError('unknown-election', names.error.detail)
-  // An election can have taken the id while the electorates were read.
+  // Check the id again: an election may have taken it while the electorates were being read.
   await requireOwnId(reader, id, names.value.electorates.length)
   const electorates = names.value.electorates.map((name, number): Electorate => {
     const read = reads[number]!
@@ -85,7 +85,10 @@ export async function readPoll(reader: Reader, id: string): Promise<CertifiedPol
   }
 }
 
-/** Throws if an election had this id before electorate 0 was drafted. This needs no other electorate. */
+/**
+ * Throws if an election had the poll's id before electorate 0 was drafted. This check reads no other
+ * electorate.
+ */
 async function requireNoEarlierElection(reader: Reader, id: string): Promise<void> {
   const election = await placeOf(reader, id)
   if (election === undefined) return
@@ -126,7 +129,8 @@ async function readAll(reader: Reader, id: string): Promise<readonly CertifiedEl
   while (reads.length < MAX_ELECTORATES) {
     const numbers = Array.from({ length: ELECTORATES_AT_ONCE }, (_, i) => reads.length + i)
     const piece = numbers.map((number) => readElection(reader, electorateUuid(id, number)))
-    // The first error decides, and an error after the end of the poll does not matter.
+    // Wait for all reads, then handle them in order. Only the first error matters, and only if it comes
+    // before the end of the poll.
     await Promise.allSettled(piece)
     try {
       for (const read of piece) {

@@ -1,17 +1,17 @@
 /**
- * Translations of an election's texts. The last line of the election's description certifies their hash, so
- * pages can refuse any other file. The file itself lies beside the web pages, as `translations/HASH.json`.
- * Pages always show the original, too, because only the original is binding.
+ * Translations of an election's texts. The last line of the election's description certifies the hash of the
+ * translation file, so pages can refuse any other file. The file itself lies beside the web pages, as
+ * `translations/HASH.json`. Pages always show the original, too, because only the original is binding.
  */
 import { fromUtf8, sha256Hex, utf8 } from '../../core/base/index.ts'
 
 /**
- * For each language (BCP 47), translations by their original text. Texts without one, such as names, stay as
- * they are.
+ * For each language (BCP 47), a map from original texts to translations. Texts without a translation, such as
+ * names, stay as they are.
  */
 export type Translations = Readonly<Record<string, Readonly<Record<string, string>>>>
 
-/** Maximum bytes of a file with translations: a long ballot in thirty languages. */
+/** Maximum bytes of a translation file: enough for a long ballot in thirty languages. */
 export const TRANSLATIONS_BYTES_MAX: number = 256 * 1024
 
 const LINE = /(?:^|\n)Translations: ([0-9a-f]{64})\s*$/
@@ -32,7 +32,7 @@ export function certifyTranslations(
 export function readDescription(description: string): { readonly text: string; readonly file?: string } {
   const found = LINE.exec(description)
   if (found === null) return { text: description }
-  // A pattern for several line breaks would take quadratic time.
+  // Trim trailing line breaks in a loop, because a regular expression for them would take quadratic time.
   let end = found.index
   while (description[end - 1] === '\n') end--
   return { text: description.slice(0, end), file: `${found[1]}.json` }

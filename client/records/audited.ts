@@ -8,8 +8,8 @@ import type { AnyResult } from '../../core/election/internal.ts'
 import { type ElectionRecord, resultOf } from '../../core/ledger/index.ts'
 
 /**
- * Says how a sound archive differs from the certified record of an election. Undefined if it does not
- * differ.
+ * Says how an archive that passed its audit differs from the election's certified record. Undefined if they
+ * agree.
  */
 export function differenceOf(record: ElectionRecord, report: AuditReport): string | undefined {
   const { uuid } = record.draft

@@ -1,11 +1,16 @@
-/** Finds the trustees that an election waits for after its closing, also while they open tickets. */
+/**
+ * Finds the trustees that an election waits for after it has closed, including trustees that must open
+ * tickets.
+ */
 import { exchangeUuid } from '../../core/election/internal.ts'
 import { type ElectionRecord, type MissingDecryptions, missingDecryptions } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '../types.ts'
 
-/** Lists the exchanges whose open batch of tickets delays the count. */
+/**
+ * Lists the exchanges that have an unfinished batch of tickets. The election's count waits for these batches.
+ */
 export function awaitedExchanges({
   draft,
   phase,
@@ -15,7 +20,10 @@ export function awaitedExchanges({
   return open.map(({ exchange }) => ({ number: exchange, uuid: exchangeUuid(draft.uuid, exchange) }))
 }
 
-/** Reads an election with the ceremonies of its awaited exchanges. Leaves out those that cannot be read. */
+/**
+ * Reads an election, and the key ceremonies of the exchanges that it waits for. If an exchange cannot be
+ * read, returns only the ceremonies read so far.
+ */
 export async function askWithExchanges(reader: Reader, uuid: string): Promise<CertifiedElection> {
   const read = await readElection(reader, uuid)
   const exchanges: ExchangeCeremony[] = []
@@ -30,15 +38,16 @@ export async function askWithExchanges(reader: Reader, uuid: string): Promise<Ce
   return exchanges.length === 0 ? read : { ...read, exchanges }
 }
 
-/** The next step of an open batch of tickets, and the trustees that it needs. */
+/** The next step of an unfinished batch of tickets, and the trustees that the step needs. */
 export interface TicketStep extends MissingDecryptions {
   readonly step: 'shuffle' | 'decrypt'
 }
 
 /**
- * Returns the next step of each open batch, and the positions of the trustees that it needs. An exchange has
- * the trustees of its election, but its ceremony may have excluded different ones. So if that ceremony is
- * unknown, only the number of needed members is given.
+ * Returns the next step of each unfinished batch of tickets, and the positions of the trustees that the step
+ * needs. An exchange has the same trustees as its election, but the exchange's ceremony may have excluded
+ * different ones. So if the exchange's ceremony is unknown, the result gives only the number of members
+ * needed, not which ones.
  */
 export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremony): readonly TicketStep[] {
   const { draft, phase, tickets } = record
@@ -59,7 +68,10 @@ export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremon
   })
 }
 
-/** Returns the trustees that any open batch waits for. `needed` is the most that one batch needs. */
+/**
+ * Returns the trustees that any unfinished batch of tickets waits for. `needed` is the highest number that a
+ * single batch needs.
+ */
 export function missingForTickets(election: ElectionWithCeremony): MissingDecryptions {
   const all = ticketSteps(election)
   const distinct = (places: readonly number[]): readonly number[] =>

@@ -4,8 +4,8 @@
  * least a day and has at least DAY_BALLOTS_MIN ballots: quiet days are merged with their neighbours. No
  * ballot is named.
  *
- * Nobody signs such a list. The client finds the last ballot before each midnight in certified blocks. The
- * certified position of this ballot on the board says how many ballots came before it.
+ * Nobody signs these daily figures. The client finds the last ballot before each midnight in certified
+ * blocks. The certified position of this ballot on the board says how many ballots came before it.
  */
 import { decodeTransaction, isEncodedBallot, transactionId } from '../../core/ledger/index.ts'
 import { MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
@@ -18,8 +18,8 @@ import type { BallotDays, ElectionRecords } from './types.ts'
 const DAY_MS = 86_400_000
 
 /**
- * Reads the ballots by day. Returns no rows instead of a single one, which would only repeat the total.
- * `opening` is the height at which the voting began.
+ * Reads the number of ballots for each day. Returns no rows if there would be only one, because a single row
+ * only repeats the total. `opening` is the height at which the voting began.
  */
 export async function readDays(
   reader: Reader,
@@ -36,7 +36,8 @@ export async function readDays(
     for (const to of midnights(from, end)) {
       const { height } = await firstBlockAt(reader, to, { above: before.height, upTo: read.height }, genesis)
       const count = await ballotsBefore(reader, draft.uuid, before, height)
-      // The search gave up; merge this day into the next row.
+      // No ballot was found within `QUIET_BLOCKS_MAX` blocks before this midnight; merge this day into the
+      // next row.
       if (count === undefined) continue
       before = { height, ballots: count }
       if (count - told < DAY_BALLOTS_MIN) continue
@@ -53,8 +54,8 @@ export async function readDays(
 }
 
 /**
- * Returns the midnights (UTC) between two times. For a long voting period, returns only every second, third
- * or later one.
+ * Returns the midnights (UTC) between two times. For a long period, skips midnights at regular intervals so
+ * that there are at most `DAY_ROWS_MAX` rows.
  */
 function midnights(from: number, to: number): readonly number[] {
   const first = Math.floor(from / DAY_MS) + 1
@@ -66,8 +67,8 @@ function midnights(from: number, to: number): readonly number[] {
 }
 
 /**
- * Counts the ballots before the height `upTo`. `before` has the count at a lower one. Undefined if no ballot
- * is found within `QUIET_BLOCKS_MAX` blocks.
+ * Counts the ballots before the height `upTo`, by searching backwards for the last ballot. `before` gives the
+ * count at a lower height. Undefined if no ballot is found within `QUIET_BLOCKS_MAX` blocks.
  */
 async function ballotsBefore(
   reader: Reader,

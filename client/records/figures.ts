@@ -1,4 +1,4 @@
-/** Reads the figures of an election from its record, and adds up those of a poll. */
+/** Reads the figures of an election from its record, and adds up the figures of a poll's electorates. */
 
 import { type AnyQuestion, addCounts, isNumbers } from '../../core/election/index.ts'
 import type { AnyResult } from '../../core/election/internal.ts'
@@ -31,7 +31,7 @@ export function recordFigures(record: ElectionRecord): Figures {
   }
 }
 
-/** Divides a result into votes that are added up, and rankings and grades. */
+/** Splits a result into the summed votes (`result`) and the individual rankings and grades (`numbers`). */
 export function splitVotes(
   questions: readonly AnyQuestion[],
   result: AnyResult | undefined,
@@ -54,7 +54,8 @@ function paperFigures(record: ElectionRecord): PaperFigures | undefined {
 }
 
 /**
- * Whether a result lacks votes on paper: their totals are not agreed yet, or they have rankings or grades.
+ * Whether a result lacks the votes on paper, because the registrars have not agreed on the totals yet or
+ * because a question is ranked or graded.
  */
 export function lacksPaperVotes(figures: Pick<Figures, 'paper' | 'questions'>): boolean {
   return (
@@ -62,7 +63,7 @@ export function lacksPaperVotes(figures: Pick<Figures, 'paper' | 'questions'>): 
   )
 }
 
-/** Adds up the figures of elections with the same questions. The first one must have a result. */
+/** Adds up the figures of elections with the same questions. The first election must have a result. */
 export function addFigures([first, ...others]: readonly [Figures, ...Figures[]]): Figures {
   const all = [first, ...others]
   const add = (of: (figures: Figures) => number): number => all.reduce((sum, one) => sum + of(one), 0)
@@ -70,7 +71,8 @@ export function addFigures([first, ...others]: readonly [Figures, ...Figures[]])
   return {
     ...first,
     result: others.reduce((sum, one) => addCounts(sum, one.result ?? []), first.result ?? []),
-    // Most counting methods need all ballots together: their results do not add up.
+    // Pool the rankings and grades. Most counting methods need all ballots together, because partial results
+    // cannot be added up.
     ...(first.numbers && {
       numbers: first.numbers.map((_, question) => all.flatMap(({ numbers }) => numbers?.[question] ?? [])),
     }),
@@ -94,8 +96,8 @@ export function pollFigures({ electorates }: CertifiedPoll): Figures | undefined
 }
 
 /**
- * Like {@link pollFigures}, but with the paper totals of all electorates, even of those without a result.
- * Programs get these sums in CSV and JSON.
+ * Adds up a poll like {@link pollFigures}, but includes the paper totals of electorates that have no result
+ * yet. Programs get these sums in CSV and JSON.
  */
 export function publishedPollFigures(poll: CertifiedPoll): Figures | undefined {
   const figures = pollFigures(poll)
@@ -104,8 +106,8 @@ export function publishedPollFigures(poll: CertifiedPoll): Figures | undefined {
 }
 
 /**
- * Adds up the paper ballots of all elections. If one of them has no count yet, the sum shows fewer paper
- * ballots than voters struck off.
+ * Adds up the paper ballots of all elections. If an election has no paper totals yet, the sum shows fewer
+ * paper ballots than struck-off voters.
  */
 function addPaper(all: readonly Figures[]): PaperFigures {
   const papers = all.flatMap(({ paper }) => (paper === undefined ? [] : [paper]))

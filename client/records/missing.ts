@@ -23,14 +23,14 @@ import { workParts } from './mixing.ts'
 import type { Act, ActKind } from './types.ts'
 
 /**
- * Notes that an act must exist. `name` is its name for people; `of` is the attempt, the roll or the number
- * that it belongs to.
+ * Records that an act must exist. `name` describes the act to people. `of` is the ceremony attempt, roll hash
+ * or number that identifies the act.
  */
 type Expect = (kind: ActKind, author: Uint8Array, name: string, of?: string | number) => void
 
 /**
- * The acts that trustees publish in each step of a ceremony. Mandatory trustees take part only in the two
- * middle steps.
+ * The act that a trustee publishes in each step of a key ceremony. Mandatory trustees take part only in the
+ * two middle steps.
  */
 const PARTS = ['ceremonyCertificate', 'ceremonyCommitment', 'ceremonyDealing', 'ceremonyKey'] as const
 const MANDATORY_PARTS = [undefined, 'ceremonyCommitment', 'trusteeKey', undefined] as const
@@ -136,7 +136,7 @@ export function accuserOf({ kind, place, other }: CeremonyFault): number | undef
   return kind === 'false-complaint' ? place : undefined
 }
 
-/** Describes the lists of voters on paper that the record counts but `acts` lack. */
+/** Describes the lists of struck-off voters that the record counts but that are missing from `acts`. */
 function strikes({ draft, paper, tickets }: ElectionRecord, acts: readonly Act[]): readonly string[] {
   const missingOf = (of: ActKind, numbers: readonly number[] = []): readonly string[] =>
     numbers.flatMap((lists, registrar) => {
@@ -149,7 +149,7 @@ function strikes({ draft, paper, tickets }: ElectionRecord, acts: readonly Act[]
   return [...missingOf('rollStrike', paper?.lists), ...missingOf('ticketStrike', tickets?.lists)]
 }
 
-/** Describes the tickets and decryptions of finished batches that `acts` lack. */
+/** Describes the shuffles and decryptions of finished ticket batches that are missing from `acts`. */
 function openedTickets({ tickets }: ElectionRecord, acts: readonly Act[]): readonly string[] {
   if (tickets === undefined) return []
   const isOpen = new Set(tickets.open.map(({ number }) => number))
@@ -169,8 +169,8 @@ function openedTickets({ tickets }: ElectionRecord, acts: readonly Act[]): reado
 }
 
 /**
- * Describes the parts of the accepted roll that `acts` lack. Its registrar may have sent other parts under
- * the same hash before, which prove nothing.
+ * Describes the parts of the accepted roll that are missing from `acts`. A part counts only if it has the
+ * right size, because the registrar may earlier have sent other parts under the same hash.
  */
 function rollParts({ roll }: ElectionRecord, acts: readonly Act[]): readonly string[] {
   if (roll === undefined) return []

@@ -1,7 +1,7 @@
 /**
  * The acts of a mixnet (`core/ledger/mixing/mixing.ts`). A shuffle or decryption may need several
- * transactions, which are shown as one act. The certified record says what each of them was: an accepted
- * shuffle, an accepted decryption, or work that does not count.
+ * transactions, which are shown as one act. The certified record says what each act was: an accepted shuffle,
+ * an accepted decryption, or work that does not count.
  */
 import { toHex } from '../../core/base/index.ts'
 import { choiceCount, isNumbers } from '../../core/election/index.ts'
@@ -20,7 +20,7 @@ import type { Act } from './types.ts'
 interface Work {
   readonly owner: number
   readonly what: 'shuffle' | 'decryption'
-  /** In hexadecimal. */
+  /** The hash of the whole shuffle or decryption, in hexadecimal. */
   readonly hash: string
 }
 
@@ -35,7 +35,7 @@ function acceptedWork({ mixing, decryptions }: ElectionRecord): readonly Work[] 
   ]
 }
 
-/** Returns the number of transactions that a whole shuffle or decryption has. */
+/** Returns the number of transactions needed to publish a whole shuffle or decryption. */
 function partCount({ draft: { questions }, voted }: ElectionRecord, what: Work['what']): number {
   const rows = questions.filter(isNumbers).length
   const sums = questions.reduce((sum, question) => sum + choiceCount(question), 0)
@@ -50,7 +50,10 @@ export function workParts(record: ElectionRecord): readonly (Work & { readonly i
   )
 }
 
-/** The parts of one shuffle or decryption. The trustee chooses the hash, so it proves nothing. */
+/**
+ * The parts of one shuffle or decryption. The trustee states `hash` itself, so the hash alone does not prove
+ * that the publication was accepted.
+ */
 interface Publication {
   readonly author: string | undefined
   readonly hash: string
@@ -92,8 +95,8 @@ function standingsOf(
   for (const { owner, what, hash } of acceptedWork(record)) {
     const count = partCount(record, what)
     const whole = publishedBy(owner).filter(({ parts }) => parts.length >= count)
-    // A trustee's accepted shuffle comes right after its false ones. Its accepted decryption is its last
-    // work.
+    // Find the accepted publication by position. A trustee's accepted shuffle directly follows its false
+    // shuffles, and its accepted decryption is its last publication.
     const fault = mixing?.faults.find((one) => one.owner === owner && one.kind === 'false-shuffle')
     const candidates = what === 'shuffle' ? whole.slice(0, (fault?.times ?? 0) + 1) : whole
     standings.set(
@@ -104,7 +107,7 @@ function standingsOf(
   return standings
 }
 
-/** Joins the parts of each shuffle and decryption into one act, in the place of the last part. */
+/** Merges the parts of each shuffle or decryption into one act, which takes the position of the last part. */
 export function joinedWork(election: ElectionWithCeremony, acts: readonly Act[]): readonly Act[] {
   const all = publicationsIn(acts)
   const standings = standingsOf(election, all)
@@ -130,7 +133,7 @@ export function joinedWork(election: ElectionWithCeremony, acts: readonly Act[])
   })
 }
 
-/** Says why the mixnet went on without a trustee. `place` is that of the trustee in the draft. */
+/** Says why the mixnet went on without a trustee. `place` is the trustee's position in the draft. */
 export function faultOfMixing(
   draft: ElectionDraft,
   place: number,

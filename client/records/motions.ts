@@ -1,6 +1,7 @@
 /**
- * Finds motions by the first digits of their ids, also those that the state has dropped. Peers name the
- * blocks, and the blocks are certified. So one honest peer reveals a motion, and no peer can make one up.
+ * Finds motions by the first digits of their ids, including motions that the state has dropped. Peers name
+ * the blocks to read, and the blocks are certified. So one honest peer is enough to find a motion, and no
+ * peer can invent one.
  */
 import { decodeTransaction, isEncodedBallot, transactionId } from '../../core/ledger/index.ts'
 import { idSubject } from '../../network/index.ts'

@@ -1,8 +1,8 @@
 /**
  * Verifies the batches of tickets that trustees have opened to strike off voters who voted on paper
- * (`core/ledger/tickets/ticket-batches.ts`). The check does not trust the validators. It verifies the
- * signatures of enough registrars for each ticket, of the ticket's owner for its ballot, and of the trustees
- * for each shuffle and decryption.
+ * (`core/ledger/tickets/ticket-batches.ts`). The check does not trust the validators. It verifies that enough
+ * registrars signed each ticket, that the ticket's owner signed the ticket's ballot, and that the trustees
+ * signed each shuffle and decryption.
  */
 import { fromHex, toHex } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
@@ -21,12 +21,12 @@ import { type Reader, readTransaction } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import type { Act } from './types.ts'
 
-/** Maximum questions that are sent to peers at once. */
+/** Maximum number of questions that are sent to peers in parallel. */
 const AT_ONCE = 8
 
 /**
- * Returns the credentials, in hexadecimal, that the batches of an election have struck off. Throws
- * `urn-wrong` if something was not signed or does not verify.
+ * Returns the credentials, in hexadecimal, that an election's ticket batches have struck off. Throws
+ * `urn-wrong` if a signature is missing or a proof fails.
  */
 export async function readOpened(
   reader: Reader,

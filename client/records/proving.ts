@@ -9,8 +9,8 @@ import type { CertifiedGenesis } from '../types.ts'
 import type { ProvingBlock } from './types.ts'
 
 /**
- * Returns a verified head with the names that its signers had at that height, or with their numbers if the
- * validators of that height are not known.
+ * Describes a verified head as a `ProvingBlock`. Signers get the names that they had at that height, or
+ * numbers if the validators of that height are unknown.
  */
 export function provingBlock(head: SignedHead, genesis: CertifiedGenesis): ProvingBlock {
   const { height, time, validatorsRoot: root } = head.header

@@ -1,8 +1,8 @@
 /**
  * Reads the records of an election: every act on the chain that concerns it, with the blocks that contain
- * them. Peers cannot prove that they name all these blocks, so the client asks two peers and merges their
- * answers. The content of a block is certified. The certified record of the election shows whether an act is
- * missing (`missing.ts`).
+ * them. A peer cannot prove that its list of these blocks is complete, so the client asks two peers and
+ * merges their answers. The content of a block is certified. The certified record of the election shows
+ * whether an act is missing (`missing.ts`).
  */
 import { equalBytes, refuse, toHex } from '../../core/base/index.ts'
 import {
@@ -34,7 +34,7 @@ import { firstBlockAt, provingBlock } from './proving.ts'
 import { storyOf, type Turns, turnsOf } from './story.ts'
 import type { Act, ActTransaction, ElectionRecords, ProvingBlock } from './types.ts'
 
-/** Maximum missing acts that an error message names. The others are only counted. */
+/** Maximum number of missing acts that an error message names. Further missing acts are only counted. */
 const NAMED = 4
 
 /**
@@ -47,8 +47,8 @@ export async function readRecords(reader: Reader, uuid: string): Promise<Electio
 }
 
 /**
- * Reads only the acts that have transactions, and the record that shows that none is missing. Fails like
- * {@link readRecords}.
+ * Reads only the acts that have transactions, and the election's record, which shows that no act is missing.
+ * Fails like {@link readRecords}.
  */
 export async function readActs(
   reader: Reader,
@@ -70,7 +70,7 @@ async function findActs(reader: Reader, uuid: string): Promise<FoundActs> {
   const genesis = await readGenesis(reader)
   const collection = createCollection({ genesis, draft: read.record.draft }, convictions)
   let missing: readonly string[] = []
-  // If two peers leave something out, another one may have it.
+  // Ask two peers first. If they leave out an act, ask more peers.
   for (const peers of [READ_PEERS, LIGHT_PEERS_MAX]) {
     await collect(reader, read, peers, collection)
     missing = missingActs(read, collection.acts())
@@ -86,8 +86,8 @@ async function findActs(reader: Reader, uuid: string): Promise<FoundActs> {
 type Collection = ReturnType<typeof createCollection>
 
 /**
- * Selects the acts of one election from certified blocks, in any order. Evidence counts only if it led to one
- * of these convictions.
+ * Collects the acts of one election from certified blocks, which may arrive in any order. Evidence against a
+ * validator counts only if it led to one of `convictions`.
  */
 function createCollection(registers: Registers, convictions: readonly Conviction[]) {
   const { uuid } = registers.draft
@@ -96,12 +96,13 @@ function createCollection(registers: Registers, convictions: readonly Conviction
     if (transaction.kind === 'draft') return transaction.draft.uuid === uuid
     return 'uuid' in transaction && transaction.uuid === uuid
   }
-  // A registrar can repeat almost all voters in each of its lists, so equal credentials share one string.
+  // Equal credentials share one string to save memory, because a registrar can repeat almost all voters in
+  // each of its lists.
   const credentials = new Map<string, string>()
   const shared = (hex: string): string => credentials.get(hex) ?? credentials.set(hex, hex).get(hex)!
   const compact = (act: Act): Act => (act.struck ? { ...act, struck: act.struck.map(shared) } : act)
   const taken = new Map<number, readonly Act[]>()
-  /** The blocks of the acts, by height. */
+  /** The blocks that contain acts, by height. */
   const blocks = new Map<number, ProvingBlock>()
   return {
     blocks,
@@ -110,8 +111,9 @@ function createCollection(registers: Registers, convictions: readonly Conviction
     /** The acts of all transactions, in order. */
     acts: (): readonly Act[] => [...taken].sort(([a], [b]) => a - b).flatMap(([, acts]) => acts),
     /**
-     * Adds a block, and returns whether it has an act of the election. A block that has only evidence is
-     * added only if `isMeanwhile` says that it falls within the election.
+     * Adds a block, and returns whether it has an act of the election. A block whose only acts are evidence
+     * against validators is added only with `isMeanwhile`, which says that the block dates from the time of
+     * the election.
      */
     take: ({ height, transactions, head }: VerifiedBlock, isMeanwhile = false): boolean => {
       const acts: Act[] = []
@@ -169,7 +171,8 @@ function firstRun(heights: readonly number[]): BlocksRequest {
 }
 
 /**
- * Heights with acts, the peers that named each of them, and the height up to which all answers are complete.
+ * The heights of blocks with acts, and the peers that named each height. All peers' lists are complete up to
+ * the height `upTo`.
  */
 interface Page {
   readonly named: ReadonlyMap<number, readonly PeerName[]>
@@ -184,7 +187,7 @@ export async function readHeights(
 ): Promise<Page> {
   const question: Question<readonly number[]> = {
     protocol: 'acts',
-    // Never settle early, because nothing proves that a peer has named all heights.
+    // Keep waiting for slow peers, because nothing proves that a peer has named all heights.
     settles: () => false,
     request: encodeActsRequest(request),
     chunksMax: 1,
@@ -208,7 +211,7 @@ export async function readHeights(
 }
 
 /**
- * Completes the records with the events that depend on time, and with evidence against validators during the
+ * Adds the opening and the closing to the records, and any evidence against validators from the time of the
  * election.
  */
 async function complete(

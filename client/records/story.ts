@@ -2,7 +2,8 @@
  * Adds the events that follow from acts by the ledger's rules: the key is made, the roll is accepted, the
  * election is frozen, opened, closed, tallied or abandoned, or a trustee is left out. Nobody signs these
  * events, and no transaction contains them. The certified record says that they happened. The rules of
- * `core/ledger/` say when: with the last act that they required, or with the first block of a certain time.
+ * `core/ledger/` say when: an event happens with the last act that it requires, or in the first block that
+ * reaches a certain time.
  */
 import { assert, toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
@@ -13,7 +14,7 @@ import { accuserOf } from './missing.ts'
 import { faultOfMixing, joinedWork } from './mixing.ts'
 import type { Act } from './types.ts'
 
-/** Heights of the first blocks whose time had reached the opening and the closing of an election. */
+/** Heights of the first blocks that reached an election's opening time and its closing time. */
 export interface Turns {
   readonly opening?: number
   readonly closing?: number
@@ -25,14 +26,17 @@ interface Placed {
   readonly order: number
 }
 
-/** Returns which of opening and closing the election has passed, so that the caller can find their blocks. */
+/**
+ * Returns which of the two times, opening and closing, the election has passed, so that the caller can find
+ * the blocks of these times.
+ */
 export function turnsOf(read: CertifiedElection): readonly (keyof Turns)[] {
   const { board, phase } = read.record
   if (board !== undefined) return phase === 'open' ? ['opening'] : ['opening', 'closing']
   return phase === 'abandoned' && !wasGivenUp(read) ? ['opening'] : []
 }
 
-/** Returns all events of an election in order. `acts` are those of transactions, complete and in order. */
+/** Returns all events of an election in order. `all` must hold every act that has a transaction, in order. */
 export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Turns): readonly Act[] {
   const acts = joinedWork(read, all)
   const { record, ceremony } = read
@@ -41,7 +45,7 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
   const add = (kind: Act['kind'], text: string, place: number): void => {
     placed.push(after(acts, place, kind, text))
   }
-  /** Places an event that only depends on time at the beginning of its block. */
+  /** Places an event that depends only on time before all acts of its block. */
   const addAt = (kind: Act['kind'], text: string, height: number | undefined): void => {
     assert(height !== undefined, 'the first block of a time was found')
     const next = acts.findIndex((act) => act.height >= height)
@@ -95,8 +99,9 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
 }
 
 /**
- * Places the exclusion of a trustee. It follows the complaint that caused it. After a missed deadline, it
- * goes before the first act of the next attempt, or else after the last act of this one.
+ * Places the event that excludes a trustee from the key ceremony. If a complaint caused the exclusion, the
+ * event follows the complaint. If the trustee missed a deadline, the event precedes the first act of the next
+ * attempt; without a next attempt, it follows the last act of the failed attempt.
  */
 function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: CeremonyFault): Placed {
   const { attempt } = fault
@@ -114,8 +119,9 @@ function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: Cer
 }
 
 /**
- * Places an event for each trustee that the mixnet skipped. A false shuffle or decryption is judged in the
- * block of its last part. No transaction shows when the turn of a silent trustee ended.
+ * Places an event for each trustee that the mixnet skipped. For a false shuffle or decryption, the event is
+ * in the block of its last part. For a silent trustee, it is placed at the closing, because no transaction
+ * shows when the trustee's turn ended.
  */
 function passedOver(
   { record, ceremony }: CertifiedElection,
@@ -141,7 +147,8 @@ function passedOver(
 }
 
 /**
- * Whether an election that never opened was abandoned because of the trustees, and not because it was late.
+ * Whether an election that never opened was abandoned because of its trustees, rather than because it was not
+ * ready at its opening time.
  */
 function wasGivenUp({ record, ceremony }: CertifiedElection): boolean {
   return endOf(ceremony) !== undefined || (ceremony.step === 'done' && record.roll !== undefined)

@@ -1,6 +1,6 @@
 /**
  * Reads which voters are struck off because they vote on paper. The registrars' lists are acts on the chain;
- * the certified record shows how many there are.
+ * the certified record says how many voters are struck off.
  */
 import { errorOf } from '../error.ts'
 import { type Reader, readElection } from '../reads.ts'
@@ -20,7 +20,8 @@ export async function readStruckOff(reader: Reader, uuid: string): Promise<Reado
   const opened = acts.flatMap(({ kind, struck = [] }) => (kind === 'ticketDecryption' ? struck : []))
   const named = [...strikers].flatMap(([key, { size }]) => (size >= draft.registrarThreshold ? [key] : []))
   let all = new Set([...named, ...opened])
-  // A voter can hand in a credential that is on no roll, or is another voter's. The ledger skips those.
+  // A decrypted ticket can hold a credential that is on no roll, or is another voter's. The ledger skips such
+  // credentials, so verify the batches if the numbers differ.
   if (opened.length > 0 && all.size !== certified?.struck) {
     const { readOpened } = await import('./opened.ts')
     all = new Set([...named, ...(await readOpened(reader, read, acts))])

@@ -2,8 +2,8 @@
 import type { Act } from './types.ts'
 
 /**
- * Maximum consecutive roll parts or lists of struck-off voters that are shown one by one. More are merged
- * into one act.
+ * Maximum number of consecutive roll parts, or lists of struck-off voters, that are shown one by one. A
+ * longer series is merged into one act.
  */
 const PARTS_TOLD_MAX = 8
 

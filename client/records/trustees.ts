@@ -27,7 +27,7 @@ import { missingForTickets, type TicketStep, ticketSteps } from './awaited.ts'
 
 export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited.ts'
 
-/** Maximum names that a sentence lists. Further names are only counted. */
+/** Maximum number of names that a sentence lists. Further names are only counted. */
 const NAMED = 8
 
 /**
@@ -39,15 +39,18 @@ export type TrusteeRole = 'mandatory' | 'member' | 'left-out'
 /** A trustee of an election, as programs receive it. */
 export interface TrusteeView {
   readonly name: string
-  /** Hexadecimal. */
+  /** The trustee's public key, in hexadecimal. */
   readonly publicKey: string
   readonly role: TrusteeRole
-  /** Its number in the Belenios structure, from 1. Absent if it was left out. */
+  /**
+   * The trustee's number in Belenios' list of trustees, from 1. Absent if the trustee was left out of the
+   * ceremony.
+   */
   readonly owner?: number
-  /** Whether the election is waiting for it now. */
+  /** Whether the election is waiting for this trustee now. */
   readonly awaited: boolean
   readonly hasDecrypted: boolean
-  /** Only in elections whose ballots are shuffled. */
+  /** Whether the trustee has shuffled. Present only in elections whose ballots are shuffled. */
   readonly hasShuffled?: boolean
 }
 
@@ -84,8 +87,8 @@ function awaitedNow(election: ElectionWithCeremony): readonly number[] {
 }
 
 /**
- * Returns the ceremony for programs. `deadline` is when members that are still missing are left out;
- * absent if the ceremony waits for none.
+ * Describes the key ceremony for programs. `deadline` is the time at which members that have not done the
+ * current step are left out. It is absent if the ceremony waits for no member.
  */
 export function ceremonyView({ record: { draft }, ceremony }: ElectionWithCeremony): object {
   const { attempt, step, deadline, faults } = ceremony
@@ -124,7 +127,7 @@ export function partText(election: ElectionWithCeremony, place: number): string 
   const { record, ceremony } = election
   const role = roleOf(election, place)
   const isAwaited = awaitedNow(election).includes(place)
-  // A trustee that was left out of the election's key can have a part of the exchange's.
+  // A trustee that was left out of the election's ceremony can still hold a share of an exchange's key.
   if (record.phase === 'sorting' && isAwaited) return 'opening of tickets awaited'
   if (role === 'left-out' || record.phase === 'abandoned') return ''
   if (record.phase === 'decrypting' || record.phase === 'tallied') {
@@ -186,8 +189,8 @@ export function thresholdText({ record, ceremony }: ElectionWithCeremony, office
 }
 
 /**
- * Describes the step of the key ceremony, the trustees that it waits for, and until when. It waits for
- * mandatory trustees until the election opens.
+ * Describes the step of the key ceremony, the trustees that it waits for, and until when. Mandatory trustees
+ * have time until the election opens.
  */
 export function ceremonyText(election: ElectionWithCeremony): string {
   const { record, ceremony } = election
@@ -248,7 +251,7 @@ function decryptingText(election: ElectionWithCeremony): string {
   return needed === 0 ? `waits for ${first}` : `waits for ${first}, and for ${needed} more ${of}`
 }
 
-/** Lists up to `NAMED` of these trustees by name, and counts the others. */
+/** Lists up to `NAMED` trustees by name, followed by the number of further trustees. */
 function namesText({ record }: ElectionWithCeremony, places: readonly number[]): string {
   const names = places.map((place) => nameAt(record.draft, place))
   const rest = names.length - NAMED

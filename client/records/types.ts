@@ -4,14 +4,18 @@ import type { CertifiedHead } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../types.ts'
 
-/** Transactions that are acts: those of an election, and evidence, which may occur during the election. */
+/**
+ * The transactions that count as acts: an election's own transactions, and evidence against validators, which
+ * may be published during the election.
+ */
 export type ActTransaction = Extract<
   Transaction,
   { readonly uuid: string } | { readonly kind: 'draft' | 'evidence' }
 >
 
 /**
- * The kind of an act: a transaction of this kind, or a consequence of the ledger's rules, which nobody signs.
+ * The kind of an act: either the kind of its transaction, or an event that follows from the ledger's rules
+ * and that nobody signs.
  */
 export type ActKind =
   | ActTransaction['kind']
@@ -24,22 +28,21 @@ export interface Actor {
   readonly office: 'administrator' | 'registrar' | 'trustee' | 'validator'
   /** The name of the office holder at that time; for a trustee, the name in the draft. */
   readonly name: string
-  /** In hexadecimal. */
+  /** The actor's public key, in hexadecimal. */
   readonly publicKey: string
 }
 
 /** One act of an election. */
 export interface Act {
   readonly kind: ActKind
-  /** A sentence without its subject, which is `by`. Without `by`, a whole sentence. */
+  /** A sentence that lacks its subject, which is `by`. If there is no `by`, a whole sentence. */
   readonly text: string
   readonly by?: Actor
-  /** Height of the block that contains it. */
+  /** Height of the block that contains the act. */
   readonly height: number
   /**
-   * If absent, the act was in exactly that block. The effect of a deadline has no transaction and shows only
-   * in a later or earlier act: `latest` means in that block or before it, `earliest` in that block or after
-   * it.
+   * Set if `height` is only a bound, because a missed deadline has no transaction of its own. `latest`: the
+   * act happened in that block or before. `earliest`: in that block or after.
    */
   readonly bound?: 'latest' | 'earliest'
   /** The transaction's id in hexadecimal; absent if there is no transaction. */
@@ -48,25 +51,29 @@ export interface Act {
   readonly attempt?: number
   readonly roll?: RollPart
   /**
-   * Public credentials to be struck off, in hexadecimal. The ledger skips false ones from a batch of tickets.
+   * Public credentials to be struck off, in hexadecimal. If they come from a batch of tickets, the ledger
+   * skips the invalid ones.
    */
   readonly struck?: readonly string[]
   /** The number of the batch of tickets that trustees open. */
   readonly batch?: number
-  /** How many tickets a registrar named, or how many are in a batch that a trustee shuffled first. */
+  /**
+   * The number of tickets that a registrar named or, for the first shuffle of a batch, the number of tickets
+   * in the batch.
+   */
   readonly tickets?: number
   /**
    * Identifies one part of a shuffle or decryption: the SHA-256 of the whole, in
    * hexadecimal, and the part's number from 0.
    */
   readonly work?: { readonly hash: string; readonly index: number }
-  /** The number of this statement among its author's statements about the paper ballots. */
+  /** For paper totals: the sequence number of this statement among the same registrar's statements. */
   readonly number?: number
 }
 
-/** Identifies a roll, and for a chunk its part. */
+/** Identifies a roll and, if the act published one part of the roll, that part. */
 export interface RollPart {
-  /** In hexadecimal. */
+  /** The roll's hash, in hexadecimal. */
   readonly hash: string
   readonly index?: number
   readonly voters?: number
@@ -76,13 +83,13 @@ export interface RollPart {
 export interface ProvingBlock extends ReadAt {
   /** The block id, 64 hexadecimal digits. */
   readonly blockId: string
-  /** Names of the validators whose signatures are in the certificate: a quorum. */
+  /** Names of the validators that signed the certificate. They form a quorum. */
   readonly signers: readonly string[]
   /** The encoded header and certificate. */
   readonly head: CertifiedHead
 }
 
-/** The number of ballots from one time up to another, which is excluded. */
+/** The number of ballots cast from `from` up to, but excluding, `to`. */
 export interface BallotDays {
   /** Milliseconds since 1970: a midnight (UTC), or the opening. */
   readonly from: number
@@ -102,12 +109,13 @@ export interface ElectionRecords {
   readonly read: CertifiedElection
   /** The holders of each office. */
   readonly genesis: CertifiedGenesis
-  /** In order. */
+  /** The acts, oldest first. */
   readonly acts: readonly Act[]
   /** The blocks that `acts` refer to, in ascending order. */
   readonly blocks: readonly ProvingBlock[]
   /**
-   * The ballots by day (`days.ts`). Empty if this would reveal too much about too few people, or nothing new.
+   * The ballots by day (`days.ts`). Empty if there are too few ballots to hide when individuals voted, or if
+   * a single row would only repeat the total.
    */
   readonly days: readonly BallotDays[]
 }

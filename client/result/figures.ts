@@ -12,8 +12,8 @@ export interface Figures {
   /** The votes that are added up. Rankings and grades have an empty row here. */
   readonly result?: Counts
   /**
-   * The ballots of each ranked or graded question; empty for others. Missing without a result or such a
-   * question.
+   * The decrypted ballots of each ranked or graded question, and an empty row for each other question.
+   * Missing if there is no result yet, or no ranked or graded question.
    */
   readonly numbers?: readonly Numbers[]
   readonly roll?: { readonly voters: number; readonly totalWeight: bigint; readonly isWeighted: boolean }
@@ -29,7 +29,10 @@ export interface Figures {
 export interface PaperFigures {
   /** Voters who voted on paper. */
   readonly struck: number
-  /** Voters that too few registrars have struck off. Their electronic ballots count. */
+  /**
+   * Number of voters whom some registrars, but too few, have struck off. These voters' electronic ballots
+   * count.
+   */
   readonly undecided: number
   /**
    * Electronic ballots that do not count because their voters voted on paper. After the closing, these are

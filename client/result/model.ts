@@ -1,6 +1,7 @@
 /**
  * Computes everything that is shown of a result: the rows of each question, the base of their shares, and the
- * turnout. The model contains no language and no layout. Drawers add both, and compute nothing themselves.
+ * turnout. The model contains no language and no layout. The code that displays a result adds language and
+ * layout, and computes nothing itself.
  */
 
 import type { Question } from '../../core/election/index.ts'
@@ -18,14 +19,17 @@ export interface ElectionResult {
   readonly questions: readonly QuestionResult[]
   /** The columns of votes in each question's table. `rowCells` returns a row's numbers for them. */
   readonly columns: readonly VoteColumn[]
-  /** Missing if no shares can be given. */
+  /** The denominator of the rows' shares. Missing if it is unknown, so that no shares can be shown. */
   readonly base?: ShareBase
   /** Whether people voted on paper, but the registrars have not agreed on the totals. */
   readonly lacksPaperTotals: boolean
   readonly turnout: ResultTurnout
 }
 
-/** Without paper totals there is one column: `votes`, or `weightedVotes` if voters have weights. */
+/**
+ * A column of votes in a result table. Without paper totals there is only one column: `votes`, or
+ * `weightedVotes` if voters have weights.
+ */
 export type VoteColumn = 'votes' | 'weightedVotes' | keyof Amounts
 
 export type QuestionResult = VotesResult | NumbersResult
@@ -43,7 +47,10 @@ export interface NumbersResult {
   readonly question: NumbersQuestion
   /** The electronic ballots; none before the tally. */
   readonly ballots: Numbers
-  /** Whether people also voted on paper. Undefined if only an archive is known, which does not say so. */
+  /**
+   * Whether people also voted on paper. Undefined if the figures come from an archive, which has no data on
+   * paper votes.
+   */
   readonly hasPaper: boolean | undefined
 }
 
@@ -51,7 +58,9 @@ export interface NumbersResult {
 export interface ShareBase {
   /** The total weight of the voters in `scope`. */
   readonly votes: bigint
-  /** `electronic` if votes on paper are missing or unknown. */
+  /**
+   * The voters that `votes` covers: `electronic` if the paper votes are missing or unknown, otherwise `all`.
+   */
   readonly scope: 'all' | 'electronic'
 }
 
@@ -59,7 +68,7 @@ export interface ShareBase {
 export interface ResultTurnout {
   /** Voters on the roll; missing until the roll is accepted. */
   readonly roll?: number
-  /** Voters who voted. A voter who is struck off counts only on paper. */
+  /** Voters who voted. A struck-off voter is counted only as a paper voter. */
   readonly voters: Amounts
   /** Ballots, including replaced ones, but not the electronic ballots of voters who are struck off. */
   readonly ballots: Amounts
@@ -67,11 +76,17 @@ export interface ResultTurnout {
   readonly cast: number
   /** Electronic ballots that a later ballot of the same voter replaced. */
   readonly replaced: number
-  /** The weights of the roll and of those who voted electronically. Missing if voters have no weights. */
+  /**
+   * The total weight of the roll, and of the voters who voted electronically. Missing if voters have no
+   * weights.
+   */
   readonly weights?: { readonly roll: bigint; readonly voted: bigint }
 }
 
-/** Computes the result from figures. Figures of an archive do not show whether people voted on paper. */
+/**
+ * Computes the result from figures. Pass `archive` as `source` for figures from an archive, which do not show
+ * whether people voted on paper.
+ */
 export function resultModel(figures: Figures, source: 'network' | 'archive' = 'network'): ElectionResult {
   const { result, numbers, paper } = figures
   const hasPaper = source === 'archive' ? undefined : hasPaperBallots(figures)
@@ -99,7 +114,10 @@ function columnsOf({ roll, paper }: Figures): readonly VoteColumn[] {
   return [roll?.isWeighted === true ? 'weightedVotes' : 'votes']
 }
 
-/** Returns the weight of all who voted. It is unknown if voters with weights voted on paper. */
+/**
+ * Returns the total weight of all voters who voted. Undefined if voters have weights and there are paper
+ * totals, because the paper voters' weight is unknown.
+ */
 function baseVotes({ voted, votedWeight, roll, paper }: Figures): bigint | undefined {
   if (paper?.totals === undefined) return votedWeight
   return roll?.isWeighted === true ? undefined : BigInt(voted + paper.totals.ballots)

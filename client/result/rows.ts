@@ -3,7 +3,7 @@
 import type { Question } from '../../core/election/index.ts'
 import type { ListsQuestion } from '../../core/election/internal.ts'
 
-/** A number of votes, ballots or voters, by the way of voting. */
+/** A number of votes, ballots or voters, split into electronic and paper. */
 export interface Amounts {
   readonly electronic: bigint
   /** Missing if there is no figure for paper. */
@@ -11,7 +11,7 @@ export interface Amounts {
   readonly sum: bigint
 }
 
-/** Returns both amounts with their sum. */
+/** Returns the electronic and the paper amount with their sum. */
 export function amountsOf(electronic: bigint | number, paper?: bigint | number): Amounts {
   const sum = BigInt(electronic) + BigInt(paper ?? 0)
   return { electronic: BigInt(electronic), ...(paper !== undefined && { paper: BigInt(paper) }), sum }
@@ -20,7 +20,7 @@ export function amountsOf(electronic: bigint | number, paper?: bigint | number):
 /** The subject of a row. A blank vote has no name, because each language has its own word for it. */
 export type RowLabel =
   | { readonly kind: 'answer' | 'list'; readonly name: string }
-  /** `list` is the `choice` of the candidate's list. */
+  /** `list` is the index (`choice`) of the row of the candidate's list. */
   | { readonly kind: 'candidate'; readonly name: string; readonly list: number }
   | { readonly kind: 'blank' }
 
@@ -44,7 +44,7 @@ export function voteRows(
   return [...rows.filter(({ kind }) => kind !== 'blank'), ...rows.filter(({ kind }) => kind === 'blank')]
 }
 
-/** Returns the labels in the order of the counts. */
+/** Returns a question's row labels in the order in which the tally stores the votes. */
 function labelsOf(question: Question | ListsQuestion): readonly RowLabel[] {
   const labels: RowLabel[] = []
   if ('type' in question) {
@@ -60,7 +60,7 @@ function labelsOf(question: Question | ListsQuestion): readonly RowLabel[] {
   return labels
 }
 
-/** Sorts rows into the order of the counts, which files and forms use: the blank vote comes first. */
+/** Sorts rows into the tally's order, in which the blank vote comes first. Files and forms use this order. */
 export function inChoiceOrder(rows: readonly ResultRow[]): readonly ResultRow[] {
   return [...rows].sort((a, b) => a.choice - b.choice)
 }
@@ -75,7 +75,7 @@ export function rowCells({ electronic, paper, sum }: Amounts): readonly bigint[]
   return paper === undefined ? [sum] : [electronic, paper, sum]
 }
 
-/** Returns the length of a share's bar in percent, rounded down to a tenth. */
+/** Returns the length of the bar that shows a share, in percent, rounded down to one decimal place. */
 export function barPercent(part: bigint, whole: bigint): number {
   return whole === 0n ? 0 : Number((part * 1000n) / whole) / 10
 }

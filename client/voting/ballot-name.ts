@@ -1,6 +1,6 @@
 /**
- * The name of a ballot: its network, election and tracker, short enough for a QR code, unlike a receipt. It
- * proves nothing, but anyone who has it can look up the ballot on any device.
+ * The name of a ballot consists of its network, election and tracker. Unlike a receipt, it is short enough
+ * for a QR code. The name proves nothing, but anyone who has it can look up the ballot on any device.
  *
  * `psephos:ballot/1/NETWORK/UUID/TRACKER`: 1 is the version; network id and tracker are base64url without
  * padding (RFC 4648, section 5).
@@ -18,7 +18,7 @@ export interface BallotName {
 const PREFIX = 'psephos:ballot/1/'
 const HASH_BYTES = 32
 
-/** Returns the text of a name. */
+/** Formats a ballot's name as text. */
 export function ballotName({ networkId, uuid, ballotId }: BallotName): string {
   return `${PREFIX}${toBase64Url(networkId)}/${uuid}/${toBase64Url(ballotId)}`
 }
@@ -28,7 +28,7 @@ export function isBallotName(text: string): boolean {
   return text.trimStart().startsWith('psephos:')
 }
 
-/** Parses the text of a name. Ignores spaces and line ends that were added when it was copied. */
+/** Parses a ballot's name. Ignores spaces and line ends that were added when it was copied. */
 export function parseBallotName(copied: string): Result<BallotName, Refusal<'name-malformed'>> {
   const text = withoutBlanks(copied)
   const malformed = refuse(
@@ -47,7 +47,8 @@ export function parseBallotName(copied: string): Result<BallotName, Refusal<'nam
  * marks (`>`).
  */
 export function withoutBlanks(copied: string): string {
-  // An unlimited run of blanks can overflow the stack of the engine for regular expressions.
+  // The repetition is limited to 4096, because matching an unlimited run of blanks can overflow the regular
+  // expression engine's stack.
   return copied.replace(/^[ \t]*(?:>[ \t]?)+/gm, '').replace(/[ \t\r\n\u00a0\ufeff]{1,4096}/g, '')
 }
 

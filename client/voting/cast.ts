@@ -1,8 +1,8 @@
 /**
  * Casts a signed ballot. The client sends it to several peers and believes that it is final only when a
  * quorum's certificate and Merkle proofs show it. If that does not happen in time, the client tells the voter
- * which peers accepted the ballot (T27), and keeps it. It signs the next ballot only when this one is final
- * (`kept.ts`).
+ * which peers accepted the ballot (T27), and stores the ballot. The client signs the voter's next ballot only
+ * when the stored ballot is final (`kept.ts`).
  */
 import { reasonOf } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -32,7 +32,10 @@ export interface VotingReader extends Reader {
   readonly kept: KeptBallots
 }
 
-/** A signed ballot. It has an accelerator only if all its questions are ordinary. */
+/**
+ * A signed ballot. Only a ballot whose questions are all ordinary has an accelerator, with which nodes verify
+ * it faster.
+ */
 export interface SignedBallot {
   readonly ballot: AnyBallot
   readonly accelerator?: Uint8Array
@@ -42,17 +45,20 @@ export interface SignedBallot {
 export interface CastOrder {
   /** The public credential. */
   readonly credential: Uint8Array
-  /** The signed ballot, if an attempt to cast it has failed before. Peers may already have it. */
+  /** The signed ballot, if an earlier attempt to cast it failed. Peers may already have this ballot. */
   readonly earlier: SignedBallot | undefined
   /** Signs the ballot. Returns the same signed ballot each time. */
   readonly sign: () => SignedBallot
-  /** Closing time of the election, and the time of the chain when the election was read. */
+  /** The election's closing time, and the chain's time at which the election was read. */
   readonly closesAt: number
   readonly time: number
   readonly timeoutMs: number
 }
 
-/** The time limit and the progress callback of one cast. Earlier ballots share them with the new one. */
+/**
+ * The deadline and the progress callback of one cast. The same deadline covers making the credential's
+ * earlier ballots final.
+ */
 interface Attempt {
   readonly deadline: number
   readonly timeoutMs: number
@@ -60,8 +66,8 @@ interface Attempt {
 }
 
 /**
- * Signs and sends a ballot, and waits until it is final. Earlier ballots of the credential that this device
- * still keeps are made final first.
+ * Signs and sends a ballot, and waits until it is final. If this device still keeps earlier ballots of the
+ * same credential, it makes those final first.
  */
 export async function castBallot(
   reader: VotingReader,
@@ -72,7 +78,7 @@ export async function castBallot(
   const attempt: Attempt = {
     deadline: reader.now() + timeoutMs,
     timeoutMs,
-    // A slow peer may still answer afterwards.
+    // Ignore progress after the cast has ended: a slow peer may still answer then.
     onProgress: (progress) => {
       if (isOver) return
       isOver = progress.step === 'final'
@@ -88,8 +94,8 @@ export async function castBallot(
     await finishOthers(earlier?.ballot)
     const signed = sign()
     await keeping((kept) => kept.add(signed.ballot, closesAt))
-    // Another tab may have kept a ballot in the meantime. Each tab then makes the other's ballot final, so
-    // that neither ballot can override a later one.
+    // Check again, because another tab may have stored a ballot in the meantime. Each tab then makes the
+    // other tab's ballot final too, so that neither ballot can replace a later vote.
     await finishOthers(signed.ballot)
     const cast = await submitUntilFinal(reader, signed, attempt)
     await keeping((kept) => kept.remove(signed.ballot))
@@ -152,7 +158,10 @@ async function finalised(reader: Reader, ballot: AnyBallot): Promise<CastBallot 
   return provedCast(reader, ballot, await readBallot(reader, questionAbout(ballot)))
 }
 
-/** Returns a function like {@link finalised} that asks only one peer, and each time the next one. */
+/**
+ * Returns a function that works like {@link finalised}, but asks only one peer at a time, taking the peers in
+ * turn.
+ */
 function finalityOf(reader: Reader, ballot: AnyBallot): () => Promise<CastBallot | undefined> {
   const askedLast = new Set<PeerName>()
   let looks = 0
@@ -164,7 +173,8 @@ function finalityOf(reader: Reader, ballot: AnyBallot): () => Promise<CastBallot
     if (looks++ < HOPEFUL_LOOKS) reader.light.expect(peer)
   }
   return async () => {
-    // Peers that were late are skipped for a while. One quick peer must not be the only one asked.
+    // The same peer was asked twice in a row, because late peers are skipped for a while. Ask two peers now,
+    // so that the client does not depend on one quick peer.
     if (isRepeated) {
       isRepeated = false
       return finalised(reader, ballot)
@@ -201,10 +211,13 @@ function earlierNotFinal(id: string, error: unknown): unknown {
   return new PsephosError('earlier-not-final', text)
 }
 
-/** Acts on the kept ballots. Returns undefined if the device cannot store them. */
+/** Runs an operation on the kept ballots. Returns undefined if the device's storage fails. */
 type Keeping = <T>(act: (kept: KeptBallots) => Promise<T>) => Promise<T | undefined>
 
-/** If the device cannot store ballots, warns the voter once, but lets them vote. */
+/**
+ * Wraps access to the kept ballots. If the device's storage fails, it warns the voter once, and voting goes
+ * on.
+ */
 function keepingWith({ kept, onWarning }: VotingReader): Keeping {
   let isWarned = false
   return async (act) => {

@@ -1,8 +1,8 @@
 /**
  * The part that receipts and challenges have in common. It proves the status of a credential, and optionally
- * of a ballot, offline and from the genesis file alone. Its keys, in this order: path (the light blocks at
- * which the validator set changed), header, certificate, validators (see light/way.ts), proof
- * (core/ledger/proofs/answers-ssz.ts). Encoded values are base64, keys are hexadecimal.
+ * of a ballot, offline and from the genesis file alone. Its JSON keys, in this order: path (the light blocks
+ * at which the validator set changed), header, certificate, validators (see light/way.ts), proof
+ * (core/ledger/proofs/answers-ssz.ts). Encoded values are base64, and public keys are hexadecimal.
  *
  * The part contains only what is verified. Signatures beyond a quorum and additional data from a peer are
  * left out, and a file that has them is refused.
@@ -49,12 +49,17 @@ export const CERTIFIED_PART: { readonly [K in keyof CertifiedPart]: Shape<Certif
   proof: base64Shape(MAX_SMALL_PROOF_BYTES),
 }
 
-/** Why a certified part proves nothing. Each kind of file has its own code for a malformed one. */
+/**
+ * Why a certified part is refused. `Malformed` is the code that the receipt or challenge uses for a malformed
+ * file.
+ */
 export type CertifiedRefusal<Malformed extends string> = Refusal<
   Malformed | 'wrong-network' | 'no-quorum' | 'bad-proof' | 'upgrade-needed'
 >
 
-/** Builds the part from a verified answer and the validator changes that lead to its head. */
+/**
+ * Builds the certified part from a verified answer and the validator changes that lead to the answer's head.
+ */
 export function certifiedPart(
   { head, proof }: Pick<ProvedBallot, 'head' | 'proof'>,
   way: Way,
@@ -71,7 +76,9 @@ export function certifiedPart(
   }
 }
 
-/** Verifies the part; returns what it proves, and the header that certifies it. */
+/**
+ * Verifies a certified part. Returns the status that it proves, and the header that certifies this status.
+ */
 export function verifyCertifiedPart<Malformed extends string>(
   { path, header, certificate, validators, proof: encoded }: CertifiedPart,
   question: BallotQuestion,

@@ -63,15 +63,15 @@ const CHALLENGE = objectShape({
 type ChallengeFile = Parameters<typeof CHALLENGE.write>[0]
 
 /**
- * Why a challenge does not show that the device is honest: it is malformed, it is for something else, or it
- * proves that the device lied.
+ * Why a challenge does not show that the device is honest: the file is malformed, is for another network or
+ * election, or proves that the device lied.
  */
 export type ChallengeRefusal = CertifiedRefusal<'challenge-malformed' | 'wrong-election' | 'device-lies'>
 
 /** The parts of a challenge. */
 export interface ChallengeParts {
   readonly networkId: Uint8Array
-  /** Proves the status of the credential, without a ballot. */
+  /** Proves that the credential is on the roll. It says nothing about any ballot. */
   readonly certified: CertifiedPart
   readonly election: AnyElection
   readonly ballot: UnsignedAnyBallot
@@ -96,10 +96,13 @@ export function createChallenge({ networkId, certified, election, ballot, openin
 
 /** The values that a challenge is compared with. Each is optional. */
 export interface ChallengeChecks {
-  /** Without it, only the device vouches for the election and its key. */
+  /**
+   * The genesis file that verifies the challenge's proof. Without it, the election and its key rest only on
+   * the device's word.
+   */
   readonly trust?: Trust
   /**
-   * The election as the network certifies it now. The file itself proves the one at the time when the ballot
+   * The election as the network certifies it now. The file proves the election only as it was when the ballot
    * was made.
    */
   readonly election?: AnyElection
@@ -107,7 +110,10 @@ export interface ChallengeChecks {
   readonly commitment?: string
 }
 
-/** Encrypts the choice again to check that the device encrypted it correctly. */
+/**
+ * Verifies a challenge file: encrypts the revealed answers again, to check that the device encrypted them
+ * correctly.
+ */
 export function verifyChallenge(
   json: string,
   checks: ChallengeChecks,

@@ -1,7 +1,8 @@
 /**
- * Sends a ballot to peers and judges their refusals. One peer's word never ends a cast (T26). A closed
- * election, a missing credential and a vote on paper count only if certified state shows them. Any other
- * reason counts if most peers give it, and no peer is busy or has taken the ballot.
+ * Sends a ballot to peers and judges their refusals. One peer's refusal never ends a cast (T26). The client
+ * believes that the election is closed, that the credential is not on the roll or that the voter voted on
+ * paper only if certified state proves it. It believes any other reason if most peers give that reason, and
+ * no peer is busy or has accepted the ballot.
  */
 import { reasonOf } from '../../core/base/index.ts'
 import { type BallotQuestion, countingIn } from '../../core/ledger/index.ts'
@@ -14,28 +15,28 @@ import { fateOf, isTaken, type PeerRefusal, submit } from './submit.ts'
 /** The peers' answers about a ballot so far. */
 export interface Delivery {
   readonly takenBy: Set<string>
-  /** Number of requests that some peer has not answered yet. */
+  /** Number of submissions of the ballot that are still waiting for a peer's answer. */
   underWay: number
   /**
-   * Whether a peer gave a reason that certified state can confirm (`isClaimed`), and whether the client is
-   * reading that state now (`isChecking`).
+   * Whether a peer refused for a reason that certified state can prove (`isClaimed`), and whether the client
+   * is reading that state now (`isChecking`).
    */
   isClaimed: boolean
   isChecking: boolean
   /** The most recent refusal by a peer, other than `busy`. */
   claim?: PeerRefusal
-  /** Why the cast ends. */
+  /** The error with which the cast must fail, once a refusal is believed. */
   refusal?: PsephosError
-  /** The most recent problem. */
+  /** The most recent error that did not end the cast, for the message at a timeout. */
   trouble?: string
 }
 
-/** Reasons that certified state can confirm. */
+/** The refusal codes that certified state can prove. */
 const PROVABLE: ReadonlySet<string> = new Set(['not-open', 'wrong-phase', 'struck-off', 'unknown-credential'])
 
 /**
- * Sends the ballot to peers, first to those that have not accepted it yet, and records their answers. Never
- * fails.
+ * Sends the ballot to peers and records their answers. Peers that have already accepted it are asked last.
+ * Never fails.
  */
 export async function deliver(
   reader: Reader,
@@ -78,8 +79,8 @@ export async function checkClaim(
   delivery: Delivery,
 ): Promise<void> {
   if (!delivery.isClaimed || delivery.isChecking) return
-  // Peers refuse ballots by their clocks, a moment before a block closes the election. So the client reads
-  // again.
+  // Check again later, unless a peer has accepted the ballot. Peers refuse ballots by their own clocks, a
+  // moment before a block closes the election, so the proof may not exist yet.
   delivery.isClaimed = delivery.takenBy.size === 0
   delivery.isChecking = true
   try {
@@ -92,8 +93,8 @@ export async function checkClaim(
 }
 
 /**
- * Returns the error if the state proves that the ballot can never be on the board. A state from before the
- * opening proves nothing: it may be old.
+ * Returns the error to throw if certified state proves that the ballot can never be on the board. A state
+ * from before the opening proves nothing, because the election may have opened since.
  */
 function provedRefusal(uuid: string, { value }: ProvedBallot): PsephosError | undefined {
   if (value === undefined || value.onBoard !== undefined) return undefined

@@ -2,11 +2,11 @@
  * Encrypts the answers of a voter. Only ballots whose questions are all ordinary have an accelerator, with
  * which nodes verify them faster.
  *
- * The length of a ballot does not depend on the answers: points have one length, and that of a scalar in
- * decimal varies at random. One leak remains: the time to find the point for a ranking or grades depends on
- * the answers (`core/election/numbers/points.ts`), by microseconds on the kernel, and by milliseconds in a
- * page that could not load it. An observer who sees when a device sends its ballot could measure that time,
- * if the voter casts it without a pause.
+ * The length of a ballot does not depend on the answers: points have a fixed length, and the length of a
+ * decimal scalar varies at random. One leak remains: the time to find the point for a ranking or grades
+ * depends on the answers (`core/election/numbers/points.ts`). It varies by microseconds with the kernel, and
+ * by milliseconds in a page that could not load the kernel. An observer who sees when a device sends its
+ * ballot could measure that time, if the voter casts it without a pause.
  */
 import type { Refusal, Result } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -22,7 +22,9 @@ import { PsephosError } from '../error.ts'
 import { uncountableIn } from '../questions/method.ts'
 import type { SignedBallot } from './cast.ts'
 
-/** An encrypted ballot. `secret` must belong to its public credential. */
+/**
+ * An encrypted, unsigned ballot. The `secret` passed to `sign` must belong to the ballot's public credential.
+ */
 export interface EncryptedVote {
   readonly unsigned: UnsignedAnyBallot
   readonly sign: (secret: bigint, random: Random) => SignedBallot

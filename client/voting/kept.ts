@@ -25,12 +25,12 @@ export interface BallotShelf {
 
 /** The ballots of one network that may still become final. */
 export interface KeptBallots {
-  /** Returns the kept ballots of a public credential, or of all. */
+  /** Returns the kept ballots of one public credential or, without an argument, of all credentials. */
   of(credential?: Uint8Array): Promise<readonly AnyBallot[]>
   /** Keeps a ballot until {@link remove}, or until its election has closed. */
   add(ballot: AnyBallot, closesAt: number): Promise<void>
   remove(ballot: AnyBallot): Promise<void>
-  /** Removes the ballots of elections that have closed by `time`, a time of the chain. */
+  /** Removes the ballots of elections that have closed by `time`, which is a block's time. */
   removeClosed(time: number): Promise<void>
 }
 
@@ -46,7 +46,7 @@ export function keptBallots(shelf: BallotShelf, networkId: Uint8Array): KeptBall
     of: async (credential) => {
       const place = credential === undefined ? `${network}-` : placeOf(credential)
       const entries = await shelf.entries(place, KEPT_BALLOTS_MAX)
-      // An entry that is not a ballot cannot become final either, so it is skipped.
+      // Skip an entry that does not decode as a ballot: it could never become final.
       return entries.flatMap(([, value]) => {
         const transaction = decodeTransaction(value.subarray(TIME_BYTES))
         return transaction.ok && transaction.value.kind === 'ballot' ? [transaction.value.ballot] : []
@@ -65,7 +65,7 @@ export function keptBallots(shelf: BallotShelf, networkId: Uint8Array): KeptBall
   }
 }
 
-/** Creates a shelf in memory. */
+/** Creates a `BallotShelf` that stores ballots in memory. */
 export function memoryShelf(): BallotShelf {
   const values = new Map<string, Uint8Array>()
   return {
@@ -75,16 +75,19 @@ export function memoryShelf(): BallotShelf {
   }
 }
 
-/** First byte of the shelf's keys in a light client's database. The light client itself uses 0 to 2. */
+/**
+ * First byte of the keys under which ballots are stored in a light client's database. The light client's own
+ * keys begin with 0 to 2.
+ */
 const SHELF = 16
 
-/** Creates a shelf in the database of a light client. */
+/** Creates a `BallotShelf` that stores ballots in a light client's database. */
 export function databaseShelf(database: Database): BallotShelf {
   const keyOf = (name: string): Uint8Array => concat(Uint8Array.of(SHELF), utf8(name))
   return {
     entries: async (prefix, limit) => {
       const found: (readonly [string, Uint8Array])[] = []
-      // Names are ASCII, so no name continues with 0xff.
+      // Names are ASCII, so every name with this prefix sorts before the prefix followed by 0xff.
       const range = { from: keyOf(prefix), to: concat(keyOf(prefix), Uint8Array.of(255)), limit }
       for await (const [key, value] of database.entries(range))
         found.push([fromUtf8(key.subarray(1)) ?? '', value])

@@ -1,8 +1,8 @@
 /**
  * The link in the QR code of a voter's letter, which opens the voters' page with the voting code:
  * `https://vote.example.org/#ELECTION/CODE`. ELECTION is the uuid, and CODE the private credential as the
- * letter prints it. Browsers do not send what follows `#` to the server. The page takes it out of the address
- * bar and the history at once.
+ * letter prints it. Browsers do not send what follows `#` to the server. The page removes this fragment from
+ * the address bar and the history at once.
  */
 import { assert, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import { isCredential, isUuid, parseCredential } from '../../core/election/index.ts'
@@ -20,8 +20,8 @@ export interface LetterLink {
 const OWN_MACHINE: readonly string[] = ['localhost', '127.0.0.1']
 
 /**
- * Returns the address of a voters' page with its path and with `/` at the end. Refuses an address that is not
- * safe, or to which no code can be added.
+ * Normalises the address of a voters' page so that its path ends in `/`. Refuses an address that is unsafe,
+ * or to which no voting code can be appended.
  */
 export function parsePageAddress(text: string): Result<string, Refusal<'page-invalid'>> {
   const invalid = (reason: string): Result<never, Refusal<'page-invalid'>> =>
@@ -50,7 +50,10 @@ function urlOf(text: string): URL | undefined {
   }
 }
 
-/** Returns the link that opens a voters' page with a voting code. Asserts that all three are valid. */
+/**
+ * Returns the link that opens a voters' page with a voting code. Asserts that the page address, the election
+ * id and the code are valid.
+ */
 export function letterLink(page: string, election: string, code: string): string {
   const address = parsePageAddress(page)
   assert(address.ok, "a letter links to a valid address of a voters' page")
@@ -62,9 +65,9 @@ export function letterLink(page: string, election: string, code: string): string
 }
 
 /**
- * Parses a letter's link, or only its fragment, with or without `#`. It may be percent-encoded, even twice,
- * and have the blanks and line ends that scanners, mail programs and people add. Refuses a code with a typing
- * error as {@link parseCredential} does.
+ * Parses a letter's link, or only its fragment, with or without `#`. The link may be percent-encoded, even
+ * twice, and may contain the blanks and line ends that scanners, mail programs and people add. Refuses a code
+ * with a typing error as {@link parseCredential} does.
  */
 export function parseLetterLink(
   fragment: string,
@@ -79,7 +82,7 @@ export function parseLetterLink(
       'link-malformed',
       'this is not the link of a letter, which ends in #ELECTION/CODE; scan the QR code again, or type the voting code that is printed beside it',
     )
-  // Some programs add their own parameters to every link.
+  // Cut off the parameters that some programs append to every link.
   const code = parseCredential(rest.split(/[?&]/, 1)[0] ?? '')
   return code.ok ? ok({ election: uuid, code: code.value }) : code
 }

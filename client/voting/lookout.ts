@@ -1,13 +1,13 @@
 /**
- * Asks again and again whether a ballot is final. Several questions may be under way, because a peer that is
- * far away answers only after the next question is due. The first proof ends the wait.
+ * Repeatedly asks whether a ballot is final. Several questions may be pending, because a distant peer may
+ * answer only after the next question is due. The first proof ends the wait.
  */
 import type { CastBallot } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { LOOKS_MAX } from '../limits.ts'
 
 export interface Lookout {
-  /** Resolves when the ballot is final, or when no further question makes sense. */
+  /** Resolves when the ballot is final. Rejects after an error that retrying cannot fix, such as a fork. */
   readonly isOver: Promise<void>
   /**
    * Asks once more, unless too many questions are under way. Returns the ballot if any question has found it
@@ -17,7 +17,8 @@ export interface Lookout {
 }
 
 /**
- * Creates a lookout. `ask` returns the ballot if it is final. `onTrouble` receives errors that allow a retry.
+ * Creates a `Lookout`, which polls until a ballot is final. `ask` returns the ballot if it is final.
+ * `onTrouble` receives errors that allow a retry.
  */
 export function createLookout(
   ask: () => Promise<CastBallot | undefined>,

@@ -3,7 +3,7 @@
  * gets the ballot onto the board.
  *
  * A prepared ballot is encrypted, but not signed yet. It is either cast or challenged (T39), never both. The
- * device learns which of the two only after it has committed to what it encrypted.
+ * device must commit to the encrypted ballot before it learns whether the voter will cast or challenge it.
  */
 
 import { assert, equalBytes, isoTime, toBase64 } from '../../core/base/index.ts'
@@ -29,7 +29,8 @@ import { struckOff } from './delivery.ts'
 import { encryptAnswers } from './encrypt.ts'
 
 /**
- * Parses the private credential that a voter typed, for an election. Returns its secret and its public part.
+ * Parses the private credential that a voter typed. Returns the secret and the public credential that it
+ * gives in this election.
  */
 export function credentialOf(
   uuid: string,
@@ -41,7 +42,7 @@ export function credentialOf(
   return { secret, credential: publicCredential(secret) }
 }
 
-/** Reads an election, and the standing of a credential in it. */
+/** Reads an election, and the status of a credential in that election. */
 async function readBoth(
   reader: VotingReader,
   uuid: string,
@@ -55,7 +56,8 @@ async function readBoth(
     isKnown ? undefined : readElection(reader, uuid),
   ])
   if (read !== undefined) return { record: read.record, voter }
-  // The answer about the voter also proves the election's hash and phase.
+  // Reuse `known` if it is still current. The answer about the voter shows this, because it also proves the
+  // election's hash and phase.
   const { phase, electionHash } = voter.value?.election ?? {}
   const hash = known?.record.electionHash
   const isSame = hash !== undefined && electionHash !== undefined && equalBytes(hash, electionHash)
@@ -84,7 +86,8 @@ export async function prepareBallot(
   const election = openElection(record)
   const chance = recorded(reader.random)
   const { unsigned, sign: signWith } = encryptAnswers(election, credential, answers, chance.random)
-  // The randomness of the signature, drawn later, must not be in the record.
+  // Take the recorded randomness now. A challenge reveals it, so it must not include the randomness of the
+  // signature, which is drawn later.
   const randomness = chance.drawn()
   const { counting, time } = existing(uuid, voter)
   if (counting === undefined)
@@ -107,7 +110,8 @@ export async function prepareBallot(
     },
     challenge: () => {
       assert(use !== 'cast', 'a ballot that was cast is never opened')
-      // Only a challenge needs the way to this head. A receipt uses a later head, from any peer.
+      // A missing `way` is an error only for a challenge, which must prove this head offline. A receipt uses
+      // a later head, from any peer.
       if (!way.ok) throw errorOf(way.error)
       use = 'challenged'
       return createChallenge({
@@ -134,7 +138,7 @@ export async function castVote(
   return prepared.cast(timeoutMs, options)
 }
 
-/** Returns the election of a record. Throws if it does not accept ballots now. */
+/** Returns the Belenios election of a record. Throws if the election does not accept ballots now. */
 function openElection(record: ElectionRecord): AnyElection {
   const { draft, phase, reason = 'no reason is given' } = record
   if (phase === 'open') {

@@ -1,6 +1,6 @@
 /**
- * Submits transactions to several peers, so that no single peer can suppress them (T27). A peer's answer is
- * only its own word; the client reads back with proofs whether something is final.
+ * Submits transactions to several peers, so that no single peer can suppress them (T27). A peer's answer
+ * proves nothing, so the client later reads with proofs whether a transaction is final.
  */
 import { refuse } from '../../core/base/index.ts'
 import { encodeTransaction, type Transaction } from '../../core/ledger/index.ts'
@@ -17,7 +17,8 @@ import { oneChunk, type Reader } from '../reads.ts'
 import type { Submission } from '../types.ts'
 
 /**
- * The outcome for each transaction in a request that the peer did not answer, if it answered other requests.
+ * The outcome recorded for each transaction of a request that a peer left unanswered, although it answered
+ * other requests of the same submission.
  */
 const NO_ANSWER: SubmitOutcome = { code: 'busy', detail: 'the peer did not answer' }
 
@@ -75,12 +76,12 @@ export type PeerRefusal = SubmitOutcome & { readonly peer: string }
 /** The peers' answers about one transaction. */
 export interface Fate {
   readonly takenBy: readonly string[]
-  /** The answers of the other peers, `busy` included. */
+  /** The answers of the peers that did not accept the transaction, including `busy`. */
   readonly refusals: readonly PeerRefusal[]
   readonly isAnyBusy: boolean
   /** The most frequent refusal other than `busy`. */
   readonly reason: PeerRefusal | undefined
-  /** Whether more than half of the peers that were asked give this reason. Silent peers count as asked. */
+  /** Whether more than half of the peers that were asked give `reason`. Silent peers count as asked. */
   readonly isAgreed: boolean
 }
 

@@ -97,8 +97,8 @@ export async function readEnrolmentKey(path: string, place: KeyPlace): Promise<E
 }
 
 /**
- * Returns a handler for errors of {@link readKeyFile}. If the file is missing, it throws an error with this
- * message instead.
+ * Returns a handler for errors of {@link readKeyFile}. If the file is missing, the handler throws an error
+ * with `message`. It rethrows other errors.
  */
 export function missing(message: string): (error: unknown) => never {
   return (error) => {

@@ -7,16 +7,16 @@ export const SETTINGS_BYTES_MAX: number = 64 * 1024
  */
 export const ENTRY_BYTES_MAX: number = 256 * 1024
 /**
- * Maximum total bytes of the large requests that are being read. One address may use all of it while no other
- * address needs any.
+ * Maximum total bytes of the large requests that are being read. One IP address may use the whole amount
+ * while no other address needs memory.
  */
 export const UNFINISHED_BYTES_MAX: number = 128 << 20
 /**
- * Maximum size of a request that is exempt from {@link UNFINISHED_BYTES_MAX}. Together, such requests take at
- * most 160 MB.
+ * Maximum size of a request that is exempt from {@link UNFINISHED_BYTES_MAX}. Together, the exempt requests
+ * take at most 160 MB.
  */
 export const SMALL_REQUEST_BYTES: number = 16 * 1024
-/** Maximum length of a token. Universities put long lists of groups into it. */
+/** Maximum length of a token. Some universities put long lists of groups into their tokens. */
 export const TOKEN_LENGTH_MAX = 16_384
 /** Maximum length of the address to which a log-in returns. */
 export const RETURN_LENGTH_MAX = 500
@@ -30,8 +30,8 @@ export const REFERENCE_MS: number = 5 * 60_000
 /** Maximum number of tokens that wait to be fetched: 80 MB at most. Devices fetch them within seconds. */
 export const REFERENCES_MAX = 5_000
 /**
- * Maximum time from a person's authentication to the token, for consent forms and slow networks. An older
- * session does not count as a log-in.
+ * Maximum time between a person's authentication and the issue of the token. It allows for consent forms and
+ * slow networks. A token from an older session is refused.
  */
 export const FRESH_S: number = 10 * 60
 /**
@@ -44,28 +44,30 @@ export const CLOCK_SKEW_S = 120
 /** How long after the end of enrolment a person who logged in on time can still send an entry. */
 export const LATE_ENTRY_MS: number = 15 * 60_000
 /**
- * Maximum entries that are being verified or wait for it. Beyond that, a device would wait for seconds, so it
- * is told to try again.
+ * Maximum number of entries that are being verified or are queued. With a longer queue, a device would wait
+ * for seconds, so it is told to try again.
  */
 export const WAITING_MAX = 1_000
-/** Maximum log-ins that wait for the provider's answer at once. */
+/** Maximum number of log-ins that wait for the provider's answer at once. */
 export const LOG_INS_MAX = 500
-/** Maximum entries of one person at once, and then per hour. More would flood the person's mailbox. */
+/** Maximum number of one person's entries in a burst, and per hour. More would flood the person's mailbox. */
 export const PERSON_BURST = 10
 export const PERSON_PER_HOUR = 10
 /** Maximum number of people whose recent entries are remembered for the rate limit. */
 export const PERSONS_REMEMBERED = 100_000
 /** How long to wait for the provider's answer. A person is waiting, too. */
 export const PROVIDER_TIMEOUT_MS = 10_000
-/** How long to wait before asking a provider again that did not answer. */
+/** How long to wait before the next request after the provider has failed to answer. */
 export const PROVIDER_PAUSE_MS = 3_000
-/** How often the provider's keys are read. Providers announce new ones some hours before they use them. */
+/** How often the provider's keys are read. Providers announce new keys some hours before they use them. */
 export const KEYS_INTERVAL_MS: number = 15 * 60_000
 /** Maximum number of keys taken from one answer of the provider. Most providers have three. */
 export const PROVIDER_KEYS_MAX = 100
 /** Maximum size of the provider's list of keys. */
 export const PROVIDER_KEYS_BYTES_MAX: number = 256 * 1024
-/** Maximum connections at once. There is no limit per address, because a whole office can share one. */
+/**
+ * Maximum number of open connections. There is no limit per IP address, because a whole office can share one.
+ */
 export const CONNECTIONS_MAX = 5_000
 /** How long a request may take. */
 export const REQUEST_TIMEOUT_MS = 30_000
@@ -78,18 +80,17 @@ export const MAIL_IDLE_MS = 10_000
  * stranger's first e-mail for some minutes.
  */
 export const MAIL_LATER_MS: number = 10 * 60_000
-/** Maximum attempts to send an e-mail that the mail server defers. */
+/** Maximum number of attempts to send an e-mail that the mail server defers. */
 export const MAIL_TRIES_MAX = 12
 /** Maximum size of the saved facts of an election: 256 exchanges of a kilobyte, and the registrars. */
 export const FACTS_BYTES_MAX: number = 4 << 20
 /**
- * Maximum size of the ballots that an enrolment server takes from other servers' evidence: those of about
- * 100,000 voters.
+ * Maximum size of the file with ballots copied from other servers' evidence: enough for about 100,000 voters.
  */
 export const LONE_BALLOTS_BYTES_MAX: number = 400 << 20
 /** How long to wait between two checks of whether the trustees have made their keys. */
 export const FACTS_PAUSE_MS = 5_000
-/** Maximum warnings about voters whom no log-in can find, when the settings are checked. */
+/** Maximum number of warnings about voters whom no log-in can match, when the settings are checked. */
 export const UNFINDABLE_MAX = 50
 /** Maximum length of a line of evidence: an entry, or the terms with all exchanges and keys. */
 export const EVIDENCE_LINE_MAX: number = 8 << 20
@@ -99,44 +100,45 @@ export const EVIDENCE_LINE_MAX: number = 8 << 20
  */
 export const MALFORMED_LINES_MAX = 1_000
 /**
- * Maximum number of one person's entries that count in one file. An honest enrolment server has two at most,
- * unless its list has changed. A cheating one can make any number from one log-in, and each needs proofs to
- * be verified.
+ * Maximum number of one person's entries that count in one file. An honest enrolment server has at most two,
+ * unless its list of voters has changed. A cheating server can make any number of entries from one log-in,
+ * and verifying their proofs takes time.
  */
 export const PERSON_ENTRIES_MAX = 8
-/** Maximum entries in one file that are verified although they name no listed person. None of them counts. */
+/** Maximum number of entries in one file that are verified although they match no voter. They never count. */
 export const STRANGERS_MAX = 1_000
-/** Maximum number of the provider's keys that count in one file: a new one every hour, for over a year. */
+/** Maximum number of provider keys taken from one file: enough for a new key every hour for over a year. */
 export const FILE_KEYS_MAX = 10_000
 /**
- * Maximum number of keys that are tried for a token if there is only one file, because its enrolment server
- * then chooses all keys. A provider with several keys names the right one in each token.
+ * Maximum number of keys tried for a token when there is only one evidence file. That file's server supplies
+ * all keys, and could supply thousands. A provider with several keys names the right one in each token.
  */
 export const LONE_FILE_TRIES_MAX = 16
 /**
- * Maximum number of notes of one kind about an enrolment server's file. A cheating server could cause one
- * with each line.
+ * Maximum number of notes of one kind about an enrolment server's file. A cheating server could cause a note
+ * with every line.
  */
 export const FILE_NOTES_MAX = 10
 /**
- * Maximum number of shared keys with a note of their own. A cheating enrolment server could cause one for
- * each voter.
+ * Maximum number of separate notes about keys that two people claim. A cheating enrolment server could cause
+ * a note for every voter.
  */
 export const KEY_NOTES_MAX = 100
 /** Maximum length of a text from an enrolment server's file in a report. */
 export const QUOTE_LENGTH_MAX = 200
-/** Maximum ballots of an exchange that are submitted together. */
+/** Maximum number of an exchange's ballots that are submitted together. */
 export const BALLOTS_AT_ONCE = 64
 /** How long to wait between two checks of the exchanges. An exchange is open for about an hour. */
 export const CAST_PAUSE_MS = 10_000
-/** How long requests must have worked before a new failure is logged. */
+/** How long no request must have failed before the next failure is logged. */
 export const FAILURE_LOG_MS: number = 10 * 60_000
 /**
- * Maximum length of a claim that can find a person. Normalising a long run of accents takes quadratic time.
+ * Maximum length of a claim that is matched against the list of voters. Normalising a long run of accents
+ * takes quadratic time.
  */
 export const CLAIM_LENGTH_MAX = 512
 /**
- * Maximum values in a request. An entry has 5 for each ticket; each empty list takes about 60 bytes of
- * memory.
+ * Maximum number of JSON values in a request. An entry has 5 values for each ticket. Without a limit, a body
+ * of empty lists would take about 60 bytes of memory for each list.
  */
 export const ENTRY_VALUES_MAX = 2048

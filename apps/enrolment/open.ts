@@ -24,7 +24,7 @@ import { type ElectionFacts, keptFacts, readFacts, saveFacts } from './serving/f
 import type { EnrolmentSettings } from './settings.ts'
 import { type EnrolmentOptions, type RunningEnrolmentServer, startEnrolmentServer } from './start.ts'
 
-/** Everything that the settings name, read and checked. */
+/** The checked contents of all files that the settings name. */
 export interface ServerFiles {
   readonly trust: Trust
   readonly network: string

@@ -1,7 +1,7 @@
 /**
  * The HTTP server of an enrolment server. Pages of any origin may send requests (CORS), because an entry goes
- * to the servers of all registrars. There are no cookies, and no log of requests. Limits apply to work and
- * not to IP addresses, because a whole office can share one.
+ * to the servers of all registrars. There are no cookies, and no log of requests. The limits apply to the
+ * total work, because a whole office can share one IP address.
  */
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
@@ -35,7 +35,9 @@ export interface ServerOptions {
   readonly listen: HttpAddress
   /** The address that voters use. A proxy may keep or remove its path in requests. */
   readonly address: string
-  /** Files in PEM. Without them, a proxy has to provide TLS. */
+  /**
+   * The paths of the certificate and its key in PEM format. If they are missing, a proxy must provide TLS.
+   */
   readonly certificate?: string | undefined
   readonly certificateKey?: string | undefined
 }
@@ -103,7 +105,7 @@ function defineAddresses(
     count.add(code)
     if (STATUS[code] === 503) reply.header('retry-after', '30')
     reply.code(STATUS[code])
-    // People see this only if a log-in cannot lead them back to their page.
+    // A person sees this text only if the log-in cannot return to the voters' page.
     const isPerson = reply.request.headers.accept?.includes('text/html') === true
     const text = `This log-in cannot go on: ${message}. Go back to the page where you began it.\n`
     return isPerson ? reply.type('text/plain; charset=utf-8').send(text) : reply.send(refused.body)
@@ -118,7 +120,8 @@ function defineAddresses(
     const { statusCode = 500 } = error
     if (statusCode < 500)
       return refuse(reply, new RefusedEntry('malformed', 'the request is malformed or too long'))
-    // The message could quote what a person sent, and a line for each request would show when people come.
+    // Log neither the error's message nor every failure. The message could quote what a person sent, and a
+    // line for each request would show when people enrol.
     if (Date.now() - count.failedAt > FAILURE_LOG_MS)
       logger.error('requests fail', { error: error.name, code: (error as NodeJS.ErrnoException).code })
     count.failedAt = Date.now()
@@ -180,7 +183,7 @@ function jsonParser(): (request: FastifyRequest, body: Readable) => Promise<unkn
   }
 }
 
-/** Reads a JSON body into one buffer, because separate parts of one byte would need many times their size. */
+/** Reads a JSON body into one buffer. A list of parts would waste memory if the body arrived byte by byte. */
 async function readJson(body: Readable, take: (bytes: number) => boolean): Promise<unknown> {
   let bytes = Buffer.alloc(0)
   let length = 0

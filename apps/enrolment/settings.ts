@@ -65,7 +65,7 @@ export interface EnrolmentSettings {
   readonly key: string
   /** The directory with the entries. */
   readonly data: string
-  /** The contact that voters ask for help. */
+  /** The contact details of the office that helps voters. */
   readonly contact?: string
   /** The voters' pages to which a log-in may return. */
   readonly pages: readonly string[]
@@ -76,7 +76,10 @@ export interface EnrolmentSettings {
     readonly secretFile?: string
     readonly scopes: readonly string[]
     readonly acr: readonly string[]
-    /** Whether the provider assigns e-mail addresses, so that they count without being verified. */
+    /**
+     * Whether the provider assigns e-mail addresses itself. If so, an address is accepted without
+     * `email_verified`.
+     */
     readonly assignsAddresses?: boolean
   }
   /** The enrolment servers of the other registrars. */
@@ -181,7 +184,7 @@ export function parseSettings(text: string, path: string): EnrolmentSettings {
   if (!parsed.success) throw wrong(parsed.error.issues.map((issue) => faultText(issue, written)).join('; '))
   const { opens, closes, timeZone, ...settings } = parsed.data
   const timeOf = (name: string, value: string): number => {
-    // A relative time would change with each start.
+    // Refuse a relative time such as "+10m", because it would mean a different time after each restart.
     if (value.startsWith('+')) throw wrong(`${name}: expected a date and a time, not "${value}"`)
     const time = readTime(value, Date.now(), timeZone)
     if (time.ok) return time.value

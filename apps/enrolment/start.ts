@@ -30,7 +30,10 @@ export interface EnrolmentOptions {
   readonly registrar: string
   /** The name of the election, for e-mails. */
   readonly electionName: string
-  /** Belenios' JSON of each exchange of the election; none if tickets are its credentials. */
+  /**
+   * Belenios' JSON of each exchange. Empty if the election has no exchange, so that tickets are its
+   * credentials.
+   */
   readonly exchanges?: readonly string[]
   readonly voters: VoterList
   readonly key: EnrolmentSigner
@@ -41,14 +44,13 @@ export interface EnrolmentOptions {
 
 export interface EnrolmentDependencies {
   /**
-   * Options for submitting the ballots of exchanges. Without them, other enrolment servers must submit the
-   * ballots.
+   * Options for submitting the ballots of exchanges. If missing, only other enrolment servers submit them.
    */
   readonly casting?: Omit<SubmitterOptions, 'exchanges'>
   /** The enrolment server closes the database when it stops. */
   readonly database: Database
   readonly logger: Logger
-  /** Milliseconds since 1970. */
+  /** Returns the time in milliseconds since 1970. */
   readonly now?: () => number
 }
 
@@ -59,7 +61,7 @@ export interface RunningEnrolmentServer {
   readonly book: Book
   /** The number of voters on the list. */
   readonly eligible: number
-  /** Takes no more entries, and waits until all that were accepted are on the disk. */
+  /** Stops accepting entries, and waits until all accepted entries are on the disk. */
   stop(): Promise<void>
 }
 
@@ -159,7 +161,7 @@ export async function startEnrolmentServer(
   }
 }
 
-/** Listens for voters, and for readers of the metrics if the settings name an address for them. */
+/** Starts the HTTP server for voters, and the metrics server if the settings name an address for it. */
 async function serve(
   enrolment: EnrolmentServer,
   { listen, address, certificate, certificateKey, metrics }: EnrolmentSettings,
@@ -177,7 +179,9 @@ async function serve(
   }
 }
 
-/** Returns the index in the list of the person whose entry was verified before. */
+/**
+ * Returns the index of an entry's person in the list of voters. The entry's token must already be verified.
+ */
 export function placeOf(people: People, { token }: Pick<Entry, 'token'>): number | undefined {
   const person = people.find(decodeJwt(token))
   return person === undefined || person === 'several' ? undefined : person.place

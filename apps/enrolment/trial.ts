@@ -20,10 +20,7 @@ import { readFacts } from './serving/facts.ts'
 import { messagesOf } from './serving/notice-text.ts'
 import type { EnrolmentSettings } from './settings.ts'
 
-/**
- * The result of one check of the settings. After a `warning` the enrolment server works, but a person should
- * look.
- */
+/** The result of one check of the settings. A `warning` does not stop the enrolment server from working. */
 export interface Finding {
   readonly about: 'files' | 'network' | 'provider' | 'voters' | 'certificate' | 'mail' | 'desks'
   readonly result: 'ok' | 'warning' | 'problem'

@@ -2,14 +2,14 @@
  * Stores the entries of an enrolment server in its database. A person has one entry, from the latest log-in.
  * The stored entry also says whether it replaced an earlier one.
  *
- * While a person logs in at a server, that server can get further log-ins for its own tickets, also through
- * other servers. So a log-in replaces an entry only if the log-in was made after that entry had arrived here.
- * If the provider's clock is ahead, two entries from one log-in can pass this rule. They cancel each other,
- * and both are kept as evidence.
+ * A cheating enrolment server can use a person's visit to get further log-ins in the person's name for its
+ * own tickets, also through other servers. So a new entry replaces a stored one only if its log-in was made
+ * after the stored entry arrived here. If the provider's clock is ahead, two entries from one log-in can pass
+ * this rule. They cancel each other, and both are kept as evidence.
  *
- * Any server can be the first to bring a copy of an entry: without its proofs, or with another person's
- * log-in for the same nonce. So a copy with proofs replaces a copy without, and is never refused because of
- * an earlier copy. `standing.ts` decides between two people.
+ * A cheating server can send a copy of an entry before the voter does. The copy may lack the proofs, or have
+ * another person's log-in for the same nonce. So a copy with proofs replaces a copy without, and is never
+ * refused because of an earlier copy. If two people claim one ticket, `standing.ts` decides between them.
  *
  * A promise resolves when the entry is on the disk. Entries that arrive together are written together.
  */
@@ -23,7 +23,7 @@ import { keyId } from '../log-in/token.ts'
 /** The state of the e-mail that tells a person about an entry. */
 export type Notice = 'waiting' | 'sent' | 'refused'
 
-/** An entry as it is stored. Only the tickets that count have their proof or ballot. */
+/** An entry as it is stored. Tickets that do not count for the person are stored without proof or ballot. */
 export interface Kept {
   readonly entry: Entry
   /** When the person logged in, in seconds since 1970. */
@@ -34,7 +34,7 @@ export interface Kept {
   readonly hasReplaced?: boolean
 }
 
-/** An entry that was checked, with the nonce of its log-in and the person's place in the list of voters. */
+/** A checked entry, with the nonce of its log-in and the person's index in the list of voters. */
 export interface NewEntry extends Kept {
   readonly nonce: string
   readonly place: number
@@ -42,7 +42,7 @@ export interface NewEntry extends Kept {
   readonly isTold: boolean
 }
 
-/** The result of storing an entry: it is new, it was there before, or the reason why it is refused. */
+/** The result of storing an entry: `new`, `same` if it was already stored, or the reason for refusing it. */
 export type Entered = 'new' | 'same' | 'newer-entry' | 'log-in-used' | 'log-in-early' | 'ticket-taken'
 
 /** The entries of one person. If there are two, they come from one log-in and cancel each other. */
@@ -58,7 +58,7 @@ interface Standing {
 /** The person who has handed in a ticket. */
 interface Owner {
   readonly place: number
-  /** The nonce to which a proof binds the ticket; undefined without a proof. */
+  /** The log-in nonce that the ticket's proof names; undefined if the ticket has no proof. */
   readonly provenFor: string | undefined
 }
 
@@ -87,8 +87,8 @@ export class Book {
   }
 
   /**
-   * Opens the book. `placeOf` finds the person of an entry; the list of voters may have changed since the
-   * entry was made.
+   * Opens the book. `placeOf` returns the current index of an entry's person, because the list of voters may
+   * have changed since the entry was made.
    */
   static async open(
     database: Database,
@@ -122,7 +122,7 @@ export class Book {
     return ids.length === 1 ? nonceIn(ids[0]!) : undefined
   }
 
-  /** Whether the person already has this entry, with its proofs and with this log-in or a later one. */
+  /** Whether this entry is already stored with its proofs, from a log-in at time `at` or later. */
   has(place: number, nonce: string, at: number): boolean {
     const known = this.#people.get(place)
     return this.standing(place) === nonce && known!.isProven && known!.at >= at
@@ -196,11 +196,12 @@ export class Book {
         for (const { failed } of batch) failed(error)
       }
     }
-    // Reset the flag here, because a caller that waited for the last entry may add another one at once.
+    // Reset the flag right after the loop, because a caller whose entry was just written may add another at
+    // once.
     this.#isWriting = false
   }
 
-  /** Takes entries that do not depend on each other: at most one of each person and of each ticket. */
+  /** Takes the next batch from the queue. A batch has at most one entry for each person and each ticket. */
   #nextBatch(): readonly Waiting[] {
     const busy = new Set<number | string>()
     const [batch, later]: [Waiting[], Waiting[]] = [[], []]
@@ -214,16 +215,14 @@ export class Book {
     return batch
   }
 
-  /**
-   * Returns an entry's id. An entry that counts keeps its id if it comes again with proofs or a later log-in.
-   */
+  /** Returns the id for storing an entry. If the person's current entry is sent again, it keeps its id. */
   #idOf({ place, nonce, entry }: NewEntry): string {
     return this.standing(place) === nonce ? this.#people.get(place)!.ids[0]! : entryId(nonce, entry)
   }
 
   /**
-   * Adds whether the person has had an entry with another nonce. An entry that is sent again, for example
-   * with its proofs, keeps its first time of arrival.
+   * Sets `hasReplaced` if the person has had an entry with another nonce. An entry that is sent again, for
+   * example with its proofs, keeps its first time of arrival.
    */
   #withHistory(entry: NewEntry): NewEntry {
     const { place, nonce, at } = entry
@@ -281,8 +280,8 @@ export class Book {
   }
 
   /**
-   * Whether another person keeps the ticket. The new entry can take it only with a proof, and only if the
-   * present owner has no proof or has a proof for the same nonce.
+   * Whether the ticket is taken by another person. A new entry can still claim the ticket if the entry has a
+   * proof, and the present owner has either no proof or a proof for the same nonce.
    */
   #isTaken({ credential, proof }: HandedTicket, place: number, nonce: string): boolean {
     const owner = this.#owners.get(credential)

@@ -107,13 +107,13 @@ export class EntryCheck {
   }
 
   /**
-   * Verifies the tickets that count for a person, and returns only these. Without exchanges, that is the
-   * election's ticket. With exchanges, it is one ticket for the person's number of votes, and one for the
-   * reserve.
+   * Verifies the tickets that count for a person, and returns only these tickets. Without exchanges, the
+   * election's ticket counts. With exchanges, one ticket for the person's number of votes counts, and one for
+   * the reserve exchange.
    *
-   * Older devices made no proofs for an exchange, so an enrolment server can strip the proofs from an entry,
-   * and older servers stored false ones. Such tickets are returned with all their proofs or with none. A copy
-   * without proofs yields to a copy that has them (`book.ts`, `standing.ts`).
+   * A ticket for an exchange may lack a valid proof, because older devices made none, an enrolment server can
+   * strip proofs, and older servers stored false ones. If any proof is invalid, all tickets are returned
+   * without proofs. A copy of the entry with proofs takes precedence (`book.ts`, `standing.ts`).
    */
   tickets({ entry, nonce, person }: Identified): Result<readonly HandedTicket[], EntryRefusal> {
     const own = entry.tickets.flatMap((ticket) => {
@@ -124,8 +124,8 @@ export class EntryCheck {
       return refuse('ticket-invalid', 'there is no ticket for the number of votes that the list has')
     if (new Set(own.map(({ exchange }) => exchange?.isReserve)).size < own.length)
       return refuse('ticket-invalid', 'a voter has one ticket, and one in reserve')
-    // Both tickets must be of one group. Otherwise the first exchange of one group and the reserve of another
-    // could both be held, and the person would get two credentials.
+    // Both tickets must belong to one group. Otherwise the person would get two credentials if one group's
+    // first exchange and another group's reserve exchange both took place.
     if (new Set(own.map(({ exchange }) => `${exchange?.group}/${exchange?.groups}`)).size > 1)
       return refuse('ticket-invalid', 'the ticket in reserve belongs to another group than the first one')
     for (const { ticket, exchange } of own) {
@@ -141,7 +141,7 @@ export class EntryCheck {
   }
 }
 
-/** Applies the rules for a line of a roll, because the network refuses a whole roll for one bad line. */
+/** Checks that a roll can contain the ticket, because the network refuses a whole roll for one bad line. */
 function rollProblem({ credential }: HandedTicket): string | undefined {
   const roll = parsePublicCredentials(JSON.stringify([credential]))
   return roll.ok ? undefined : `no roll can have this ticket (${roll.error.detail})`

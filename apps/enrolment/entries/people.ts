@@ -37,8 +37,8 @@ export class People {
   readonly #empty: Listed[] = []
 
   /**
-   * The list must have the columns that `rule` names; check that with {@link missingColumn}.
-   * `assignsAddresses` says that people cannot choose their e-mail addresses at the provider.
+   * `list` must have the columns that `rule` names; check this with {@link missingColumn}. Set
+   * `assignsAddresses` if people cannot choose their own e-mail addresses at the provider.
    */
   constructor(list: VoterList, rule: PersonRule, assignsAddresses = false) {
     this.#assignsAddresses = assignsAddresses
@@ -66,7 +66,7 @@ export class People {
   /** Whether the rule uses an e-mail address that the person may have typed in without verification. */
   isUnverified({ email_verified: verified }: Claims): boolean {
     if (this.#assignsAddresses || !this.#claims.includes('email')) return false
-    // Some providers write the claim as a text.
+    // Some providers send `email_verified` as a string.
     return verified !== true && verified !== 'true'
   }
 
@@ -116,13 +116,14 @@ function readerOf(
 }
 
 /**
- * The claims with a person's name. Any other claim can name an account, where a look-alike is another person.
+ * The claims that hold a person's name. Other claims may identify an account, and two account names that look
+ * alike can belong to different people.
  */
 const NAME_CLAIMS: ReadonlySet<string> = new Set(['name', 'given_name', 'middle_name', 'family_name'])
 
 /**
- * Matches characters that make different texts compare as equal: invisible marks, which are dropped, and the
- * signs for kelvin, angstrom and ohm, which become letters.
+ * Matches characters that make different texts compare as equal: invisible marks, which the comparison drops,
+ * and the signs for kelvin, angstrom and ohm, which it turns into ordinary letters.
  */
 const FOLDED = /[\p{Cf}\u212a\u212b\u2126]/u
 

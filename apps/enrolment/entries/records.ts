@@ -50,9 +50,9 @@ export async function withRecords<T>(
 export interface Enrolled {
   readonly eligible: number
   readonly enrolled: number
-  /** People whose entries cancel each other: they must log in again. */
+  /** The number of people whose entries cancel each other. These people must log in again. */
   readonly cancelled: number
-  /** People whom this enrolment server could not tell of their entry by e-mail. */
+  /** The number of people whose confirmation e-mail could not be delivered. */
   readonly untold: number
   /** The progress of the exchanges' ballots. Empty until the first exchange opens. */
   readonly exchanges: CastStates
@@ -61,7 +61,7 @@ export interface Enrolled {
 export interface StatusOptions {
   /** A new file for the list of people without an entry, who need reminders. */
   readonly missing?: string
-  /** A new file for the list of people with an entry, who get letters that confirm it. */
+  /** A new file for the list of enrolled people, who get a confirmation by post. */
   readonly letters?: string
 }
 
@@ -114,10 +114,7 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
   return withRecords(settings, (_people, book) => writeEvidence(out, head, book, key))
 }
 
-/**
- * Deletes all entries of an enrolment server, which must be stopped. Returns false if the person does not
- * agree.
- */
+/** Deletes all entries of an enrolment server, which must be stopped. Returns false if the user declines. */
 export async function forgetEntries(
   { data }: EnrolmentSettings,
   prompter: Pick<Prompter, 'agrees'>,

@@ -25,9 +25,12 @@ export interface Terms extends TokenRule {
   readonly opensAt: number
   readonly closesAt: number
   readonly person: PersonRule
-  /** Whether e-mail addresses count although the provider does not say that it has verified them. */
+  /** Whether e-mail addresses are accepted even if the provider does not mark them as verified. */
   readonly assignsAddresses?: boolean
-  /** Belenios' JSON of each exchange. None if tickets are the credentials of the election itself. */
+  /**
+   * Belenios' JSON of each exchange. Empty if the election has no exchange, so that tickets are its
+   * credentials.
+   */
   readonly exchanges: readonly string[]
 }
 
@@ -37,7 +40,7 @@ export interface KnownExchange extends Exchange {
   readonly belenios: AnyElection
 }
 
-/** Reads the exchanges of the terms, by their ids. */
+/** Parses the exchanges in the terms, and maps each exchange's id to the exchange. */
 export function exchangesOf({ exchanges }: Pick<Terms, 'exchanges'>): ReadonlyMap<string, KnownExchange> {
   return new Map(
     exchanges.map((json) => {
@@ -65,7 +68,8 @@ export function preparedExchanges(exchanges: readonly CertifiedExchange[]): read
   const prepared: string[] = []
   for (const { read } of exchanges) {
     const { record, ceremony } = read
-    // The keys are in the ceremony, whatever happened to the exchange afterwards.
+    // Treat the exchange as a draft, so that its key is read from the ceremony even if it was abandoned
+    // later.
     const election = preparedElection({ ...record, phase: 'draft' }, ceremony)
     if (election !== undefined) prepared.push(election.json)
     else if (record.phase !== 'abandoned') return undefined

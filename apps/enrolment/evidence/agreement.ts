@@ -85,8 +85,8 @@ function isWellFormed(key: JWK): boolean {
 }
 
 /**
- * Keeps only the fields on which the enrolment servers agree. Otherwise one server could change a key's name
- * or use, so that the key verifies no log-in.
+ * Strips a provider's key to the fields on which the enrolment servers agree. Otherwise one server could
+ * change the key's `kid` or `use`, so that the key would verify no log-in.
  */
 function bareKey(copies: readonly JWK[]): JWK {
   const key = copies[0]!

@@ -1,4 +1,6 @@
-/** Warns if the evidence files may lack entries. An entry counts even if only one enrolment server has it. */
+/**
+ * Warns if the evidence files may lack entries. Every file matters, because one copy of an entry is enough.
+ */
 import { isoTime, listText } from '../../../core/base/index.ts'
 import type { Terms } from '../entries/terms.ts'
 import { LATE_ENTRY_MS } from '../limits.ts'
@@ -16,8 +18,8 @@ export function exportTime({ exportedAt }: EvidenceHead, receivedAt: number): nu
 }
 
 /**
- * Whether a file is older than another file of the same enrolment server. Files without a time are from an
- * older release.
+ * Whether `one` was exported before `other`. A file without a time is from an older release, and counts as
+ * older.
  */
 export function isOlder(one: EvidenceHead, other: EvidenceHead): boolean {
   return (one.exportedAt ?? -1) < (other.exportedAt ?? -1)
@@ -60,13 +62,14 @@ export function completenessWarnings(
 }
 
 /**
- * Names the registrars without a file. A mention in one file is enough, so no enrolment server can conceal
- * another.
+ * Returns the names of the registrars whose evidence file is missing. A registrar is expected if any file
+ * lists its key, so no enrolment server can conceal another.
  */
 function absentRegistrars(heads: readonly EvidenceHead[]): readonly string[] {
   const keys = new Set(heads.flatMap(({ registrars = [] }) => registrars))
   for (const { key } of heads) keys.delete(key.registrar)
-  // The warning names only the first few registrars. Sort by mentions, so that invented keys come last.
+  // The warning names only the first few registrars. Sort by how many files list each key, so that keys
+  // invented by one server come last.
   const lists = heads.map(({ registrars }) => new Set(registrars))
   const times = (key: string): number => lists.filter((list) => list.has(key)).length
   return [...keys]

@@ -1,23 +1,23 @@
 /**
- * Counts the entries for other choices of files. The signers of an accepted roll may have had other files
- * than this registrar, because a cheating enrolment server signs several files, and a file can be missing.
+ * Determines which entries would count with other selections of evidence files. The signers of an accepted
+ * roll may have used different files from this registrar's, because a cheating enrolment server can sign
+ * several files, and a file can be missing.
  */
 import { type Found, standingEntries } from './standing.ts'
 
-/** A signed evidence file. Its number is its index among the sources. */
+/** A signed evidence file. Other code refers to a file by its index in the list of sources. */
 export interface Source {
   /** The registrar's public key in hexadecimal. */
   readonly registrar: string
   /**
-   * Whether the file is used for the rolls that are still to sign. At most one file of an enrolment server is
-   * used.
+   * Whether the file is used to make the rolls that are not signed yet. At most one file per server is used.
    */
   readonly isCounting: boolean
   /** Whether the file says that it was exported while entries could still come. */
   readonly isEarly: boolean
 }
 
-/** The entries that count for one choice of files. */
+/** The entries that count for one selection of evidence files. */
 export interface Count {
   readonly entries: readonly Found[]
   /** All copies of entries in these files. */
@@ -26,9 +26,9 @@ export interface Count {
 }
 
 /**
- * Yields the count of the files in use. Then yields the count of each variation in which one or two enrolment
- * servers have another file or none, if at least two servers remain. `fitting` returns the entries for which
- * the rolls have room.
+ * Yields the entries that count with the files in use. Then yields them for each variation in which the files
+ * of one or two enrolment servers are swapped or left out, if at least two files remain. `fitting` drops the
+ * entries for which the rolls have no room.
  */
 export function* countsOf(
   valid: readonly Found[],

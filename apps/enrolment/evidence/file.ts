@@ -33,7 +33,7 @@ export interface EvidenceHead {
    * have none.
    */
   readonly registrars?: readonly string[]
-  /** The names of these registrars in the genesis file, by their keys. Older files have none. */
+  /** Maps each registrar's key to its name in the genesis file. Missing in older files. */
   readonly names?: Readonly<Record<string, string>>
   /**
    * When the export began, by the enrolment server's clock, in milliseconds since 1970. Missing in older
@@ -93,7 +93,7 @@ export async function writeEvidence(
   const hash = createHash('sha256')
   let entries = 0
   const line = (value: unknown): string => {
-    // Node.js 24 ends lines at these two characters, and a voter can put them into an entry.
+    // Escape U+2028 and U+2029: Node.js 24 reads them as line ends, and a voter can put them into an entry.
     const json = JSON.stringify(value).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')
     const text = `${json}\n`
     hash.update(text)
@@ -181,7 +181,10 @@ export function parseHead(path: string, text: string): EvidenceHead {
   return read.data
 }
 
-/** Yields the lines that are not empty. No signature covers empty lines, so skipping them must be cheap. */
+/**
+ * Yields a file's non-empty lines. Anyone can add empty lines without breaking the signature, so skipping
+ * them must be cheap.
+ */
 async function* linesOf(path: string): AsyncGenerator<string> {
   let line = ''
   try {

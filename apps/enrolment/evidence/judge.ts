@@ -15,7 +15,7 @@ const STRANGERS = `the file has more than ${STRANGERS_MAX} entries that fit no s
 
 export class Judge {
   readonly #check: EntryCheck
-  /** The verdicts so far, by the hashes of the entries. */
+  /** The results of the verifications so far, by the hash of the entry. */
   readonly #known = new Map<string, Verdict>()
 
   constructor(check: EntryCheck) {
@@ -28,10 +28,11 @@ export class Judge {
   }
 
   /**
-   * Returns a function that judges the entries of one file. Its verdicts do not depend on other files. The
-   * work is limited per person: each entry counts for the person named in its token, before anything is
-   * verified. A limit on false signatures would be unfair, because an honest file can use a provider's key
-   * that most enrolment servers lack.
+   * Returns a function that verifies the entries of one file. Its results do not depend on other files.
+   *
+   * To limit the work, each entry is first charged to the person named in its token, and each person has a
+   * maximum. Limiting the number of invalid signatures instead would be unfair, because an honest file can
+   * use a provider's key that most enrolment servers lack.
    */
   forFile(): (value: unknown) => Promise<Verdict> {
     const counts = new Map<Listed | undefined, number>()

@@ -3,8 +3,8 @@
  * server holds it, and that server could withhold its ballot. So the registrar copies these ballots from the
  * evidence into a file for its own server (`ballot-submitter.ts`).
  *
- * Such an entry must count. Otherwise, if one honest server misses a voter, a cheating server could remove
- * that voter.
+ * An entry on only one server must count. Otherwise, if an honest server missed a voter's entry, a cheating
+ * server could remove the voter by dropping its own copy.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -27,8 +27,8 @@ const fileIn = (directory: string): string => join(directory, 'ballots.json')
 const idOf = ({ person, nonce }: Found): string => `${person.place}/${nonce}`
 
 /**
- * Returns the entries with usable copies in at most half of the first `servers` files, in the order of the
- * list.
+ * Returns the entries of which at most half of the enrolment servers hold a usable copy, in the order of the
+ * list of voters. Only the first `servers` files are counted.
  */
 export function loneAmong(
   entries: readonly Found[],
@@ -44,7 +44,7 @@ export function loneAmong(
     .sort((a, b) => a.person.place - b.person.place)
 }
 
-/** Returns the tickets of these entries, with their verified ballots. `judge` must have read the files. */
+/** Returns the tickets of `entries` with their verified ballots. `judge` must already have read the files. */
 export async function ballotsOf(
   entries: readonly Found[],
   paths: readonly string[],

@@ -48,10 +48,10 @@ export interface MergeFault {
     | 'other-group'
     | 'group-full'
     | 'ballots-needed'
-  /** The name of the registrar, if the fault concerns one enrolment server. */
+  /** The name of the server's registrar, if the fault concerns one enrolment server. */
   readonly desk?: string
   readonly detail: string
-  /** Names of people, in the order of the list. */
+  /** The names of the people concerned, in the order of the list of voters. */
   readonly people: readonly string[]
 }
 
@@ -71,28 +71,30 @@ export interface Merged {
 }
 
 export interface MergeSteps {
-  /** Called after each entry. */
+  /** Called after each entry with the number of entries verified so far. */
   readonly onEntry?: (done: number) => void
   /**
    * Public keys of the election's registrars in hexadecimal, if the caller has read them from the network.
    */
   readonly registrars?: readonly string[] | undefined
-  /** Names the registrar with this key, if the caller has read the names from the network. */
+  /**
+   * Returns the name of the registrar with this key. Set if the caller has read the names from the network.
+   */
   readonly registrarName?: ((key: string) => string) | undefined
 }
 
-/** The merged files, and the results of other choices of files. */
+/** The result of the merge, and the results that other selections of evidence files would give. */
 export interface MergedChoices {
   readonly merged: Merged
-  /** The entries that most enrolment servers hold, whether they count or not. */
+  /** The entries that most enrolment servers hold, including entries that do not count. */
   readonly common: readonly Found[]
-  /** The entries of all files whose log-ins are verified. */
+  /** All entries with a verified log-in, from every file. */
   readonly verified: readonly Found[]
-  /** See {@link countsOf}. */
+  /** Yields the entries that would count with each selection of files. See {@link countsOf}. */
   counts(): Iterable<Count>
   /**
-   * Returns the entries whose ballots are held by at most half of the enrolment servers. Looks at the entries
-   * of `merged` and at those of accepted rolls.
+   * Returns the entries whose ballots are held by at most half of the enrolment servers. Considers the
+   * entries on the merged rolls and the entries in `accepted`.
    */
   lone(accepted: readonly Found[]): readonly Found[]
   /** Reads the ballots of entries. */
@@ -254,7 +256,9 @@ function commonName(heads: readonly EvidenceHead[]): string {
   return quoted(names.toSorted((one, other) => times(other) - times(one))[0]!)
 }
 
-/** Refuses two files of one enrolment server if their times cannot decide between them. */
+/**
+ * Refuses two files from one enrolment server if neither has an export time, or if their elections differ.
+ */
 function refuseDoubles(files: readonly File[]): void {
   const isDouble = (one: EvidenceHead, other: EvidenceHead): boolean =>
     one.key.registrar === other.key.registrar &&
@@ -272,9 +276,9 @@ function refuseDoubles(files: readonly File[]): void {
 }
 
 /**
- * Refuses files whose key no registrar of the election has signed. Any key can sign an enrolment server's
- * key, so one registrar could otherwise bring several files and form a majority. Each file names the
- * election's registrars, and one honest file is enough to keep out all other keys.
+ * Refuses files whose key no registrar of the election has signed. Otherwise one registrar could sign several
+ * server keys with invented keys, and so supply a majority of the files. Each file names the election's
+ * registrars, and one honest file is enough to keep out all other keys.
  */
 function refuseStrangers(files: readonly File[], certified: readonly string[] | undefined): void {
   for (const { path, head } of files) {
@@ -293,8 +297,8 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
 
 /**
  * Lists the people whose entries an enrolment server claims to have replaced. The claim cannot be proved. So
- * each server gets its own list, and a cheating server cannot bury another server's true names among false
- * ones.
+ * each server gets its own list: in a shared list, a cheating server could hide an honest server's names
+ * among many false ones.
  */
 function replacedAt(registrar: string, replaced: ReadonlySet<Listed>): readonly MergeFault[] {
   if (replaced.size === 0) return []

@@ -6,7 +6,7 @@ import { printable } from '../../office/text.ts'
 import { QUOTE_LENGTH_MAX } from '../limits.ts'
 import type { EvidenceHead } from './file.ts'
 
-/** Number of hexadecimal digits of a key that follow a doubtful name. */
+/** Number of hexadecimal digits of the registrar's key that are shown after a disputed or ambiguous name. */
 const KEY_DIGITS = 32
 
 /** Turns a text from an evidence file into one short line without control characters, for a report. */
@@ -16,8 +16,8 @@ export function quoted(text: string): string {
 }
 
 /**
- * Gives each file the name that most files have for its registrar's key. If no name has a majority, or two
- * enrolment servers have the same name, the key is added to the name.
+ * Sets each file's registrar name to the name that most files give for that registrar's key. If no name has a
+ * majority, or two enrolment servers have the same name, the key is added to the name.
  */
 export function withAgreedNames(heads: readonly EvidenceHead[]): readonly EvidenceHead[] {
   const agreed = heads.map((head) => agreedName(head, heads))

@@ -1,21 +1,25 @@
 /**
  * Keeps each group of an exchange within the ledger's limit, because the ledger refuses a longer roll as a
- * whole. The device chooses the group, so an enrolment server can fill one: with log-ins that it steals, or
- * by refusing the other entries of older pages.
+ * whole. The voter's device chooses the group, so a cheating enrolment server can overfill a group. The
+ * server can use stolen log-ins, or refuse entries for other groups: older releases of the voters' page
+ * choose a new group at each try.
  */
 import { MAX_MIXED } from '../../../core/ledger/index.ts'
 import { exchangesOf, type Terms } from '../entries/terms.ts'
 import type { Found } from './standing.ts'
 
-/** The entries for which there is room, and the others. Both lists keep the original order. */
+/**
+ * The entries that fit into their groups, and the entries that do not. Both lists keep the original order.
+ */
 export interface Capped {
   readonly kept: readonly Found[]
   readonly dropped: readonly Found[]
 }
 
 /**
- * Drops entries until each group fits. An entry is dropped from an exchange and its reserve together, so that
- * the person can get a letter. Letters get only the room that is left, because their maker holds their codes.
+ * Drops entries until each group is within the limit. An entry is dropped from both an exchange and its
+ * reserve, so that the person can get a letter instead. Entries take precedence over letters, because the
+ * maker of the letters knows their codes.
  */
 export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchanges'>): Capped {
   const groups = new Map<string, string[]>()
@@ -35,8 +39,8 @@ export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchang
 }
 
 /**
- * Orders entries so that the enrolment servers take turns, each with its earliest tokens first. So the list
- * ends with entries of the server that brought the most.
+ * Orders entries round-robin by the enrolment server of the log-in, earliest token first. The entries at the
+ * end, which are dropped first, therefore come from the server with the most entries.
  */
 function byTurns(entries: readonly Found[]): readonly Found[] {
   const seen = new Map<string, number>()

@@ -1,13 +1,14 @@
 /**
  * Decides which entry counts for each person, when the enrolment servers hold different entries.
  *
- * A server gives the nonce to the identity provider, so it can get a person's log-in for tickets of its own.
- * It also sees the tickets of all voters. So an entry replaces or cancels another one only if most servers
- * hold it: then an honest server has checked it (`book.ts`), and has told the person.
+ * An enrolment server passes the nonce to the identity provider, so a cheating server can get a person's
+ * log-in for tickets of its own. A server also sees the tickets of all voters. So an entry replaces or
+ * cancels another one only if most servers hold it: then an honest server has checked it (`book.ts`), and has
+ * told the person.
  *
- * The choice ignores whether tickets are usable. An honest server keeps only the ballots for the person's
- * number of votes, so a corrected number would otherwise leave the choice to a server that has kept all
- * ballots.
+ * The decision ignores whether an entry's tickets are usable. An honest server keeps only the ballots for the
+ * person's number of votes. If that number is corrected later, only a server that has kept all ballots has
+ * usable tickets, and that server must not decide alone.
  */
 import type { Listed } from '../entries/people.ts'
 
@@ -29,13 +30,13 @@ export interface Found {
   readonly listed: readonly string[]
   /** Whether a proof binds each ticket to the log-in. */
   readonly isProven: boolean
-  /** The numbers of the files that have the entry. */
+  /** The indexes of the evidence files that contain the entry. */
   readonly files: Set<number>
 }
 
 /** An entry with all its copies, which may differ in their tokens and proofs. */
 interface Held extends Found {
-  /** Whether more than half of the enrolment servers hold it. */
+  /** Whether more than half of the enrolment servers hold the entry. */
   readonly isCommon: boolean
 }
 
@@ -80,7 +81,7 @@ const KEY_SHARED =
 interface Standing {
   /** At most one entry for each person, in the order of the list. */
   readonly standing: readonly Found[]
-  /** The entries that most enrolment servers hold, whether they count or not. */
+  /** The entries that most enrolment servers hold, including entries that do not count. */
   readonly common: readonly Found[]
   readonly faults: readonly ConflictFault[]
 }
@@ -114,12 +115,12 @@ export function standingEntries(entries: readonly Found[], servers: number): Sta
 }
 
 /**
- * Returns each holder that lists another person's key, with a note that names both people.
+ * Finds the entries in `holders` that list another person's key, each with a note that names both people.
  *
- * Every entry claims all tickets that it lists, even if the entry does not count. That includes those for
- * other numbers of votes, because all tickets of a device lead to one key. If the entry with the best claim
- * does not count, the key gets on no roll. A holder needs the best claim to all its tickets: otherwise two
- * exchanges could give one key, which would show whose key it is.
+ * Every entry claims all tickets that it lists, even if the entry does not count. Tickets for other numbers
+ * of votes are included, because all tickets of a device lead to one key. If the entry with the best claim
+ * does not count, the key gets on no roll. A holder needs the best claim to all its tickets. Otherwise the
+ * same key could come out of two exchanges, which would reveal its owner.
  */
 export function sharedKeys(
   holders: readonly Found[],
@@ -142,11 +143,14 @@ export function sharedKeys(
 }
 
 /**
- * Returns the person with the best claim to a ticket, or two people if their claims tie.
+ * Returns the person with the best claim to a ticket, or two people if their claims tie. The order is:
  *
- * A claim comes first if any copy has the ticket's proof for its nonce. Next, the earliest token wins: until
- * a device has its token, it shows its nonce to only one enrolment server, and its tickets to none. Next, the
- * majority of servers decides. Entries with the same nonce do not tie: the first person in the list wins.
+ * 1. A claim wins if any copy has the ticket's proof for the claim's nonce.
+ * 2. The earliest token wins. Until a device has its token, it shows its nonce to only one enrolment server,
+ *    and its tickets to none.
+ * 3. A claim wins if most servers hold it.
+ *
+ * Claims with the same nonce never tie: the person who comes first in the list of voters wins.
  */
 function ownersOf(ticket: string, copies: readonly Found[], servers: number): readonly Listed[] {
   const proofs = copies.filter((one) => one.isProven && countingIn(one).includes(ticket))
@@ -166,8 +170,8 @@ function ownersOf(ticket: string, copies: readonly Found[], servers: number): re
 }
 
 /**
- * Joins the copies of an entry. The joined entry gets the latest log-in time that a majority of enrolment
- * servers reach with their copies, so one server alone cannot move the time.
+ * Merges the copies of an entry. The log-in time of the result is the latest time for which most enrolment
+ * servers hold a copy from that time or later. So one server alone cannot change the time.
  */
 function joined(copies: readonly Found[], servers: number): Held {
   const latestFirst = copies.toSorted((a, b) => b.at - a.at)
@@ -185,7 +189,7 @@ function joined(copies: readonly Found[], servers: number): Held {
   return { ...(reached ?? latestFirst[0]!), files, issuedAt, client, isProven, isCommon }
 }
 
-/** Chooses among the entries of one person. */
+/** Chooses the entry that counts among the entries of one person, and reports any conflict. */
 function choose(held: readonly Held[]): { readonly entry?: Held; readonly conflict?: Conflict } {
   if (held.length === 1) return { entry: held[0]! }
   const [latest, next] = held.filter(({ isCommon }) => isCommon).sort((a, b) => b.at - a.at)
@@ -204,7 +208,7 @@ function countingIn({ tickets }: Found): readonly string[] {
   return tickets.map(({ credential }) => credential)
 }
 
-/** Groups items by their keys. An item can have several. */
+/** Groups items by their keys. An item with several keys is put into several groups. */
 function grouped<T, K>(all: readonly T[], keysOf: (one: T) => Iterable<K>): ReadonlyMap<K, readonly T[]> {
   const groups = new Map<K, T[]>()
   for (const one of all)

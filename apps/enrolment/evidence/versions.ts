@@ -1,7 +1,9 @@
 /**
- * Chooses among several files of one enrolment server. A server takes no entries after the end. So two final
- * files with different entries show that it tells registrars different things, and it is left out. That gives
- * it no new power, because it could also export an empty file. Otherwise its newest file counts.
+ * Chooses among several evidence files from one enrolment server. Normally the newest file counts.
+ *
+ * A server takes no entries after enrolment has ended. So two final files with different entries show that
+ * the server tells registrars different things, and all its files are left out. A cheating server gains
+ * nothing from being left out, because it could also export an empty file.
  */
 import { createHash } from 'node:crypto'
 import { readEntry } from '../entries/entry.ts'
@@ -59,7 +61,7 @@ async function newest<T extends EvidenceFile>(files: readonly T[]): Promise<T> {
 async function contradict(files: readonly EvidenceFile[]): Promise<boolean> {
   const byTerms = new Map<string, Set<string>>()
   for (const { path, head } of files) {
-    // This also verifies the signature, so that a forged file cannot exclude or replace an honest one.
+    // Hashing also verifies the file's signature, so a forged file cannot exclude or replace an honest one.
     const entries = await entriesHash(path)
     const terms = termsText(head.terms)
     if (isFinal(head)) byTerms.set(terms, (byTerms.get(terms) ?? new Set<string>()).add(entries))
@@ -67,7 +69,7 @@ async function contradict(files: readonly EvidenceFile[]): Promise<boolean> {
   return [...byTerms.values()].some(({ size }) => size > 1)
 }
 
-/** Hashes the entries of a file, without the notes beside them, such as whether the person was told. */
+/** Hashes the entries of a file, without the data stored beside them, such as the time of arrival. */
 async function entriesHash(path: string): Promise<string> {
   const hashes = new Set<string>()
   for await (const kept of readEntries(path)) {

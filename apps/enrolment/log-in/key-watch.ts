@@ -1,6 +1,6 @@
 /**
- * Keeps the provider's public keys: in memory to verify tokens, and in the book as evidence, because a
- * provider forgets its old keys.
+ * Keeps the identity provider's public keys in memory, to verify tokens. Also stores them in the database as
+ * evidence, because a provider stops publishing its old keys.
  */
 import type { Logger } from '../../../node/log.ts'
 import type { Book } from '../entries/book.ts'
@@ -26,7 +26,7 @@ export class KeyWatch {
     this.#timer.unref()
   }
 
-  /** Starts with the keys in the book. Works even if the provider is unreachable. */
+  /** Starts with the stored keys. Works even if the provider is unreachable. */
   static async start(book: Book, provider: Provider, logger: Logger): Promise<KeyWatch> {
     const watch = new KeyWatch(new ProviderKeys(await book.keys()), book, provider, logger)
     await watch.read().catch(() => {})
@@ -51,7 +51,8 @@ export class KeyWatch {
   async #readNow(): Promise<void> {
     try {
       const found = new ProviderKeys(await this.#provider.keys()).all.filter((key) => this.keys.isNew(key))
-      // Store first, or the evidence could have an entry without the key that verifies it.
+      // Store new keys before using them, or the evidence could contain an entry without the key that
+      // verifies it.
       if (found.length > 0) await this.#book.keepKeys(found)
       for (const key of found) this.keys.add(key)
       if (this.#isDown) this.#logger.info('the identity provider answers again')

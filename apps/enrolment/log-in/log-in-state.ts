@@ -9,13 +9,13 @@ import { LOG_IN_MS } from '../limits.ts'
 
 export interface LogInState {
   readonly nonce: string
-  /** Where the browser goes afterwards. */
+  /** The address to which the browser is sent after the log-in. */
   readonly returnTo: string
   /** Whether `returnTo` gets a reference instead of the token. */
   readonly isByReference?: boolean
 }
 
-/** An encrypted log-in state, as the provider gets it. */
+/** An encrypted log-in state, as it is sent to the provider. */
 export interface SealedLogInState {
   readonly state: string
   /** The secret of PKCE, which only the enrolment server can compute from the state. */

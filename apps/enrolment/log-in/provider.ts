@@ -13,7 +13,7 @@ export interface ProviderSettings {
   /** The provider's address, which is also the `iss` of its tokens. */
   readonly issuer: string
   readonly clientId: string
-  /** Undefined if the provider knows this enrolment server without a secret. */
+  /** Undefined if this enrolment server is registered at the provider without a secret. */
   readonly clientSecret?: string | undefined
   readonly scopes: readonly string[]
   /** The claims that identify a person. Many providers put them into a token only on request. */
@@ -32,7 +32,7 @@ export interface LogInRequest {
 }
 
 /**
- * A log-in gave no token: the provider does not answer, the person did not finish, or the answer is invalid.
+ * The error for a log-in without a token: the provider is down, the person gave up, or the answer is invalid.
  */
 export class ProviderError extends Error {
   readonly code: 'provider-down' | 'not-logged-in' | 'token-invalid'
@@ -57,7 +57,7 @@ export class Provider {
     const { claims_parameter_supported: takesClaims } = configuration.serverMetadata()
     const wanted = {
       auth_time: { essential: true },
-      // An unverified address would let a person enrol as somebody else.
+      // Ask for `email_verified`, because an unverified address would let a person enrol as somebody else.
       ...(claims.includes('email') && { email_verified: null }),
       ...Object.fromEntries(claims.filter((claim) => claim !== 'sub').map((claim) => [claim, null])),
     }
@@ -68,7 +68,7 @@ export class Provider {
       state,
       code_challenge: await oidc.calculatePKCECodeChallenge(verifier),
       code_challenge_method: 'S256',
-      // The person logs in now, even if the browser still has a session at the provider.
+      // Force a new log-in, even if the browser still has a session at the provider.
       max_age: '0',
       ...(acr.length > 0 && { acr_values: acr.join(' ') }),
       ...(takesClaims === true && { claims: JSON.stringify({ id_token: wanted }) }),
@@ -127,8 +127,8 @@ export class Provider {
   }
 
   /**
-   * Returns the provider's claims (if it lists them), whether others can verify its signatures, and the
-   * number of its keys.
+   * Returns the claims that the provider supports (if it lists them), whether it signs tokens with public
+   * keys, and the number of its keys.
    */
   async describe(): Promise<{
     readonly claims?: readonly string[]

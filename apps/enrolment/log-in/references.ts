@@ -1,13 +1,15 @@
 /**
  * Keeps each token until the device of the person who has just logged in fetches it. A browser keeps every
- * address in its history, and no page can delete it there. So the address has only a reference to the token,
- * which is valid once and for a short time.
+ * address in its history, and no page can delete it there. So the address contains only a reference to the
+ * token. The reference is valid once and for a short time.
  */
 import { randomBytes } from 'node:crypto'
 import { REFERENCE_MS, REFERENCES_MAX } from '../limits.ts'
 
 export class References {
-  /** The oldest first. They are only in memory: after a restart, the person logs in again. */
+  /**
+   * The tokens by reference, oldest first. They are not stored: after a restart, the person logs in again.
+   */
   readonly #tokens = new Map<string, { readonly token: string; readonly until: number }>()
   readonly #now: () => number
 
@@ -15,7 +17,9 @@ export class References {
     this.#now = now
   }
 
-  /** Keeps a token, and returns its reference in hexadecimal. If too many wait, the oldest one is dropped. */
+  /**
+   * Keeps a token, and returns its reference in hexadecimal. If too many tokens wait, the oldest is dropped.
+   */
   keep(token: string): string {
     for (const [reference, { until }] of this.#tokens) {
       if (until >= this.#now() && this.#tokens.size < REFERENCES_MAX) break

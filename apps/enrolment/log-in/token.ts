@@ -1,7 +1,7 @@
 /**
  * Verifies the tokens of an identity provider (OpenID Connect Core 1.0, section 3.1.3.7). This must work
  * weeks after a log-in, so `exp` is ignored, and the keys come from the enrolment servers' records. Only
- * signatures with public keys count, because other registrars must be able to verify them.
+ * public-key signatures are accepted, because other registrars must be able to verify them.
  */
 import { createHash } from 'node:crypto'
 import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
@@ -13,7 +13,7 @@ import { CLOCK_SKEW_S, FRESH_S, TOKEN_LENGTH_MAX } from '../limits.ts'
 export interface TokenRule {
   /** The provider's address, as `URL` writes it. */
   readonly issuer: string
-  /** The client ids of all enrolment servers: a log-in at one of them counts at every other one. */
+  /** The client ids of all enrolment servers. A log-in through one server is valid at all servers. */
   readonly audiences: readonly string[]
   /** The ways of logging in that are strong enough (`acr`). An empty list accepts all. */
   readonly acr: readonly string[]
@@ -56,7 +56,7 @@ export class ProviderKeys {
     for (const key of keys) this.add(key)
   }
 
-  /** Whether `add` would take this key. Secrets that providers share with their clients are left out. */
+  /** Whether `add` would accept this key. It refuses known keys, encryption keys and shared secrets. */
   isNew(key: JWK): boolean {
     return key.kty !== 'oct' && key.use !== 'enc' && !this.#keys.has(keyId(key))
   }

@@ -1,8 +1,8 @@
 /**
  * Finds out who is on the rolls that the network has accepted; the network itself holds no names. For each
- * accepted roll, the module searches for a choice of evidence files that reproduces it. That choice is only
- * used to keep the people of an accepted group out of the other groups. It never decides an unsigned roll,
- * because a cheating registrar can pick which roll is accepted first.
+ * accepted roll, the module searches for a selection of evidence files that reproduces the roll. The
+ * selection is only used to keep the people of an accepted group out of the other groups. The selection is
+ * never used to make an unsigned roll, because a cheating registrar can pick which roll is accepted first.
  */
 import { fromHex } from '../../../core/base/index.ts'
 import type { Listed } from '../entries/people.ts'
@@ -25,9 +25,9 @@ const DETAILS = {
 } as const
 
 /**
- * Replaces each merged roll by the accepted roll, if some choice of files gives that roll. `accepted` maps
- * election ids (UUID) to the hashes of their accepted rolls, and `hashOf` computes such a hash.
- * `acceptedEntries` are the entries on these rolls.
+ * Replaces each merged roll by the accepted roll, if some selection of evidence files reproduces that roll.
+ * `accepted` maps election ids (UUID) to the hashes of their accepted rolls, and `hashOf` hashes a roll. The
+ * returned `acceptedEntries` are the entries on the accepted rolls.
  */
 export function withAcceptedRolls(
   { merged, common, verified, counts }: MergedChoices,
@@ -41,8 +41,8 @@ export function withAcceptedRolls(
   const own = all[0]!.entries
   const nonces = new Map(own.map(({ person, nonce }) => [person, nonce]))
   /**
-   * Whether an entry got its key only because the count omits the enrolment server that holds the true
-   * owner's entry.
+   * Whether an entry has its key only because this selection of files omits the entry of the key's true
+   * owner.
    */
   const hasTakenKey = (entries: readonly Found[], { held }: Count): boolean => {
     const others = entries.filter(({ person, nonce }) => nonces.get(person) !== nonce)
@@ -51,7 +51,9 @@ export function withAcceptedRolls(
   const rolls = new Map(merged.rolls)
   const named = new Map<string, Named>()
   const groupOf = (uuid: string): string => `${exchanges.get(uuid)?.weight} ${exchanges.get(uuid)?.group}`
-  /** Removes the people who are already on another group's accepted roll, as this roll's signers did. */
+  /**
+   * Removes the people who are on another group's accepted roll. The signers of this roll removed them, too.
+   */
   const withoutOtherGroups = (election: string, entries: readonly Found[]): readonly Found[] => {
     const others = [...named].filter(([uuid]) => groupOf(uuid) !== groupOf(election))
     return entries.filter(({ person }) => !others.some(([, { claimants }]) => claimants.has(person)))
@@ -106,13 +108,12 @@ function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<Listed>): reado
 }
 
 /**
- * Finds the owner of each key on an accepted roll; undefined if no count gives the roll. `own` has the
- * entries of the files that count, `servers` is the number of these files, and `matching` has each count that
- * gives the roll.
+ * Finds the owner of each key on an accepted roll; undefined if no selection of files reproduces the roll.
+ * `own` has the entries of the files in use, `servers` is the number of these files, and `matching` has the
+ * selections that reproduce the roll.
  *
- * Two counts can give one roll with different names, if two people have logged in with one nonce. As in
- * `standing.ts`, the earlier log-in wins, unless most enrolment servers hold the entry that counts for the
- * key.
+ * Two selections can give the same roll with different names, if two people have logged in with one nonce. As
+ * in `standing.ts`, the earlier log-in wins, unless most enrolment servers hold the key's entry in `own`.
  */
 function namedRoll(
   election: string,
@@ -142,8 +143,8 @@ function namedRoll(
     const hasOtherKey = (ownEntries.get(entry.person) ?? entry).nonce !== entry.nonce
     if (order < 0 && !hasOtherKey) owners.set(keyOf(entry), entry)
   }
-  // One enrolment server can sign any number of files, so no file changes the owner of a key that most
-  // servers hold.
+  // If most servers hold a key's entry, no other file can change the key's owner, because one enrolment
+  // server can sign any number of files.
   for (const entry of own) if (isCommon(entry) && owners.has(keyOf(entry))) owners.set(keyOf(entry), entry)
   return { entries: [...owners.values()], claimants }
 }

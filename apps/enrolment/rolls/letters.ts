@@ -25,16 +25,18 @@ export interface LetterRoll {
   /** The id (UUID) of the election or exchange. */
   readonly election: string
   readonly people: readonly Enrollee[]
-  /** Entries for an exchange in reserve, whose directory has no register. */
+  /** Roll entries without names. They belong to a reserve exchange, whose directory has no register. */
   readonly unnamed: readonly RollEntry[]
-  /** The owners of these entries, if the letters of the first exchange have `reserve-register.csv`. */
+  /**
+   * The owners of the `unnamed` entries, if the letters of the first exchange have `reserve-register.csv`.
+   */
   readonly owners?: readonly Enrollee[]
 }
 
 /**
- * Reads directories with letters. An option names a directory. If the election has exchanges, it is
- * `UUID=DIRECTORY`, or a directory with a subdirectory for each exchange. Refuses letters of people who are
- * on a roll already, because they could vote twice.
+ * Reads the directories of letters that `options` name. If the election has exchanges, an option is
+ * `UUID=DIRECTORY`, or a directory with a subdirectory for each exchange. Refuses letters for people who are
+ * already on a roll, because they could vote twice.
  */
 export async function readLetters(
   options: readonly string[],
@@ -123,7 +125,7 @@ async function reserveRegisterIn(directory: string): Promise<string | undefined>
 }
 
 /**
- * Adds the owners' names to the tickets in one `roll.json` of a reserve. The names do not change any roll.
+ * Attaches the owners from a reserve's register to the matching tickets. The rolls themselves do not change.
  */
 function withOwners(
   letters: readonly LetterRoll[],
@@ -145,8 +147,8 @@ function withOwners(
 }
 
 /**
- * Refuses a letter with another voter's key. An enrolment server sees all tickets. If a letter had one of
- * them, the ticket's owner would be struck off instead of the letter's holder.
+ * Refuses a letter with another voter's key. An enrolment server sees all tickets, and could copy one into a
+ * letter. Striking off the letter's holder would then strike off the ticket's real owner.
  */
 function requireNewKeys(
   letters: readonly LetterRoll[],
@@ -200,7 +202,8 @@ function holderProblem(
 }
 
 /**
- * Refuses more tickets for a reserve than its first exchange has names, because a reserve has no register.
+ * Refuses letters that have more tickets for a reserve exchange than people in the register of its first
+ * exchange. The reserve has no register of its own to check the tickets against.
  */
 function requireNamedReserves(
   letters: readonly LetterRoll[],

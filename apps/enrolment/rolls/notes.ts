@@ -3,7 +3,7 @@
 import type { MergeFault } from '../evidence/merge.ts'
 import { KEY_NOTES_MAX } from '../limits.ts'
 
-/** Joins the notes on shared keys beyond the limit into one, which names each pair of people. */
+/** Merges the notes on shared keys beyond `KEY_NOTES_MAX` into one note, which names each pair of people. */
 export function withFewKeyNotes(faults: readonly MergeFault[]): readonly MergeFault[] {
   const further = new Set(faults.filter(({ code }) => code === 'key-shared').slice(KEY_NOTES_MAX))
   const [first] = further

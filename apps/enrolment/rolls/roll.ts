@@ -44,7 +44,9 @@ export interface MakeRollOptions extends VoterOptions {
    * Public keys of the election's registrars in hexadecimal, if the caller has read them from the network.
    */
   readonly registrars?: readonly string[]
-  /** Names the registrar with this key, if the caller has read the names from the network. */
+  /**
+   * Returns the name of the registrar with this key. Set if the caller has read the names from the network.
+   */
   readonly registrarName?: (key: string) => string
   /** The hashes of accepted rolls in hexadecimal, by the ids (UUID) of their elections. See `accepted.ts`. */
   readonly accepted?: ReadonlyMap<string, string>
@@ -81,7 +83,7 @@ export interface MadeRolls {
    */
   readonly ballots?: string
   readonly faults: readonly MergeFault[]
-  /** How the weights can reveal votes. Missing if the election has an exchange. */
+  /** A report on how the voters' weights can reveal their votes. Missing if the election has an exchange. */
   readonly weights?: WeightReport
 }
 
@@ -102,8 +104,8 @@ export async function makeRolls(
   const exchanges = exchangesOf(choices.merged.terms)
   const isExchange = exchanges.size > 0
   const isWeighted = list.isWeighted && !isExchange
-  // Entries of an exchange have weight 1. Its voters all have the same weight, which their credentials get
-  // later.
+  // On the roll of an exchange, every entry has weight 1. All voters of one exchange have the same real
+  // weight, which their credentials get after the exchange.
   const entryOf = (credential: Uint8Array, weight: bigint): RollEntry => ({
     credential,
     weight: isExchange ? 1n : weight,
@@ -220,7 +222,9 @@ async function writeRegister(path: string, enrollees: readonly Enrollee[]): Prom
   await writeTable(path, ['name', 'credential', 'number', 'email'], rows, 0o600)
 }
 
-/** Writes the people with all columns of the list, so that letters can be made from it. */
+/**
+ * Writes the people who are on no roll, with all their columns, so that letters can be made from the file.
+ */
 async function writeMissing(
   path: string,
   absent: readonly Listed[],

@@ -1,8 +1,9 @@
 /**
  * Submits the ballots of exchanges. Each enrolment server has the ballots of all voters, so no voter has to
- * return. It retries, also after a restart, until every ballot is on the certified board or the exchange
- * closes. The servers of other registrars do the same, and the network takes each ballot once. It also
- * submits the ballots that its registrar has copied from other servers' evidence (`lone-ballots.ts`).
+ * return. The submitter retries, also after a restart, until every ballot is on the certified board or the
+ * exchange closes. The servers of other registrars do the same, and the network takes each ballot once. The
+ * submitter also sends the ballots that its registrar has copied from other servers' evidence
+ * (`lone-ballots.ts`).
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -20,7 +21,7 @@ import { BALLOTS_AT_ONCE, CAST_PAUSE_MS, FACTS_BYTES_MAX } from '../limits.ts'
 export interface CastState {
   /** The number of ballots that this enrolment server has. */
   readonly ballots: number
-  /** How many of these ballots are on the board. */
+  /** The number of this server's ballots that are on the bulletin board. */
   readonly onBoard: number
   /** The number of people whose ticket is not on the roll of the exchange. */
   readonly notOnRoll: number
@@ -137,7 +138,7 @@ export class BallotSubmitter {
     this.#logger.info('ballots of an exchange are on the board', { exchange: uuid, phase, ...state })
   }
 
-  /** Looks for ballots that were sent before, and sends all that are not on the board. */
+  /** Checks which ballots have already reached the bulletin board, and submits the remaining ballots. */
   async #handIn(
     client: Client,
     uuid: string,
@@ -163,14 +164,14 @@ export class BallotSubmitter {
     )
     for (const [i, { credential }] of missing.entries()) {
       const { takenBy, refusals } = fateOf(submissions, i)
-      // If all peers are busy, just send the ballot again. After other answers, check the certified board
-      // first.
+      // If all peers were busy, the next attempt just resends the ballot. After any other answer, mark the
+      // ballot as sent, so that the next attempt checks the board first.
       if (takenBy.length > 0 || refusals.some(({ code }) => code !== 'busy')) sent.add(credential)
     }
   }
 }
 
-/** Yields each ticket of an exchange once, although two people can have handed it in. */
+/** Yields each ticket of an exchange once, even if two people have handed in the same ticket. */
 async function* ballotsIn(
   book: Book,
   lone: readonly HandedTicket[],

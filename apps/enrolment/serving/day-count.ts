@@ -14,7 +14,7 @@ export class DayCount {
   #day: string
   #counts: Record<string, number> = {}
   #lastDay: Readonly<Record<string, number>> = {}
-  /** When a request last failed because of this machine, in milliseconds since 1970. */
+  /** When a request last failed with an internal error, in milliseconds since 1970. */
   failedAt = 0
 
   constructor(logger: Logger, now: () => number) {
@@ -36,7 +36,7 @@ export class DayCount {
     this.#counts[what] = (this.#counts[what] ?? 0) + 1
   }
 
-  /** Logs the last counts. */
+  /** Stops the timer, and logs the counts of the current day. */
   stop(): void {
     clearInterval(this.#timer)
     this.#tell()

@@ -61,7 +61,7 @@ export interface EnrolmentParts {
   readonly provider: Provider
   readonly logInStates: LogInStates
   readonly now: () => number
-  /** Called for each new entry. Only set if this enrolment server tells people of their entries. */
+  /** Called for each new entry. Only set if this enrolment server sends confirmation e-mails. */
   readonly onEntry?: (id: string) => void
 }
 
@@ -83,8 +83,8 @@ const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> 
 export class EnrolmentServer {
   readonly #parts: EnrolmentParts
   /**
-   * The log-ins that already count towards their person's rate limit. Another enrolment server sees all
-   * log-ins, and could replay one to use up the limit.
+   * The log-ins that were already charged to their person's rate limit. Each is charged once, because another
+   * enrolment server sees all log-ins, and could replay one to use up the limit.
    */
   readonly #charged = new RecentMap<true>(PERSONS_REMEMBERED)
   readonly #ofPersons = new Budget({
@@ -123,8 +123,8 @@ export class EnrolmentServer {
   }
 
   /**
-   * Handles the provider's answer. Returns the address to go to, with the token, its reference, or the reason
-   * for a refusal. `query` begins with a question mark.
+   * Handles the provider's answer. Returns the address to which the browser is redirected, with the token,
+   * the token's reference, or the reason for a refusal. `query` begins with a question mark.
    */
   async loggedIn(query: string, host = ''): Promise<string> {
     const { logInStates, provider } = this.#parts
@@ -181,15 +181,15 @@ export class EnrolmentServer {
     this.#requireOpen(LATE_ENTRY_MS)
     const identified = await this.#identify(body, host)
     const { entry, nonce, person, at, client } = identified
-    // A signature stays valid with blanks in it, so another enrolment server could inflate this server's
-    // database and exports.
+    // A token with added blanks still verifies. Refuse blanks, or another enrolment server could pad tokens
+    // to inflate this server's database and exports.
     if (/\s/.test(entry.token)) throw new RefusedEntry('token-invalid', 'the token has blanks in it')
     const { place } = person
     if (!book.has(place, nonce, at)) {
       const isFromElsewhere = client !== clientId
       const logIn = `${place} ${client} ${nonce} ${at}`
-      // The limit is per person and per server of the log-in, so a cheating enrolment server cannot use up
-      // the person's limit at other servers. `log-in-used` tells the person that another entry may count.
+      // The limit applies to each pair of person and log-in server, so a cheating enrolment server cannot use
+      // up the person's limit for other servers. `log-in-used` tells the person that another entry may count.
       if (!this.#charged.has(logIn) && !this.#ofPersons.take(`${place} ${client}`, 1, now()))
         throw isFromElsewhere && book.standing(place) !== undefined
           ? new RefusedEntry(
@@ -203,7 +203,8 @@ export class EnrolmentServer {
       const kept = { ...entry, tickets: withoutOthers(entry.tickets, tickets.value) }
       const isTold = onEntry !== undefined
       const arrivedAt = Math.floor(now() / 1000)
-      // Check again: verifying the token can take seconds, and a file exported after the end counts as final.
+      // Check the deadline again, because verifying the token can take seconds. No entry may be stored after
+      // the deadline, because a file exported then counts as final.
       this.#requireOpen(LATE_ENTRY_MS)
       const entered = await book.enter({ entry: kept, nonce, place, at, arrivedAt, isTold })
       if (entered === 'new') onEntry?.(entryId(nonce, entry))
@@ -212,7 +213,10 @@ export class EnrolmentServer {
     return { ...this.#receipt(entry), person: this.#person(identified) }
   }
 
-  /** Says whether the person of a log-in is enrolled, and whether with this entry. */
+  /**
+   * Returns whether the person of a log-in is enrolled, and whether the entry in `body` is the one that
+   * counts.
+   */
   async standing(body: unknown, host = ''): Promise<{ readonly enrolled: boolean; readonly isOwn: boolean }> {
     const { nonce, person } = await this.#identify(body, host)
     const standing = this.#parts.book.standing(person.place)
@@ -286,8 +290,8 @@ function publicPart({ privateKey: _, ...key }: EnrolmentSigner): DeskKey {
 }
 
 /**
- * Drops the proofs and ballots of tickets that do not count, to save space. The tickets stay, because the
- * log-in covers all of them.
+ * Drops the proofs and ballots of tickets that do not count, to save space. The tickets themselves stay,
+ * because the log-in's nonce is computed from all tickets.
  */
 function withoutOthers(
   tickets: readonly HandedTicket[],

@@ -59,7 +59,7 @@ export class Messenger {
     this.#wake()
   }
 
-  /** Stops after the e-mail in flight. Others wait for the next start. */
+  /** Stops after the e-mail that is being sent. The remaining e-mails wait for the next start. */
   async stop(): Promise<void> {
     this.#stop.abort()
     this.#wake()
@@ -133,7 +133,7 @@ export class Messenger {
       return what
     }
     this.#tries.delete(id)
-    // An e-mail that may have been sent is not sent again.
+    // Record an unknown outcome as sent, so that the person does not get the e-mail twice.
     await this.#book.note(id, what === 'handed' || what === 'unknown' ? 'sent' : 'refused')
     return what
   }

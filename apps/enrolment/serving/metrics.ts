@@ -1,7 +1,7 @@
 /**
  * Serves the metrics of an enrolment server for Prometheus. Only programs on the same machine can read them.
- * They reveal nothing about persons: with a reading every few seconds, a count of entries would show when
- * somebody enrolled. So people's actions are counted by whole days (UTC), and processor time is left out.
+ * The metrics must reveal nothing about individuals, but a live count of entries would show when somebody
+ * enrolled. So people's actions are counted by whole days (UTC), and processor time is left out.
  */
 
 import { type HttpServer, startHttpServer } from '../../../node/http/server.ts'
@@ -13,7 +13,7 @@ import { FAILURE_LOG_MS } from '../limits.ts'
 import type { CastStates } from './ballot-submitter.ts'
 import type { DayCount } from './day-count.ts'
 
-/** The current values behind the metrics. */
+/** The source of the metrics' current values. */
 export interface MeteredServer {
   readonly terms: Pick<Terms, 'opensAt' | 'closesAt'>
   readonly eligible: number
@@ -28,7 +28,7 @@ export interface MeteredServer {
   exchanges(): CastStates
 }
 
-/** Serves the metrics at `/metrics` of this address, HOST:PORT. */
+/** Serves the metrics at `/metrics` on the address `listen` (HOST:PORT). */
 export async function serveMetrics(listen: string, server: MeteredServer): Promise<HttpServer> {
   const read = createMetrics(server)
   const contentType = 'text/plain; version=0.0.4; charset=utf-8'

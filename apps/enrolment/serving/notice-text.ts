@@ -14,7 +14,7 @@ export interface NoticeFacts {
   readonly password?: string | undefined
 }
 
-/** Maximum e-mails a minute. A mail server that wants fewer defers the rest. */
+/** Maximum number of e-mails a minute. A mail server with a lower limit defers the surplus e-mails. */
 const PACE = 600
 
 /** Returns the mail server and the e-mail's text; undefined if people are told by post. */

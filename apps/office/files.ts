@@ -41,8 +41,8 @@ export async function readInput(
 }
 
 /**
- * Reads a file straight into `bytes`, and returns fewer if the file became shorter. (`readFile` would read
- * pieces and copy them together.)
+ * Reads a file straight into `bytes`. The result is shorter if the file has shrunk. This avoids the copy that
+ * `readFile` makes when it joins its pieces.
  */
 async function readWhole(file: FileHandle, bytes: Uint8Array): Promise<Uint8Array> {
   let length = 0
@@ -90,7 +90,7 @@ export async function replaceFile(path: string, content: Uint8Array | string, mo
   await replaceFileBy(path, (draft) => draft.write(content), mode)
 }
 
-/** Writes a file piece by piece. It gets its name and replaces an earlier file only if `write` succeeds. */
+/** Writes a file piece by piece under a temporary name. The file replaces `path` only if `write` succeeds. */
 export async function replaceFileBy<T>(
   path: string,
   write: (draft: Draft) => Promise<T>,
@@ -124,9 +124,9 @@ export async function writeNewFileOf(
 }
 
 /**
- * Writes a document as `out`. If it has more than `most` pages, it is split into files numbered 001, 002 and
- * so on. `piecesOf` returns the pages from `from` (counted from 0) to before `upTo`. If one file fails, all
- * are deleted.
+ * Writes a document to `out`. A document with more than `most` pages is split into files numbered 001, 002
+ * and so on. `piecesOf` returns the pages with the indexes `from` to `upTo - 1`. If writing one file fails,
+ * all files are deleted.
  */
 export async function writeStacks(
   out: string,

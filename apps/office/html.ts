@@ -27,9 +27,9 @@ function written(part: Part): string {
 }
 
 /**
- * Replaces characters that change how other characters are shown: control characters, and marks of direction,
- * with which a name could make a count read backwards. Joiners stay, because some scripts need them, and so
- * do soft hyphens.
+ * Replaces characters that change how other characters are shown: control characters and direction marks.
+ * With a direction mark, a name could make a number beside it read backwards. Soft hyphens stay, and so do
+ * joiners, which some scripts need.
  */
 export function visible(text: string): string {
   return text.replace(/[^\P{C}\n\t\u00ad\u200c\u200d]/gu, '\ufffd')
@@ -48,8 +48,8 @@ function escaped(text: string): string {
 }
 
 /**
- * Escapes a text for a form field in which its author edits it. Marks of direction stay, so it is not
- * altered.
+ * Escapes a text that its author edits in a form field. Direction marks are kept, so that saving the form
+ * does not alter the text.
  */
 export function typed(text: string): Html {
   return new Html(escaped(text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd')))

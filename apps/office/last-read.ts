@@ -1,4 +1,4 @@
-/** Caches the last result of reading some files, because a page asks for it again and again. */
+/** Caches the last result of reading some files, because a page requests the same result repeatedly. */
 import { stat } from 'node:fs/promises'
 
 export interface LastRead<T> {

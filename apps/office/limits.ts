@@ -2,17 +2,24 @@
 
 /** Maximum size of a draft file. A much larger draft would not fit into a transaction. */
 export const DRAFT_BYTES_MAX: number = 1 << 20
-/** Maximum voters of one exchange. A trustee shuffles so many in seconds; the ledger's limit is 16,384. */
+/**
+ * Maximum number of voters in one exchange. A trustee shuffles that many in seconds. The ledger allows
+ * 16,384.
+ */
 export const EXCHANGE_VOTERS_MAX = 10_000
-/** Minimum voters of one weight for an exchange to hide them well. */
+/** Minimum number of voters with the same weight for an exchange to hide who voted. */
 export const EXCHANGE_VOTERS_MIN = 20
 /**
- * How long an exchange should be open. If a shorter one lacks ballots, registrars are asked before they sign.
+ * How long an exchange should be open at least. If a shorter exchange lacks ballots, registrars must approve
+ * this before they sign the election's roll.
  */
 export const EXCHANGE_FAIR_MS = 86_400_000
-/** How long an election should be open. If it is shorter, registrars are asked before they sign its roll. */
+/**
+ * How long an election should be open at least. Registrars must approve a shorter time before they sign the
+ * roll.
+ */
 export const VOTING_FAIR_MS = 86_400_000
-/** How long registrars need at least to publish and sign a roll, if programs do it for them. */
+/** How long registrars need at least to publish and sign a roll with scripts. */
 export const EXCHANGE_SIGNING_MS = 10_000
 /** How long registrars need to publish and sign a roll by hand. */
 export const HAND_SIGNING_MS = 600_000
@@ -20,15 +27,20 @@ export const HAND_SIGNING_MS = 600_000
 export const VOTERS_BYTES_MAX: number = 128 * 1024 * 1024
 /** Maximum size of a roll: 1,048,576 entries, each with 64 digits and a weight. */
 export const ROLL_BYTES_MAX: number = 128 * 1024 * 1024
-/** Maximum number of paper voters that an error names as missing from a register. */
+/** Maximum number of names in an error about paper voters who are missing from a register. */
 export const PAPER_FAULTS_MAX = 10
-/** Maximum size of a count of paper ballots: 512 choices of ten digits. */
+/** Maximum size of a file with the totals of paper ballots: 512 answers with ten digits each. */
 export const PAPER_COUNT_BYTES_MAX: number = 64 * 1024
 /** Maximum size of an archive that is read into one buffer. */
 export const ARCHIVE_BYTES_MAX: number = 2 * 1024 * 1024 * 1024
-/** Maximum voters who each get their own file. For more, one list is easier to handle. */
+/**
+ * Maximum number of voters for writing one file per voter. With more voters, a single list is easier to
+ * handle.
+ */
 export const LETTERS_MAX = 10_000
-/** Maximum size of a letter's template: about twenty pages in any script, although a letter has only one. */
+/**
+ * Maximum size of a letter's template: about twenty pages in any script, although a letter has only one page.
+ */
 export const TEMPLATE_BYTES_MAX: number = 256 * 1024
 /** Maximum length of an election's name. The ledger has the same limit, in bytes. */
 export const ELECTION_NAME_LENGTH_MAX = 1024
@@ -36,18 +48,24 @@ export const ELECTION_NAME_LENGTH_MAX = 1024
 export const WHERE_LENGTH_MAX = 300
 /** Maximum length of the contact for voters: an office's telephone number, address and hours. */
 export const CONTACT_LENGTH_MAX = 300
-/** Maximum addresses of the voters' page in a letter. More would confuse people. */
+/** Maximum number of addresses of the voters' page in a letter. More would confuse people. */
 export const PAGES_MAX = 2
 /**
- * Maximum length of a page's address: one line of a letter. The squares of its QR code are then still half a
- * millimetre wide.
+ * Maximum length of the address of a voters' page: one line in a letter. At this length, the squares of the
+ * QR code are still half a millimetre wide.
  */
 export const PAGE_LENGTH_MAX = 80
-/** Maximum letters in a file. A browser prints so many in seconds, and they make one stack of paper. */
+/**
+ * Maximum number of letters in a file. A browser prints that many in seconds, and they make one stack of
+ * paper.
+ */
 export const LETTERS_IN_FILE_MAX = 500
-/** Maximum ballots in a file that people print and count: a ream of paper, and the work of one table. */
+/**
+ * Maximum number of ballots in a file that people print and count: a ream of paper, and the work of one
+ * counting team.
+ */
 export const BALLOTS_IN_FILE_MAX = 500
-/** The number of letters between two lines of progress: some seconds of work. */
+/** The number of letters between two progress messages, which is a few seconds of work. */
 export const LETTERS_PROGRESS_EVERY = 2000
 export const VOTER_NAME_LENGTH_MAX = 200
 /**
@@ -60,17 +78,17 @@ export const CREDENTIALS_BYTES_MAX: number = 288 * 1024 * 1024
  * point and a proof.
  */
 export const ENROLMENTS_BYTES_MAX: number = 512 * 1024 * 1024
-/** Maximum faulty entries that one run names. The others are only counted. */
+/** Maximum number of faulty entries that one run lists. Further faulty entries are only counted. */
 export const ENROLMENT_FAULTS_MAX = 100
 /** Maximum size of an unpacked workbook: a list of a million voters with three columns. */
 export const UNPACKED_BYTES_MAX: number = 160 << 20
-/** Maximum rows of a sheet, as in Excel and LibreOffice. */
+/** Maximum number of rows in a sheet, as in Excel and LibreOffice. */
 export const ROWS_MAX: number = 1 << 20
-/** Maximum columns with text. Registers have a few dozen. */
+/** Maximum number of columns with text. Lists of voters have a few dozen. */
 export const COLUMNS_MAX = 256
 /**
- * Maximum cells of a sheet, even empty ones: a million voters with six columns. Counting so many takes a
- * second.
+ * Maximum number of cells in a sheet, including empty cells: a million voters with six columns. Counting that
+ * many cells takes a second.
  */
 export const CELLS_MAX: number = 6 << 20
 /** Maximum length of a cell. Excel has the same limit. */
@@ -86,9 +104,9 @@ export const SITE_BYTES_MAX: number = 64 * 1024
 export const SITE_TIMEOUT_MS = 15_000
 /** How long a server may take to send one file of its pages. Each file is below a megabyte. */
 export const PAGE_FILE_TIMEOUT_MS = 30_000
-/** Maximum files that a check fetches at once from one server, as in a browser. */
+/** Maximum number of files that a check fetches at once from one server, as in a browser. */
 export const PAGE_FILES_AT_ONCE = 6
-/** Maximum redirects from one site to another that a check follows. */
+/** Maximum number of redirects from one site to another that a check follows. */
 export const SITES_IN_TURN_MAX = 5
 /** Maximum total size of the files in a zip. Above 4 GiB, zips need a format that not every program opens. */
 export const ZIP_BYTES_MAX: number = 4 * 1024 * 1024 * 1024 - 1024 * 1024

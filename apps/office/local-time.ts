@@ -53,7 +53,7 @@ export function clockTime(ms: number): string {
 
 /**
  * Returns the moments (ms since 1970) at which a zone's clocks show `clock`, a local time given as if it were
- * UTC. When summer time begins or ends, there can be none or two.
+ * UTC. There is no such moment when summer time skips the hour, and there are two when it repeats the hour.
  */
 export function momentsOf(clock: number, timeZone: string): readonly number[] {
   const offsets = new Set([clock - DAY_MS, clock + DAY_MS].map((ms) => clockAt(ms, timeZone) - ms))

@@ -4,7 +4,10 @@ import { type CertifiedGenesis, certifiedGenesis, type Trust } from '../../clien
 import { toHex } from '../../core/base/index.ts'
 import type { Office } from '../../core/ledger/index.ts'
 
-/** Returns the parties in the genesis file, for commands that work offline. Later parties are missing. */
+/**
+ * Returns the parties in the genesis file, for commands that work offline. Parties that joined later are
+ * missing.
+ */
 export function foundersOf({ genesis }: Pick<Trust, 'genesis'>): CertifiedGenesis {
   return certifiedGenesis(genesis, { amendments: [], height: 0, time: genesis.time })
 }

@@ -24,8 +24,8 @@ export interface Connection {
 }
 
 /**
- * Reads the trust and the peers that the options name. The home's own node comes first in `peers`, and
- * `ownPeers` has only its addresses.
+ * Reads the genesis and the peers of the network that the options name. The addresses of the home's own node
+ * come first in `peers`, and are also returned as `ownPeers`.
  */
 export async function networkOf(
   options: NetworkOptions,
@@ -114,7 +114,10 @@ export async function openClient(
   return { trust, client: clientOf(reader), transport, close }
 }
 
-/** Returns the addresses of a home's node on this machine. Opens the keys only if no file has the peer id. */
+/**
+ * Returns the local addresses of a home's node. Decrypts the home's keys only if no public file has the peer
+ * id.
+ */
 async function ownAddresses(
   { directory, settings, peerId }: PublicHome,
   prompter: Pick<Prompter, 'passphrase'>,

@@ -35,7 +35,7 @@ export async function withOffice<T>(
   prompter: Prompter,
   use: (connection: Connection, signingKey: SigningKey, genesis: CertifiedGenesis) => Promise<T>,
 ): Promise<T> {
-  // Open the key first, so that a wrong passphrase shows before a peer is asked.
+  // Open the key first, so that a wrong passphrase is reported before any peer is contacted.
   const privateKey = await loadKey(options.key, office, prompter.passphrase(options.key))
   return withNetwork(options, prompter, async (connection) => {
     const genesis = orFail(await connection.client.genesis())

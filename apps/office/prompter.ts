@@ -5,15 +5,17 @@ import type { AskPassphrase } from '../../node/keys/keys.ts'
 import type { Message } from './message.ts'
 
 export interface Prompter {
-  /** Says how far the work is. `share` is the part that is done, from 0 to 1, if it is known. */
+  /** Reports progress. `share` is the fraction of the work that is done, from 0 to 1, if it is known. */
   progress(line: string, share?: number): void
-  /** `line` is in English. `message` is the same warning in any language, if it has translations. */
+  /**
+   * Shows a warning. `line` is in English, and the optional `message` gives the same warning in any language.
+   */
   warn(line: string, message?: Message): void
   /** Shows an action that cannot be undone, and returns whether the person agrees to it. */
   agrees(what: string): Promise<boolean>
   /**
-   * Shows how a file was understood, and asks whether that is right if a person is there. Returns false for
-   * no.
+   * Shows how a file was understood, and asks the user to approve if the session is interactive. Returns
+   * false if the user declines.
    */
   confirms(understood: readonly string[]): Promise<boolean>
   /**
@@ -36,7 +38,10 @@ export function slowProgress(
   }
 }
 
-/** Returns a prompter for one part of some work. The part begins and ends at these shares of the whole. */
+/**
+ * Returns a prompter for one step of a larger task. The step's progress is scaled to the range `from` to `to`
+ * of the whole task.
+ */
 export function partOf(prompter: Prompter, from: number, to: number): Prompter {
   return {
     ...prompter,

@@ -8,7 +8,7 @@ import { GENESIS_FILE, parseSite, SITE_FILE, type Site } from '../../node/web/in
 import { OfficeError, orFail } from './error.ts'
 import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from './limits.ts'
 
-/** A site's description of its network. None of it is trusted before a person has compared the network id. */
+/** A site's description of its network. It must not be trusted until a person has checked the network id. */
 export interface FoundSite {
   /** The address of the site, with `/` at its end. */
   readonly address: string

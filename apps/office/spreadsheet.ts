@@ -10,7 +10,7 @@ import { tableFormatOf } from './table-format.ts'
 
 type Cells = readonly string[]
 
-/** Writes a new file, in the format that the ending of its name gives. */
+/** Writes a table into a new file. The file's extension selects the format. */
 export async function writeTable(
   path: string,
   heading: Cells,

@@ -1,6 +1,6 @@
 /**
- * The formats of tables. They are kept out of `spreadsheet.ts`, so that a command's help need not load its
- * library.
+ * The formats of tables. They are kept out of `spreadsheet.ts`, so that a command's help need not load the
+ * library for workbooks.
  */
 import { usageError } from './error.ts'
 
@@ -8,7 +8,7 @@ import { usageError } from './error.ts'
 export const TABLE_FORMATS = ['csv', 'xlsx'] as const
 export type TableFormat = (typeof TABLE_FORMATS)[number]
 
-/** Returns the format that the ending of a file's name gives. */
+/** Returns the table format for a file's extension. */
 export function tableFormatOf(path: string): TableFormat {
   const format = TABLE_FORMATS.find((one) => path.toLowerCase().endsWith(`.${one}`))
   if (format !== undefined) return format

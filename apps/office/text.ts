@@ -2,7 +2,7 @@
 import { assert, toHex } from '../../core/base/index.ts'
 import type { Counts } from '../../core/election/index.ts'
 
-/** Encodes a value as JSON, with each bigint as an integer. All of them are far below 2^53. */
+/** Encodes a value as JSON, with each bigint as a number. All bigints here are far below 2^53. */
 export function toJson(value: object): string {
   return JSON.stringify(value, (_key, item: unknown) => (typeof item === 'bigint' ? toInteger(item) : item))
 }
@@ -22,8 +22,8 @@ export function printable(text: string): string {
 }
 
 /**
- * Puts a text from another party on one line of a terminal. After a line break or a long run of blanks, the
- * rest of the text could pass for a message of psephos.
+ * Puts a text from another party on one line of a terminal. Otherwise the text after a line break or a long
+ * run of blanks could be mistaken for a message from psephos.
  */
 export function oneLine(text: string): string {
   return printable(text.replace(/(?<=\S)\s{4,}|[\n\t\u2028\u2029]/g, ' '))
@@ -43,7 +43,7 @@ export function pairs(rows: readonly (readonly [string, string])[]): string {
   return columns(rows, rows).join('\n')
 }
 
-/** Aligns rows in columns. A column is aligned to the right if no cell of it in `body` is a string. */
+/** Aligns rows in columns. A column is aligned to the right if all its cells in `body` are numbers. */
 function columns(rows: readonly (readonly Cell[])[], body: readonly (readonly Cell[])[]): readonly string[] {
   const widths = widthsOf(rows.map((row) => row.map(cellText)))
   const isRight = widths.map((_, i) => body.every((row) => typeof row[i] !== 'string'))

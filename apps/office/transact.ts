@@ -6,15 +6,19 @@ import { OfficeError, orFail } from './error.ts'
 import { LOOK_INTERVAL_MS, PROPAGATION_MS } from './limits.ts'
 import type { Connection } from './network.ts'
 
-/** Maximum attempts to send transactions while a peer is busy, and how long to wait between two attempts. */
+/**
+ * Maximum number of attempts to send transactions while a peer is busy, and how long to wait between
+ * attempts.
+ */
 const BUSY_ATTEMPTS = 20
 const BUSY_WAIT_MS = 500
 /**
- * Maximum attempts to send a transaction that a few peers refuse, while the others are silent or disagree.
+ * Maximum number of attempts to send a transaction that a few peers refuse while the other peers are silent
+ * or disagree.
  */
 const DOUBT_ATTEMPTS = 4
 
-/** A refusal that at most half of the peers give. It may be a lie. */
+/** A refusal that at most half of the peers give. These peers may be lying. */
 export class DoubtfulRefusal extends OfficeError {}
 
 /**
@@ -66,8 +70,8 @@ export async function sendAndWait(
 }
 
 /**
- * Repeats a read until `isThere` accepts the value, for a few blocks at most. The peers asked here may lag
- * behind the peers at which another party has just seen it become final.
+ * Repeats a read until `isThere` accepts the value, for a few blocks at most. This is needed because our
+ * peers may lag behind the peers on which another party has just seen its transaction become final.
  */
 export async function lookUntil<T>(read: () => Promise<T>, isThere: (value: T) => boolean): Promise<T> {
   const until = performance.now() + PROPAGATION_MS

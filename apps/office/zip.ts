@@ -6,7 +6,7 @@ export interface ZippedFile {
   readonly content: Iterable<Uint8Array> | AsyncIterable<Uint8Array>
 }
 
-/** Returns the bytes of the zip. Together the files may have at most `ZIP_BYTES_MAX`. */
+/** Yields the bytes of the zip. The files' total size must not exceed `ZIP_BYTES_MAX`. */
 export async function* zipOf(files: Iterable<ZippedFile>): AsyncGenerator<Uint8Array> {
   let ready: Uint8Array[] = []
   const zip = new Zip((error, piece) => {

@@ -20,13 +20,13 @@ export interface AuditOptions {
   readonly language?: Language
   /** A file of hints, as `psephos export --hints` writes it. */
   readonly hints?: string
-  /** A file of factor proofs. By default, the one beside the archive is used if it is there. */
+  /** A file of factor proofs. Default: the `.proofs` file beside the archive, if it exists. */
   readonly proofs?: string
 }
 
 /**
- * Maximum size of an archive that is read whole, which is faster. In a larger archive, each thread reads only
- * the parts that it needs.
+ * Maximum size of an archive that is read into memory at once, which is faster. For a larger archive, each
+ * thread reads only the parts that it needs.
  */
 const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
 
@@ -51,9 +51,9 @@ export async function auditFile(
     threads.stop()
     throw error
   })
-  // If there are other threads, they call `compileLate` themselves once they have started.
+  // With worker threads, each worker calls `compileLate` itself once it has started.
   if (threads.count === 0) compileLate()
-  // The size of a pipe is unknown until it is read, so its threads start only now.
+  // The size of a piped archive is unknown until it has been read, so start the threads only now.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads
   const audit = await timedAudit(archive, prompter, late, undefined, { hints: helping, proofs })
   if (html !== undefined) {

@@ -13,13 +13,13 @@ import type { SharedArchive, SharedFile } from './file-source.ts'
 export interface AuditTask {
   readonly archive: SharedArchive
   readonly work: Omit<BallotWork, 'archive'>
-  /** One number in shared memory: how many groups of ballots the threads have taken. */
+  /** A counter in shared memory: the number of batches of ballots that the threads have taken. */
   readonly taken: Int32Array
   /** A file of hints that make the audit faster. */
   readonly hints?: SharedFile | undefined
 }
 
-/** The hints of the ballots from..to-1. */
+/** The hints for the ballots with the indexes `from` to `to - 1`. */
 export interface MadeHints {
   readonly from: number
   readonly to: number
@@ -36,8 +36,8 @@ export interface RollTask {
 }
 
 /**
- * An order for a thread: optionally a share of the roll first, then the ballots. After those, the thread
- * ends.
+ * A message to a worker thread. A thread may get a share of the roll first, and then gets the ballots. It
+ * ends after the ballots.
  */
 export type Order =
   | { readonly kind: 'roll'; readonly task: RollTask }
@@ -49,7 +49,9 @@ export interface Answer {
   readonly found: BadCredential | undefined | BallotsSeen | MadeHints
 }
 
-/** Takes the next ballots (from..to-1) that no thread has taken yet. Returns undefined if none are left. */
+/**
+ * Claims the next free batch of ballots, from index `from` to `to - 1`. Returns undefined if none is left.
+ */
 export function nextBallots({
   work,
   taken,

@@ -13,8 +13,8 @@ import type { SharedArchive } from './file-source.ts'
 const DEFAULT_THREADS: number = availableParallelism()
 
 /**
- * Minimum size of an archive for using threads. An audit of some hundred ballots ends before they have
- * started.
+ * Minimum size of an archive for using threads. An audit of a few hundred ballots ends before the threads
+ * have started.
  */
 const THREADS_FROM_BYTES = 500_000
 
@@ -23,8 +23,8 @@ export interface AuditThreads {
   /** Resolves when all threads have ended, normally or with an error. */
   readonly ended: Promise<unknown>
   /**
-   * Lets all threads check a roll's credentials together. When all have answered, `take` gets the first bad
-   * one.
+   * Makes all threads check a roll's credentials together. When all threads have answered, `take` gets the
+   * first invalid credential, if any.
    */
   checkRoll(archive: SharedArchive, place: FilePlace, take: (bad: BadCredential | undefined) => void): void
   /** Gives all threads their last task, which is to examine ballots. Their findings arrive in any order. */
@@ -34,14 +34,17 @@ export interface AuditThreads {
   stop(): void
 }
 
-/** Returns how many extra threads pay off for an archive. `cores` includes the core of this thread. */
+/**
+ * Returns the number of worker threads that are worth starting for an archive. `cores` includes the main
+ * thread's core.
+ */
 function threadsFor(archiveBytes: number, cores: number = DEFAULT_THREADS): number {
   return archiveBytes > THREADS_FROM_BYTES ? cores - 1 : 0
 }
 
 /**
- * Starts the threads. If the process ends after the audit (`isOnlyTask`), they call `compileLate`, which
- * affects the whole process.
+ * Starts the threads. Set `isOnlyTask` if the process ends after the audit: the threads then call
+ * `compileLate`, which affects the whole process.
  */
 export function startAuditThreads(archiveBytes: number, cores?: number, isOnlyTask = false): AuditThreads {
   const count = threadsFor(archiveBytes, cores)

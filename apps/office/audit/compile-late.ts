@@ -1,9 +1,12 @@
-/** Delays optimisation in a process that does one task and ends. An audit of 1,000 ballots saves a sixth. */
+/**
+ * Delays V8's optimising compiler in a process that does one task and ends. This saves a sixth of the time of
+ * an audit of 1,000 ballots.
+ */
 import { setFlagsFromString } from 'node:v8'
 
 /**
- * Makes V8 optimise later, in all threads. Call it after they have loaded their code: once a flag has
- * changed, V8 rejects the cached code of Node.js' own modules, and a thread starts more slowly.
+ * Makes V8 optimise later, in all threads. Call this function after the threads have loaded their code: once
+ * a flag has changed, V8 rejects the cached code of Node.js' own modules, and a thread starts more slowly.
  */
 export function compileLate(): void {
   if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=1000000')

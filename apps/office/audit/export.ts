@@ -19,7 +19,7 @@ export interface ExportOptions extends NetworkOptions {
 }
 
 export interface Exported {
-  /** The name of the electorate, in a poll. */
+  /** The name of the electorate, if the archive belongs to a poll. */
   readonly electorate?: string
   readonly archive: string
   /** The file of factor proofs beside the archive. Undefined if the election has none. */
@@ -57,7 +57,7 @@ export function exportArchives(
 }
 
 /**
- * Writes an archive and its factor proofs. If the file is an earlier archive, the new one must extend it
+ * Writes an archive and its factor proofs. If `out` already holds an archive, the new archive must extend it
  * (T25).
  */
 async function exportTo(client: Client, uuid: string, out: string, prompter: Prompter): Promise<Exported> {

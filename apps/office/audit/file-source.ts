@@ -62,8 +62,8 @@ export interface SharedFile {
 export type SharedArchive = Uint8Array | SharedFile
 
 /**
- * Maximum bytes that a thread reads at once: only a few ballots, because another thread may take the next
- * ones.
+ * Maximum number of bytes that a thread reads at once. This covers only a few ballots, because another thread
+ * may take the following ballots.
  */
 const PIECE_BYTES: number = 64 * 1024
 

@@ -1,4 +1,4 @@
-/** Writes the hints of an archive on all cores. That takes about as long as an audit without hints. */
+/** Computes the hints of an archive on all cores, which takes about as long as an audit without hints. */
 
 import {
   BALLOTS_AT_ONCE,
@@ -53,13 +53,13 @@ export async function writeHints(
     for (let some = nextBallots(task); some !== undefined; some = nextBallots(task)) {
       const [from, to] = some
       made.set(from, { from, to, hints: maker.make(from, to) })
-      // Lets the hints of the other threads arrive.
+      // Yield to the event loop, so that the hints of the other threads can arrive.
       await new Promise((resolve) => setImmediate(resolve))
       await flush()
     }
     await threads.ended
     await flush()
-    // Make the hints that a failed thread has left out.
+    // If a thread has failed, compute its missing hints here.
     while (written < ballots) {
       const to = Math.min(written + BALLOTS_AT_ONCE, ballots)
       made.set(written, { from: written, to, hints: maker.make(written, to) })

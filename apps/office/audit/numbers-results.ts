@@ -1,6 +1,6 @@
 /**
- * Counts rankings and grades by the method of their question. This module loads all counting methods, so only
- * audits of such elections import it.
+ * Counts rankings and grades by the method of their question. This module loads all counting methods, so an
+ * audit imports it only if the election has rankings or grades.
  */
 import {
   blankIn,
@@ -29,9 +29,7 @@ export interface NumbersResult {
   readonly lacksPaperBallots?: true
 }
 
-/**
- * Explains the count of rankings or grades. `hasPaper`: whether people also voted on paper, if that is known.
- */
+/** Explains the count of rankings or grades. `hasPaper` says whether people also voted on paper, if known. */
 export function numbersText(question: NumbersQuestion, ballots: Numbers, hasPaper?: boolean): string {
   return partsText(explainResult({ kind: 'numbers', question, ballots, hasPaper }, PLAIN_ENGLISH))
 }

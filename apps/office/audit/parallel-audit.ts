@@ -1,7 +1,7 @@
 /**
- * Runs an audit on several cores. This thread opens the archive while the others check the roll. Then all
- * examine ballots. Each thread takes the next few when it is free, so all end at about the same time, even if
- * one started late.
+ * Runs an audit on several cores. The main thread opens the archive while the workers check the roll. Then
+ * all threads examine ballots. Each thread takes the next small batch when it is free, so all threads end at
+ * about the same time, even if one started late.
  */
 import type { Audit, AuditReport, BallotsSeen, Progress } from '../../../core/election/audit/index.ts'
 import {
@@ -25,8 +25,8 @@ export interface CompanionFiles {
 }
 
 /**
- * Audits an archive with the help of `threads`, and stops them at the end. This thread does the work of a
- * thread that fails.
+ * Audits an archive with the help of `threads`, and stops them at the end. If a worker fails, the main thread
+ * does its work.
  */
 export async function auditWith(
   threads: AuditThreads,
@@ -42,7 +42,7 @@ export async function auditWith(
   const allSeen = new Promise<void>((resolve) => {
     onEnd = resolve
   })
-  /** Findings about ballots that arrived before the roll was judged. */
+  /** Holds the workers' findings about ballots until the check of the roll has finished. */
   let early: BallotsSeen[] | undefined = []
   const take = (seen: BallotsSeen): void => {
     if (early !== undefined) {
@@ -81,7 +81,7 @@ export async function auditWith(
   const examine = examinerOf(task)
   for (let some = nextBallots(task); some !== undefined; some = nextBallots(task)) {
     take(examine(...some))
-    // Lets the findings of the other threads arrive.
+    // Yield to the event loop, so that the findings of the other threads can arrive.
     await new Promise((resolve) => setImmediate(resolve))
     stopIfAsked()
   }

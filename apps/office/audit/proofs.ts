@@ -3,7 +3,10 @@ import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { readInput, replaceFile, unwritable } from '../files.ts'
 
-/** Maximum size that is read. The audit has a lower limit of its own, but its code loads later. */
+/**
+ * Maximum size of a file of factor proofs. The audit has a lower limit of its own, but the audit's code is
+ * not loaded yet when the file is read.
+ */
 const PROOFS_BYTES_MAX: number = 1024 * 1024
 
 /** Returns the path for the proofs of an archive: `election.proofs` beside `election.bel`. */
@@ -12,8 +15,8 @@ export function proofsPath(archive: string): string {
 }
 
 /**
- * Writes the proofs beside an archive, and returns their path. If there are none, removes any older file at
- * that path, because an audit would use it.
+ * Writes the proofs beside an archive, and returns their path. If there are no proofs, removes any older file
+ * of proofs, because an audit would use it.
  */
 export async function writeProofs(
   archive: string,
@@ -25,7 +28,10 @@ export async function writeProofs(
   return proofs && path
 }
 
-/** Reads the file that is `named`, or else the one beside the archive. Undefined if there is neither. */
+/**
+ * Reads the proofs from the path `named`, or else from beside the archive. Undefined if no path is named and
+ * no file is there.
+ */
 export async function readProofs(
   archive: string,
   named: string | undefined,

@@ -6,8 +6,7 @@ import { indent, oneLine, toInteger } from '../text.ts'
 import type { NumbersResult } from './numbers-results.ts'
 
 /**
- * Formats the votes for each question that has some. `hasPaper`: whether people also voted on paper, if
- * known.
+ * Formats each question with its votes, if it has any. `hasPaper` says whether people also voted on paper.
  */
 export async function resultsText(outcomes: readonly QuestionOutcome[], hasPaper?: boolean): Promise<string> {
   return (await Promise.all(outcomes.map((outcome) => outcomeText(outcome, hasPaper)))).join('\n\n')

@@ -4,7 +4,10 @@ import { systemRandom } from '../../../node/random.ts'
 import type { AuditTask } from './audit-task.ts'
 import { fileSource, sourceOfShared } from './file-source.ts'
 
-/** Maximum bytes read at once from a file of hints: enough for a group of ballots with a few choices. */
+/**
+ * Maximum number of bytes read at once from a file of hints: enough for a batch of ballots with a few
+ * answers.
+ */
 const HINTS_PIECE_BYTES: number = 256 * 1024
 
 export function examinerOf({

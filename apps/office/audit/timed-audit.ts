@@ -23,8 +23,8 @@ export interface AuditSummary {
   /** The trustees whose decryptions came without a factor proof. Absent if there are none. */
   readonly unproven?: readonly number[]
   /**
-   * The number of decrypted rankings and grades that no honest device would write. Set if a decryption is
-   * unproven.
+   * The number of decrypted rankings and grades that an honest device would not produce. Set only if a
+   * decryption lacks a factor proof.
    */
   readonly irregular?: number
   /** The result, if every check passed. */

@@ -21,7 +21,7 @@ export interface VerifyOptions extends NetworkOptions {
 
 export interface VerifiedElection {
   readonly certified: CertifiedExport
-  /** The validators and parameters of the height that certifies the record. */
+  /** The validators and parameters at the height where the record was certified. */
   readonly genesis: Genesis
   /** Undefined if nobody voted on paper. */
   readonly urn: Urn | undefined

@@ -34,8 +34,8 @@ interface Ranked {
 }
 
 /**
- * Reads the votes for one question, by its number from 1. The number is optional if only one question is
- * ranked or graded.
+ * Reads the votes for the question with this `number`, counted from 1. `number` may be undefined if only one
+ * question is ranked or graded.
  */
 export function readArchivedRankings(
   bytes: Uint8Array,

@@ -76,7 +76,7 @@ function wordsOf(line: string): readonly string[] {
     .filter((word) => word !== '')
 }
 
-/** Reads the words of a line, or says what is wrong. */
+/** Parses the words of a ballot line. Returns an error message if they are invalid. */
 function rankingOf([count = '', ...words]: readonly string[], answers: number): CountedRanking | string {
   if (!/^\d{1,9}$/.test(count)) return `"${count}" is not a number of ballots`
   const places: (readonly number[])[] = []
@@ -90,7 +90,7 @@ function rankingOf([count = '', ...words]: readonly string[], answers: number): 
   return { count: Number(count), places }
 }
 
-/** Takes withdrawn answers out of a ranking, and closes the places that become empty. */
+/** Removes withdrawn answers from a ranking. If a place becomes empty, the later places move up. */
 function without({ count, places }: CountedRanking, staying: ReadonlyMap<number, number>): CountedRanking {
   return {
     count,
@@ -101,7 +101,7 @@ function without({ count, places }: CountedRanking, staying: ReadonlyMap<number,
   }
 }
 
-/** Reads the names of the answers, and then the title. Each has its own line, or is in quotation marks. */
+/** Reads the names of the answers, and then the title. Each name is on its own line or in quotation marks. */
 function namesOf(
   lines: readonly string[],
   answers: number,

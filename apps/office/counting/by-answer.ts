@@ -4,7 +4,7 @@ import { listText } from './figures.ts'
 import { type Column, isRunning, isWritten, leftOutText, type Table } from './layout.ts'
 import { numbered, type ReadRankings } from './rankings.ts'
 
-/** Reads the cells of these columns as the numbers of their answers. */
+/** Reads a sheet in which each of the `answers` columns holds the place, grade or points of one answer. */
 export function byAnswer(
   { heading, rows, columns, reader }: Table,
   answers: readonly Column[],

@@ -1,4 +1,4 @@
-/** Reads sheets whose columns are the places, with answers in their cells. */
+/** Reads sheets with one column for each place in the ranking, and the names of answers in the cells. */
 import { ok, refuse } from '../../../core/base/index.ts'
 import type { Row } from '../reading/table.ts'
 import { listText } from './figures.ts'
@@ -6,7 +6,7 @@ import { type Column, leftOutText, type Table } from './layout.ts'
 import type { CellReader } from './places.ts'
 import type { ReadRankings } from './rankings.ts'
 
-/** Reads the cells of these columns as the answers in the first, second and later places. */
+/** Reads the `places` columns as the first, second and later preferences of each ballot. */
 export function byPlace(
   { rows, columns, reader: { key, names: namesIn } }: Table,
   places: readonly Column[],
@@ -51,7 +51,7 @@ export function byPlace(
       `${keys.length} different answers: ${listText(keys.map((one) => names.get(one)!))}`,
       ...leftOutText(columns, [copies, ...places]),
     ],
-    // A misspelled name would count as another answer.
+    // Always ask the user to check, because a misspelled name would count as a separate answer.
     isDoubtful: true,
   })
 }
@@ -69,12 +69,14 @@ function gradesIn(
   return repeating > rows.length / 4 ? [...new Set(words.flat())].slice(0, GRADES_MAX) : undefined
 }
 
-/** Maximum grades that an error message names. */
+/** Maximum number of grades that an error message names. */
 const GRADES_MAX = 10
 
 /** Minimum average number of times that an answer occurs in the sheet. Only checked above `FEW_ROWS` rows. */
 const MENTIONS_MIN = 1.5
 const FEW_ROWS = 4
 
-/** Maximum different answers. A sheet with more different texts does not contain rankings. */
+/**
+ * Maximum number of different answers. A sheet with more different texts is assumed not to contain rankings.
+ */
 const NAMES_MAX = 100

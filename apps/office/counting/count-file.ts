@@ -10,7 +10,7 @@ import type { Rankings } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
 
 export interface CountOptions extends ReadRankingsOptions {
-  /** May be missing if the question in an archive names one. */
+  /** The counting method. Optional if the file is an archive whose question names a method. */
   readonly method?: Method
   readonly seats?: number
   /** The first rule for ties, for methods that count in rounds. */
@@ -49,10 +49,10 @@ function settingsOf(
   const { seats = rankings.seats ?? 1 } = options
   if (seats > answers.length)
     throw usageError(`--seats: there are only ${answers.length} answers: ${answers.join(', ')}`)
-  // A single ballot with a typing error must not add grades that nobody else has.
+  // Require named grades. If they were derived from the ballots, one typing error could add a grade.
   if (method.startsWith('majority-judgment') && grades.length === 0)
     throw usageError('name the grades, best first: --grades "Excellent, Good, Fair, Poor"')
-  // An election's own rules hold, unless an option says otherwise.
+  // Use the election's own counting rules, unless an option overrides them.
   const stated = method === rankings.method ? rankings.settings : undefined
   return {
     ...stated,

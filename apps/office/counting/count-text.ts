@@ -6,7 +6,7 @@ import type { FileCount } from './count-file.ts'
 import { faultOf } from './faults.ts'
 import { partsText } from './parts-text.ts'
 
-/** Maximum invalid ballots that are listed with their line numbers. */
+/** Maximum number of invalid ballots that are listed with their line numbers. */
 const INVALID_MAX = 10
 
 /** Returns the explained result: who wins, why, how ties were decided, and which ballots are invalid. */

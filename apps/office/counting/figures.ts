@@ -2,7 +2,7 @@
 import { PLAIN_ENGLISH } from '../../../client/counting/index.ts'
 import { indent, table } from '../text.ts'
 
-/** Maximum characters of a name in a table. Answers can be whole sentences. */
+/** Maximum length of a name in a table. Answers can be whole sentences. */
 const NAME_WIDTH = 32
 
 /** Cuts a long name, so that a table with it fits a terminal. */
@@ -11,7 +11,7 @@ export function shortName(name: string): string {
   return letters.length > NAME_WIDTH ? `${letters.slice(0, NAME_WIDTH - 1).join('')}…` : name
 }
 
-/** Formats a table whose first columns are text and whose other ones are numbers, in any form. */
+/** Formats a table. The first `textColumns` columns are aligned left, and the remaining columns right. */
 export function figuresTable(rows: readonly (readonly string[])[], textColumns = 1): string {
   const widths = widthsOf(rows)
   return indent(
@@ -22,7 +22,7 @@ export function figuresTable(rows: readonly (readonly string[])[], textColumns =
 /** Maximum width of a table in a terminal, in characters. */
 const WIDTH = 100
 
-/** Divides a table that is too wide into several ones. Each repeats the columns of text. */
+/** Splits a table that is too wide into several tables, each of which repeats the text columns. */
 export function dividedTable(
   rows: readonly (readonly string[])[],
   textColumns: number,

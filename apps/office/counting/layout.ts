@@ -19,8 +19,8 @@ export interface Table {
 }
 
 /**
- * Splits a column whose cells each contain a whole ranking, if there is one: "Ann > Bob = Cy", "Ann;Bob;", or
- * "Ann, Bob" in a list without other columns.
+ * Splits each cell into places if a column has a whole ranking in each cell. The forms are "Ann > Bob = Cy",
+ * "Ann;Bob;", and, if the sheet has only one column, "Ann, Bob".
  */
 export function withDividedCells({ rows }: Sheet): readonly Row[] {
   const counted = withCounts(rows)
@@ -102,7 +102,7 @@ function hasNoData({ cells }: Row, below: readonly Row[], { key, number }: CellR
   )
 }
 
-/** Whether a column counts the rows: 1, 2, 3 and so on. */
+/** Whether a column numbers the rows: 1, 2, 3 and so on. */
 export function isRunning({ cells }: Column): boolean {
   return cells.length > 1 && cells.every((cell, i) => i === 0 || Number(cell) === Number(cells[i - 1]) + 1)
 }
@@ -112,7 +112,7 @@ export function isWritten({ cells }: Column): boolean {
   return cells.some((cell) => cell !== '')
 }
 
-/** Maximum unused columns that are listed by name. */
+/** Maximum number of unused columns that are listed by name. */
 const NAMED_MAX = 5
 
 /** Names the columns that are neither used nor empty. */

@@ -19,10 +19,13 @@ function partText(part: CountPart): string {
   return `${part.caption}:\n\n${tables.join('\n\n')}`
 }
 
-/** Width of each half of a picture, in characters. */
+/** Width of each half of a chart of grades, in characters. */
 const HALF = 20
 
-/** Draws the grades of evenly spaced ballots, as digits or letters, with the middle grade in brackets. */
+/**
+ * Draws a chart of each answer's grades: one character for each evenly spaced sample of the sorted ballots,
+ * and the middle grade in brackets.
+ */
 function pictureText({ rows }: PicturePart): string {
   const pictures = rows.map(({ answer, counts, middle }) => {
     const ballots = counts.reduce((sum, count) => sum + count, 0)

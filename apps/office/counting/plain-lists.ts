@@ -26,7 +26,7 @@ export function readRows(text: string): ReadRankings {
       })
 }
 
-/** Returns a parsed value as ballots; undefined if it is something else. */
+/** Returns parsed JSON as ballots; undefined if the JSON is not a list of ballots. */
 export function rowsOf(json: unknown): readonly Ballot[] | undefined {
   if (!Array.isArray(json) || json.length === 0 || json.length > ROWS_MAX) return undefined
   const answers = Array.isArray(json[0]) ? json[0].length : 0
@@ -48,8 +48,8 @@ export function isTallySheet(text: string): boolean {
 }
 
 /**
- * Reads a tally sheet of Debian. After the ninth place, the places are letters. Lines above the ballots name
- * the answers: `Option 2--->: Ann`.
+ * Reads a tally sheet of Debian. Places after the ninth are written as A, B, C and so on. Lines above the
+ * ballots name the answers: `Option 2--->: Ann`.
  */
 export function readTallySheet(text: string): ReadRankings {
   const rows = [...text.matchAll(TALLY_LINE)].map(([, places = '']) =>

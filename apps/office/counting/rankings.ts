@@ -6,9 +6,9 @@ import type { ReadOptions } from '../reading/read.ts'
 export interface Rankings {
   readonly title?: string
   readonly answers: readonly string[]
-  /** A number for each answer: a place, a grade or points. */
+  /** Each ballot has a number for each answer: a place, a grade or points. */
   readonly ballots: readonly Ballot[]
-  /** The line or row of each ballot, if it has one of its own. */
+  /** The line or row number of each ballot. Missing if the format has no separate line for each ballot. */
   readonly lines?: readonly number[]
   /** How many answers win, if the file says it. */
   readonly seats?: number
@@ -18,7 +18,7 @@ export interface Rankings {
   readonly settings?: CountSettings
   /** Lines that tell the user how the file was read. */
   readonly account: readonly string[]
-  /** Whether a person should compare the account with the file before anything is counted. */
+  /** Whether the user should compare `account` with the file before anything is counted. */
   readonly isDoubtful: boolean
 }
 
@@ -50,7 +50,7 @@ export function ballotsOf(rankings: readonly CountedRanking[], answers: number):
   })
 }
 
-/** Names answers for which the file has no names. */
+/** Returns default names for answers: "answer 1", "answer 2" and so on. */
 export function numbered(answers: number): readonly string[] {
   return Array.from({ length: answers }, (_, i) => `answer ${i + 1}`)
 }

@@ -1,7 +1,7 @@
 /**
  * Reads rankings from a spreadsheet or CSV file with a row for each ballot. The columns are either the
- * answers, with places, grades or points in their cells, or the places, with answers in their cells. Columns
- * with anything else, such as the time of an answer, are left out, and the account says so.
+ * answers, with places, grades or points in their cells, or the places, with answers in their cells. Other
+ * columns, such as timestamps, are left out and reported to the user.
  */
 import { ok, refuse } from '../../../core/base/index.ts'
 import { ROWS_MAX } from '../limits.ts'
@@ -13,7 +13,7 @@ import { type Column, isRunning, isWritten, tableOf, withDividedCells } from './
 import { type CellReader, createCellReader } from './places.ts'
 import type { RankingOptions, Rankings, ReadRankings } from './rankings.ts'
 
-/** Reads the rankings of a sheet. An error names the line, or the option that helps. */
+/** Reads the rankings of a sheet. An error names the faulty line, or the option that solves the problem. */
 export function readTable(list: List, options: RankingOptions): ReadRankings {
   const sheets = list.sheets.filter(
     ({ name }) => options.sheet === undefined || name?.trim() === options.sheet.trim(),
@@ -80,7 +80,9 @@ function repeat(rankings: Rankings, copies: Column | undefined): Rankings {
   }
 }
 
-/** Whether a column is about the voter or the time: e-mail addresses, names, numbers of ballots, dates. */
+/**
+ * Whether a column describes the voter and not the vote: e-mail addresses, names, serial numbers or times.
+ */
 function isAboutVoters(column: Column, rows: number, columns: number): boolean {
   const { heading, cells } = column
   const written = cells.filter((cell) => cell !== '')
@@ -90,7 +92,7 @@ function isAboutVoters(column: Column, rows: number, columns: number): boolean {
   if (isRunning(column) && (/^(?:ballot|paper|row|line|response|entry|#)/i.test(heading) || rows > columns))
     return true
   const different = new Set(written).size
-  // Online forms may write "anonymous" in every row.
+  // A name column has a different text in each row, or the same text: online forms may write "anonymous".
   return kind !== undefined && kind !== 'weight' && rows > 1 && (different === rows || different === 1)
 }
 

@@ -56,8 +56,8 @@ export async function planExchanged(
 }
 
 /**
- * Plans the exchanges of elections with the same times, such as those of a poll. All exchanges then have the
- * same times, too.
+ * Plans the exchanges of elections that open and close together, such as the elections of a poll. The
+ * exchanges of all these elections get the same times.
  */
 export async function planAll(
   connection: Connection,
@@ -91,8 +91,8 @@ async function requireMixnet({ client }: Connection): Promise<void> {
 }
 
 /**
- * Returns the times of an exchange that an interrupted command has drafted. Later exchanges need the same
- * times.
+ * Returns the times of an exchange that an interrupted command has already drafted. The remaining exchanges
+ * must use the same times.
  */
 async function draftedTimes(
   { client }: Connection,
@@ -108,8 +108,8 @@ async function draftedTimes(
 }
 
 /**
- * Drafts the exchanges and the election unless they exist, and waits until all are final. Returns the height
- * of the election.
+ * Drafts the exchanges and the election unless they exist, and waits until all drafts are final. Returns a
+ * height at which the election's draft is final.
  */
 export async function draftExchanged(
   connection: Connection,
@@ -135,8 +135,8 @@ export async function draftExchanged(
 }
 
 /**
- * Drafts the exchanges that do not exist yet, and waits until they are final. Returns the uuids that the
- * network had before.
+ * Drafts the exchanges that do not exist yet, and waits until they are final. Returns the uuids of all
+ * elections that existed before this call.
  */
 export async function draftExchanges(
   connection: Connection,
@@ -170,7 +170,7 @@ export async function draftExchanges(
   return known
 }
 
-/** Fails if an election with the uuid of an exchange is not this exchange. */
+/** Fails if the network has a different election under this exchange's uuid. */
 async function requireSame(
   { client }: Connection,
   exchange: ElectionDraft,

@@ -44,7 +44,10 @@ const FILE = z.strictObject({
 /** The context that is needed to read a draft file. */
 export interface DraftSurroundings {
   readonly genesis: Genesis
-  /** Milliseconds since 1970. "+10m" counts from this time, and the opening must be later. */
+  /**
+   * The current time in milliseconds since 1970. "+10m" counts from this time, and the election must open
+   * later.
+   */
   readonly now: number
   /** Makes a uuid for a draft that has none. */
   readonly newUuid: () => string
@@ -89,7 +92,7 @@ export function readDraft(
   return checked.ok ? ok(draft) : refuse('draft-invalid', checked.error.detail)
 }
 
-/** Describes the first error with its place, and names unknown fields. */
+/** Describes the first error and the field in which it occurs. Lists unknown fields by name. */
 function issueOf(error: z.ZodError): string {
   const issue = error.issues[0]
   const place = issue?.path.join('.') ?? ''

@@ -1,6 +1,6 @@
 /**
- * Drafts a poll over several electorates. Each of them can have exchanges of its own, all of which are held
- * at the same times.
+ * Drafts a poll over several electorates. Each electorate can have its own exchanges, and the exchanges of
+ * all electorates take place at the same times.
  */
 import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
 import type { ElectionDraft, IdentifiedPoll } from '../../../core/ledger/index.ts'
@@ -20,7 +20,7 @@ import { idTaken, knownUuids, sendDrafts } from './send-drafts.ts'
 export interface PlannedPoll extends IdentifiedPoll {
   /** The names of the electorates, in the order of the drafts. */
   readonly names: readonly string[]
-  /** The exchanges of each electorate; none if registrars can see who votes. */
+  /** The exchanges of each electorate; empty if the poll has no exchanges. */
   readonly exchanged: readonly ExchangedDraft[]
   readonly warnings: readonly string[]
 }
@@ -55,7 +55,7 @@ export async function planPoll(
   return { ...identified, names, exchanged, warnings }
 }
 
-/** Says which electorates vote, and what happens before. */
+/** Returns preview lines with the names of the electorates, and the times and sizes of their exchanges. */
 export function pollPreview({ names, exchanged }: PlannedPoll, timeZone: string): readonly string[] {
   const [first] = exchanged
   return [
@@ -82,9 +82,9 @@ function byElectorate(
 }
 
 /**
- * Drafts all electorates that do not exist yet, after their exchanges. Their uuids are derived from the
- * content of the file. After an interruption, the same command drafts only those that are missing. This needs
- * absolute times in the file, because "+10m" would be another time, and so another poll.
+ * Drafts the missing exchanges, and then the missing electorates. Their uuids are derived from the content of
+ * the file, so an interrupted command can be repeated. That works only with absolute times in the file:
+ * "+10m" would give a different time on each run, and so a different poll.
  */
 export async function draftPoll(
   connection: Connection,
@@ -132,7 +132,8 @@ async function requireOwnId({ client }: Connection, id: string, signingKey: Sign
 }
 
 /**
- * Fails if an existing electorate differs from this draft. A poll's id does not cover parties or description.
+ * Fails if an existing electorate differs from this draft. The uuids can still match, because a poll's id
+ * does not depend on the registrars, the trustees or the description.
  */
 async function requireSame(
   { client }: Connection,

@@ -113,8 +113,8 @@ function cardParty(field: string, item: Exclude<TrusteeItem, string>): Result<Pa
     )
   const { name, publicKey } = card
   const key = fromHex(publicKey.toLowerCase(), PUBLIC_KEY_BYTES)
-  // Half of all mistyped keys are invalid, so this check finds them early. Otherwise the trustee would be
-  // missing from the key ceremony.
+  // About half of all mistyped keys are not valid Ed25519 keys, so this check catches many typing errors. A
+  // trustee with a wrong key could not take part in the key ceremony.
   return key !== undefined && isStrictPublicKey(key)
     ? ok({ name, publicKey: key })
     : refuse(

@@ -33,7 +33,7 @@ import { sendDrafts } from './send-drafts.ts'
 import { saveTranslations } from './translations.ts'
 
 export interface DraftOptions extends OfficeOptions, VoterOptions {
-  /** The list of voters, whose weights are checked while they can still be changed. */
+  /** The path of the list of voters. Its weights are checked now, while they can still be changed. */
   readonly voters?: string
   /** Whether to only show the draft. */
   readonly dryRun?: boolean
@@ -41,10 +41,12 @@ export interface DraftOptions extends OfficeOptions, VoterOptions {
 
 /** A draft that is final. */
 export interface Drafted {
-  /** The draft. For a poll, its first draft, which has the same questions and times as all others. */
+  /**
+   * The draft. For a poll, the first electorate's draft; all electorates have the same questions and times.
+   */
   readonly draft: ElectionDraft
   readonly weights?: WeightReport
-  /** The height at which an election was final. */
+  /** A height at which the election's draft is final. Missing for a poll. */
   readonly height?: number
   /** The exchanges of an election, in the order of their numbers. */
   readonly exchanges?: readonly ElectionDraft[]
@@ -138,7 +140,9 @@ export async function draftFromFile(
   })
 }
 
-/** Says who can decrypt. If the electorates of a poll differ in that, names each of them. */
+/**
+ * Says who can decrypt. If that differs between the electorates of a poll, lists each electorate separately.
+ */
 function custodyPreview(
   drafts: readonly ElectionDraft[],
   custody: (draft: ElectionDraft) => Custody,

@@ -17,9 +17,9 @@ const NAME_CHARACTERS_MAX = 200
 const UUID_LENGTH = 14
 
 /**
- * Derives the uuid of an election with exchanges from the contents of its file, if the file names none. So
- * the same command, repeated after an interruption, drafts the same exchanges. This needs absolute times in
- * the file.
+ * Derives the uuid of an election with exchanges from the contents of its file, if the file names none. So a
+ * command that is repeated after an interruption drafts the same exchanges, as long as the file has absolute
+ * times.
  */
 export function uuidOfContents(
   draft: ElectionDraft,
@@ -67,7 +67,7 @@ export function exchangeDrafts(
   })
 }
 
-/** Names an exchange after its election, and adds the weight, group and reserve that set it apart. */
+/** Names an exchange after its election, and adds its weight, its group and "in reserve" if they apply. */
 function exchangeName(
   election: string,
   { weight, group, groups, isReserve }: Exchange,

@@ -75,7 +75,8 @@ export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal
 }
 
 /**
- * Takes the numbers of voters out of an electorate. They replace the poll's numbers; the times are shared.
+ * Removes `exchange` from an electorate. Its numbers of voters override the poll's; the times stay the
+ * poll's.
  */
 function ofElectorate(
   electorate: unknown,

@@ -19,7 +19,7 @@ import { EXCHANGE_SIGNING_MS, EXCHANGE_VOTERS_MAX, HAND_SIGNING_MS } from '../li
 import { readTime } from './draft-file.ts'
 import type { ExchangeFields, WrittenTimes } from './exchange-field.ts'
 
-/** When exchanges take ballots. Milliseconds since 1970. */
+/** The period in which exchanges take ballots, in milliseconds since 1970. */
 export interface ExchangeTimes {
   readonly opensAt: number
   readonly closesAt: number
@@ -37,11 +37,20 @@ export interface ExchangePlan {
   readonly sizes: readonly ExchangeSize[]
   readonly first: ExchangeTimes
   readonly reserve?: ExchangeTimes
-  /** A later opening of the election. Set if silent trustees could keep it from opening as planned. */
+  /**
+   * A suggested later opening time for the election. Set if unresponsive trustees could prevent the planned
+   * opening.
+   */
   readonly safeOpensAt?: number
-  /** A later opening of the exchange. Set if the planned one leaves no time for a second key ceremony. */
+  /**
+   * A suggested later opening time for the exchange. Set if the planned time leaves no room to repeat the key
+   * ceremony.
+   */
   readonly safeExchangeAt?: number
-  /** The time that registrars have to sign if trustees are slow. Set only if it is too short for people. */
+  /**
+   * The time left for registrars to sign the roll if trustees are slow. Set only if it is too short for
+   * signing by hand.
+   */
   readonly signingMs?: number
 }
 
@@ -51,7 +60,7 @@ export interface ElectionWithExchange {
   readonly exchange: ExchangeFields
 }
 
-/** What the administrator must change. The desk says it in the clerk's language. */
+/** The part of the draft that the administrator must change. The desk explains it in the clerk's language. */
 type Obstacle = 'weights' | 'size' | 'times'
 
 export type PlanRefusal = Refusal<'draft-invalid'> & { readonly obstacle?: Obstacle }
@@ -75,8 +84,8 @@ export interface ExchangeSurroundings {
 
 /**
  * Plans the exchanges of an election. Refuses times that leave no room for the shuffles, or for registrars to
- * sign the election's roll. Default times also leave room for missed turns, unless the election opens too
- * soon.
+ * sign the election's roll. Default times also leave room for trustees who miss their turns, unless the
+ * election opens too soon.
  */
 export function planExchange(
   exchange: ExchangeFields,
@@ -87,7 +96,7 @@ export function planExchange(
   return plans.ok ? ok(plans.value[0]!) : plans
 }
 
-/** Plans the exchanges of elections with the same times. Their exchanges get the same times, too. */
+/** Plans the exchanges of elections that open and close together. All their exchanges get the same times. */
 export function planExchanges(
   elections: readonly ElectionWithExchange[],
   surroundings: ExchangeSurroundings,
@@ -174,15 +183,18 @@ const UNITS_S: readonly number[] = [
 const MINUTE_MS = 60_000
 /**
  * The time for two key ceremonies, as a multiple of a step's minimum length. In each of the first ceremony's
- * four steps, a late trustee can use up a third of the remaining time. The second ceremony then needs four
- * minimum steps. That gives 4 / (2/3)^4, rounded up.
+ * four steps, a late trustee can use up a third of the remaining time, so (2/3)^4 of the time is left. The
+ * second ceremony needs four minimum steps in that time. The total is 4 / (2/3)^4, rounded up.
  */
 const TWO_CEREMONIES_STEPS = 21
 
 /**
- * Returns the default times of the first exchange. It opens three units before the election: three days, or
- * less if the election opens soon. It opens earlier if that lets the last exchange close by `closesBy`, but
- * only if voters keep a quarter of the time to log in, and trustees keep the time for a second key ceremony.
+ * Returns the default times of the first exchange. The exchange opens three units before the election. A unit
+ * is a day, or less if the election opens soon.
+ *
+ * The exchange opens earlier if the last exchange would otherwise close after `closesBy`. But voters must
+ * keep a quarter of the time until the election to log in, and trustees must keep the time for a second key
+ * ceremony.
  */
 function defaultFirst(
   fields: ExchangeFields,
@@ -202,8 +214,8 @@ function defaultFirst(
 }
 
 /**
- * Returns the default times of the reserve. It opens after a third of the time from the first exchange to the
- * election, or earlier in order to close by `closesBy`.
+ * Returns the default times of the reserve. The reserve opens a third of the way from the first exchange to
+ * the election, or earlier if it would otherwise close after `closesBy`.
  */
 function defaultReserve(first: ExchangeTimes, { opensAt }: ElectionDraft, closesBy: number): ExchangeTimes {
   const length = first.closesAt - first.opensAt
@@ -240,13 +252,16 @@ function withSafeOpening(
   const rounded = (time: number): number => Math.ceil((time + HAND_SIGNING_MS) / MINUTE_MS) * MINUTE_MS
   const safeExchangeAt = isEarly && exchange.opensAt ? rounded(now + keysMs) : undefined
   const delay = safeExchangeAt === undefined ? 0 : safeExchangeAt - plan.first.opensAt
-  // Default times move with the election's opening. They fit if the time until the opening is at least twice
-  // `safeMs`, and three times `keysMs`.
+  // Default times for the exchanges move with the election's opening. They are safe if the time from now
+  // until the opening is at least twice `safeMs` and at least three times `keysMs`.
   const safeOpensAt = rounded(Math.max(closesAt + delay + safeMs, now + 2 * safeMs, now + 3 * keysMs))
   return { ...plan, safeOpensAt, ...(safeExchangeAt !== undefined && { safeExchangeAt }) }
 }
 
-/** Adds `signingMs` if slow and missed turns would leave people too little time to sign the roll. */
+/**
+ * Adds `signingMs` if slow or absent trustees would leave registrars too little time to sign the roll by
+ * hand.
+ */
 function withSigningTime(
   plan: ExchangePlan,
   election: ElectionDraft,
@@ -312,8 +327,8 @@ function sizesOf(
 }
 
 /**
- * Returns how long the trustees need from an exchange's closing to its credentials: `leastMs` if no validator
- * is late, and `mostMs` at worst while they are honest.
+ * Returns how long the trustees need to shuffle after an exchange has closed. `leastMs` applies if no
+ * validator is late. `mostMs` is the worst case with honest validators.
  */
 export function mixingTimes(
   election: Pick<ElectionDraft, 'mandatoryTrustees' | 'trusteeThreshold'>,
@@ -330,18 +345,18 @@ export function mixingTimes(
 }
 
 /**
- * Returns how long before the election an exchange must close, so that as many trustees can miss their turns
- * as the threshold tolerates. Zero if it tolerates none.
+ * Returns how long before the election an exchange must close, so that there is time even if all trustees
+ * beyond the threshold miss their turns. Zero if the threshold needs all trustees.
  */
 function safeRoomMs(election: ElectionDraft, sizes: readonly ExchangeSize[], parameters: Parameters): number {
   const missed = election.trustees.length - election.trusteeThreshold
   if (missed <= 0) return 0
-  // A turn takes longer with more ballots. If the file does not count the voters, assume a full group.
+  // A turn takes longer with more ballots. If the file gives no number of voters, assume a full group.
   const largest = Math.max(
     ...sizes.map(({ voters = EXCHANGE_VOTERS_MAX, groups }) => Math.ceil(voters / groups)),
   )
   const turnMs = mixingTurnMs(1, largest, parameters)
-  // One more turn is for the decryption.
+  // Add one turn for the decryption to the missed turns.
   const ms = mixingTimes(election, sizes, parameters).mostMs + (missed + 1) * turnMs + EXCHANGE_SIGNING_MS
   return Math.ceil(ms / 1000) * 1000
 }

@@ -1,7 +1,7 @@
 /**
- * Reads the draft file of a poll: the draft of an election with a list of `electorates`. Each is a name, or
- * an object with a name and its own registrars, trustees and thresholds. Questions, texts and times are the
- * same for all.
+ * Reads the draft file of a poll: the draft of an election with a list of `electorates`. Each electorate is a
+ * name, or an object with a name and its own registrars, trustees and thresholds. Questions, texts and times
+ * are the same for all electorates.
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'

@@ -34,7 +34,9 @@ function questionPreview(question: AnyQuestion, number: string): readonly string
   ]
 }
 
-/** Returns a line for each grade, because one grade's name can look like a list of several. */
+/**
+ * Returns a separate line for each grade, because a grade with commas in its name could look like several.
+ */
 function gradeLines(question: AnyQuestion): readonly string[] {
   const grades = (isNumbers(question) && statedMethod(question)?.grades) || []
   return grades.map((grade, i) => `   grade ${i + 1} of ${grades.length}: ${oneLine(grade)}`)

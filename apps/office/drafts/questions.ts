@@ -31,7 +31,7 @@ const LISTS = z.strictObject({
   lists: z.array(z.strictObject({ name: z.string(), candidates: z.array(z.string()).min(1) })).min(2),
 })
 
-/** Maximum points for an answer, unless the draft sets another maximum. */
+/** The default for the maximum points that a voter can give an answer. */
 const SCORE_POINTS = 10
 const SEATED: readonly string[] = ['stv', 'scottish-stv']
 /** Methods whose ballots have a grade for each answer. */

@@ -68,7 +68,8 @@ async function requireUntaken({ client }: Connection, drafts: readonly SignedDra
 }
 
 /**
- * Fails unless the record has the draft that was sent. Another draft with the same uuid may have come first.
+ * Fails unless the record has the draft that was sent. Another draft with the same uuid may have reached the
+ * ledger first.
  */
 function requireOwn(record: ElectionRecord, sent: SignedDraft): void {
   const { draft, administrator } = record

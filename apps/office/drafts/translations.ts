@@ -1,6 +1,6 @@
 /**
  * Handles the translations in a draft file: for each language, a map from original to translated texts. The
- * draft certifies their hash (`client/questions/translations.ts`).
+ * draft's description contains the hash of the translations (`client/questions/translations.ts`).
  */
 
 import { mkdir } from 'node:fs/promises'
@@ -24,8 +24,8 @@ export interface Texts {
 }
 
 /**
- * Returns the description that certifies the translations. Refuses translations of texts that the election
- * does not have.
+ * Returns the description with the hash of the translations added. Refuses translations of texts that the
+ * election does not have.
  */
 export function certifiedDescription(
   { name, description, questions }: Texts,
@@ -72,8 +72,8 @@ function isLanguage(tag: string): boolean {
 }
 
 /**
- * Writes the translations of a draft file into a node's home, whose pages serve them. Returns the path;
- * undefined if there are none.
+ * Writes the translations of a draft file into a node's home, so that the node serves them with its pages.
+ * Returns the path; undefined if the draft has no translations.
  */
 export async function saveTranslations(json: unknown, home: string): Promise<string | undefined> {
   const parsed = z.looseObject({ translations: TRANSLATIONS_FIELD }).safeParse(json)

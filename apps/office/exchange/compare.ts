@@ -21,8 +21,8 @@ interface OtherRoll {
 }
 
 /**
- * Fails if the election has exchanges and this is not the roll that follows from them. Returns false if it
- * has none.
+ * Fails if the election has exchanges and the given roll differs from the roll that they produce. Returns
+ * false if the election has no exchanges.
  */
 export async function requireExchanged(
   client: Client,
@@ -79,8 +79,8 @@ export async function confirmShortExchanges(client: Client, uuid: string, prompt
 }
 
 /**
- * Warns and asks before a registrar signs the roll of a reserve whose first exchange is not abandoned. With
- * `refuses`, it fails instead.
+ * Warns and asks before a registrar signs the roll of a reserve whose first exchange is not abandoned. If
+ * `refuses` is true, fails instead of asking.
  */
 export async function confirmReserve(
   client: Client,
@@ -146,7 +146,7 @@ export function requireOwnTickets(record: ElectionRecord, { file, entries }: Omi
   const { uuid, questions } = record.draft
   const stated = exchangeIn(questions)
   if (stated === undefined) return
-  // If the owner of another group's ticket votes on paper, the ledger cannot strike it off.
+  // The ledger could not strike off a ticket that is in the wrong group if its owner voted on paper.
   const strays = entries.filter(({ credential }) => groupOf(credential, stated.groups) !== stated.group)
   if (strays.length > 0)
     throw new OfficeError(

@@ -1,6 +1,7 @@
 /**
- * Computes the roll that follows from the exchanges of an election. Anybody can do this. It reads the
- * archives of the exchanges, whose last events a quorum certified, and verifies every proof in them again.
+ * Computes the roll that the exchanges of an election produce. No key is needed. The module reads the
+ * archives of the exchanges, whose last events a quorum has certified, and verifies every proof in them
+ * again.
  */
 
 import type { CertifiedExchange } from '../../../client/index.ts'
@@ -23,8 +24,8 @@ import { type ExchangeView, exchangeView } from './view.ts'
 
 export interface ExchangeOptions extends VerifyOptions {
   /**
-   * Whether to go on without the voters of exchanges that have no ballots, or were abandoned with their
-   * reserve.
+   * Whether to leave out the voters of an exchange that has no ballots, or that was abandoned together with
+   * its reserve.
    */
   readonly withoutAbandoned?: boolean
 }
@@ -34,12 +35,12 @@ export interface ListedExchangeOptions extends ExchangeOptions {
   readonly listed?: Listed | undefined
 }
 
-/** An exchange that was held, and the sizes that anybody can compare: tickets >= ballots >= credentials. */
+/** An exchange that took place, with its public counts: tickets >= ballots >= credentials. */
 export interface HeldExchange extends ExchangeView {
   readonly uuid: string
   /** The number of voters on the roll of the exchange. */
   readonly tickets: number
-  /** How many of these voters handed in a credential. */
+  /** The number of voters who handed in a credential. */
   readonly ballots: number
   readonly credentials: number
 }
@@ -82,8 +83,9 @@ export async function exchangedRoll(
       ballots: certified.record.voted,
       credentials: exchanged.length,
     })
-    // A voter of a reserve can hand in a credential that an earlier exchange has made public. The credential
-    // keeps its first owner's weight. With the other weight, the result could reveal the owner's vote.
+    // A voter in a reserve can copy a credential that an earlier exchange has made public. The credential
+    // then keeps the weight from the earlier exchange. With the copier's weight, the result could reveal the
+    // true owner's vote.
     const { closesAt } = draft
     for (const credential of exchanged) {
       const key = toHex(credential)
@@ -99,9 +101,7 @@ export async function exchangedRoll(
   return { entries, isWeighted: all.some(({ weight }) => weight !== 1n), exchanges: held }
 }
 
-/**
- * Fails if an exchange has tickets but no ballots. Like an abandoned exchange, it keeps all its voters out.
- */
+/** Fails if an exchange has tickets but no ballots, because none of its voters would get onto the roll. */
 function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions, prompter: Prompter): void {
   const messages = held
     .filter(({ tickets, ballots }) => tickets > 0 && ballots === 0)
@@ -129,7 +129,8 @@ export function rollHash({ entries, isWeighted }: Pick<ExchangedRoll, 'entries' 
 }
 
 /**
- * Returns the tallied exchange of each weight and group: the first one, or its reserve if it was abandoned.
+ * Returns the tallied exchange of each weight and group: the first exchange, or its reserve if the first was
+ * abandoned.
  */
 function heldAmong(
   uuid: string,
@@ -167,7 +168,9 @@ function heldAmong(
     })
 }
 
-/** Says how many people and credentials there are at each step. No number can exceed the one before. */
+/**
+ * Formats the numbers of eligible people, tickets, ballots and credentials. Each is at most the previous one.
+ */
 export function sizesText({ exchanges, entries }: ExchangedRoll, eligible?: number): string {
   const sum = (of: 'tickets' | 'ballots'): number => exchanges.reduce((all, one) => all + one[of], 0)
   const steps = [

@@ -2,12 +2,13 @@
  * Compares the people of an exchange with those of the election's other exchanges, so that no person has
  * tickets in two groups. An exchange and its reserve are one group.
  *
- * The people of another exchange are known from its register, if that is given, or from the notes that this
- * registrar made when signing its roll. The folder `KEY.people` has a file for each such roll, with an HMAC
- * under the key for each person, and a file with its tickets. Its file `compared` has a line for each set of
- * rolls in which this registrar found no person twice.
+ * The people of another exchange come from its register, if the registrar supplies it, or from notes saved
+ * when this registrar signed its roll. The notes are in the folder `KEY.people`. For each signed roll, one
+ * file has an HMAC of each person under the registrar's key, and another file has the tickets. The file
+ * `compared` has a line for each set of rolls in which this registrar found no person twice.
  *
- * Only an accepted roll makes an exchange known: a roll that is only published can still be replaced.
+ * An exchange counts as compared only once its roll is accepted, because a published roll can still be
+ * replaced.
  */
 import { createHmac } from 'node:crypto'
 import { join } from 'node:path'
@@ -129,7 +130,7 @@ function notePath({ key }: Signer, uuid: string, hash: Uint8Array): string {
   return join(`${key}.people`, rollName(uuid, hash))
 }
 
-/** Whether the accepted roll of an exchange is among the named rolls. */
+/** Whether the exchange has an accepted roll whose name is in `names`. */
 function isAmong({ read: { record } }: CertifiedExchange, names: readonly string[]): boolean {
   return record.roll !== undefined && names.includes(rollName(record.draft.uuid, record.roll.hash))
 }
@@ -204,7 +205,7 @@ export interface OtherGroups {
 
 /**
  * Fails if a person or a ticket is in two groups, and warns of the exchanges whose people are unknown.
- * Returns the names of the rolls that were compared without finding a person twice.
+ * Returns the names of the compared rolls; none if a person or ticket was found twice.
  */
 export async function requireOneGroupEach(
   own: Holders,
@@ -272,8 +273,8 @@ function twiceText(all: readonly Holders[]): string | undefined {
 }
 
 /**
- * Names a ticket that is in two groups. The ledger would open it in the first group, even if the registrars
- * mean the voter of the other.
+ * Names a ticket that is in two groups. A strike of that ticket would apply to the first group, even if the
+ * registrars meant the voter in the second group.
  */
 function sharedText(all: readonly Holders[]): string | undefined {
   const first = new Map<string, Holders>()

@@ -33,8 +33,8 @@ export function abandonedMessages(all: readonly CertifiedExchange[], listed?: Li
 }
 
 /**
- * Describes the voters who have no valid exchange: whole weights from the list, and single groups of a
- * weight.
+ * Describes the voters who have no valid exchange, either because their weight has none or because their
+ * group has none.
  */
 export function uncountedMessages(all: readonly CertifiedExchange[], listed?: Listed): readonly Message[] {
   const values = (weight: bigint, t: Parameters<Message>[0]) => ({

@@ -11,7 +11,7 @@ import { type ExchangedRoll, type ExchangeOptions, exchangedRoll, rollHash } fro
 export interface ExchangeRollOptions extends ExchangeOptions, VoterOptions {
   /** The directory for roll.json. */
   readonly out: string
-  /** The list of all who may vote, to compare their number and their votes. */
+  /** The path of the list of voters. Its numbers of people and votes are compared with the roll. */
   readonly voters?: string
 }
 
@@ -54,8 +54,8 @@ export async function writeExchangedRoll(
 }
 
 /**
- * Finds out if there are more tickets than people, in total or for one weight. If not, the roll's total
- * weight cannot exceed that of the list.
+ * Checks whether there are more tickets than people, in total or for one weight. If there are not, the roll's
+ * total weight cannot exceed the list's total weight.
  */
 function excessOver(
   voters: readonly { readonly weight: bigint }[],

@@ -16,7 +16,7 @@ export function weightsWithoutExchange(
     .sort((a, b) => (a < b ? -1 : 1))
 }
 
-/** Returns the weights of which only some groups have an exchange, and how many groups have none. */
+/** Returns each weight for which some groups have no exchange, with the number of these groups. */
 export function groupsWithoutExchange(
   exchanges: readonly Exchange[],
 ): readonly { readonly weight: bigint; readonly groups: number; readonly missing: number }[] {

@@ -1,7 +1,7 @@
 /**
- * Makes a genesis file from the founders' cards. It depends only on the network's name, its protocol version
- * and the set of cards. So every founder gets the same bytes from the same cards, in any order, and no single
- * founder has to be trusted. The genesis time is that of the newest card.
+ * Makes a genesis file from the founders' cards. The file depends only on the network's name, its protocol
+ * version and the set of cards. So every founder gets the same bytes from the same cards, in any order, and
+ * no single founder has to be trusted. The genesis time is that of the newest card.
  */
 import { fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../../core/base/index.ts'
 import {
@@ -105,8 +105,8 @@ const party = (name: string, publicKey: string): Party => ({
 const equal = ({ publicKey }: Party, key: string): boolean => toHex(publicKey) === key
 
 /**
- * Sorts by name with numbers by value: node-2 before node-10. Compares code units, so the order does not
- * depend on a language.
+ * Compares cards by name, and numbers in names by value: node-2 comes before node-10. The order does not
+ * depend on the locale.
  */
 function byName(a: Card, b: Card): number {
   const [x, y] = [a, b].map(({ name }) =>

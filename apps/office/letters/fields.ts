@@ -1,4 +1,6 @@
-/** The fields of a letter. They have their own file because the commands' help lists them. */
+/**
+ * The fields of a letter's template. They are in a separate module because the commands' help imports them.
+ */
 
 /** The fields that a template may have in braces, and their meaning. */
 export const FIELDS = {
@@ -15,8 +17,8 @@ export const FIELDS = {
 } as const
 
 /**
- * Fields that were added after templates were in use. If the list of voters has a column of the same name,
- * the name refers to the column, so that older templates keep their meaning.
+ * Fields that were added after templates were in use. If the list of voters has a column with such a name,
+ * the template gets the column's value, so that older templates keep their meaning.
  */
 export const LATER_FIELDS = ['page', 'contact'] as const
 

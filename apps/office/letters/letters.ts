@@ -78,8 +78,8 @@ export async function readLetters(
 }
 
 /**
- * Writes the letters for the credentials in a directory. Returns their number, their files and their shared
- * content.
+ * Writes the letters for the credentials in a directory. Returns the number of letters, the files, and the
+ * content that all letters share.
  */
 export async function writeLetters(
   directory: string,
@@ -250,7 +250,8 @@ async function readElection(path: string): Promise<
   const uuid = file.uuid ?? file.election
   if (uuid === undefined || !isUuid(uuid)) throw wrong('it has no uuid of an election, or a wrong one')
   const timeOf = (field: 'opensAt' | 'closesAt'): number => {
-    // "+10m" counts from the time of the drafting, which this file does not have.
+    // Refuse a relative time such as "+10m": it counts from the time of drafting, which this file does not
+    // record.
     const time = readTime(field, file[field], Number.NaN, file.timeZone)
     if (!time.ok || Number.isNaN(time.value)) throw wrong(`"${field}" is not a date with a time`)
     return time.value

@@ -30,7 +30,7 @@ export interface LetterContent {
   /** The opening and closing times, already formatted. */
   readonly opens: string
   readonly closes: string
-  /** Empty if only {@link pages} says where to vote. */
+  /** The text of `--where`. Empty if only {@link pages} says where to vote. */
   readonly where: string
   readonly pages?: VotersPages
   readonly contact?: string
@@ -45,9 +45,11 @@ export interface LetterContent {
   readonly trial?: string
 }
 
-/** Identifies a file of letters. It is within the first {@link LETTERS_HEAD_BYTES} of the file. */
+/**
+ * The text that identifies a file of letters. It occurs within the first {@link LETTERS_HEAD_BYTES} bytes.
+ */
 export const LETTERS_MARK = '<body class="letters">'
-/** Maximum size of the head and the style, with room for the longest name that an election may have. */
+/** Maximum size of the HTML head with its style, including the longest possible election name. */
 export const LETTERS_HEAD_BYTES = 16_384
 
 /** Returns the HTML before the first letter. `part` names the range of letters if there are several files. */
@@ -204,8 +206,8 @@ code { font: 9.5pt "Liberation Mono", Consolas, monospace }
 `
 
 /**
- * Moves a web address to the next line if it does not fit, so that no line break falls inside it. If a QR
- * code is alone in its paragraph, the following paragraphs flow beside it, up to the next heading.
+ * Keeps a web address on one line if possible. If a QR code is alone in its paragraph, the following
+ * paragraphs flow beside it, up to the next heading.
  */
 const PAGES_STYLE = `.page { display: inline-block; max-width: 100%; font-weight: bold }
 svg:only-child { float: left; margin-inline-end: 2mm }

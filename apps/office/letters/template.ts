@@ -1,13 +1,14 @@
 /**
- * The template of a letter, which a city can write itself. It is plain text with fields or columns of the
- * list of voters in braces. A line that begins with `# ` is a heading, an empty line ends a paragraph, and
- * other line breaks stay. There is no markup, so a template cannot load or run anything.
+ * The template of a letter, which a city can write itself. A template is plain text. Braces enclose the name
+ * of a field or of a column in the list of voters. A line that begins with `# ` is a heading, an empty line
+ * ends a paragraph, and other line breaks stay. There is no markup, so a template cannot load or run
+ * anything.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { headingKey } from '../reading/headings.ts'
 import { FIELDS, type Field, LATER_FIELDS } from './fields.ts'
 
-/** Text, a field, or a column of the list of voters by its heading. */
+/** A part of a line: literal text, a field, or the heading of a column in the list of voters. */
 export type Part = { readonly text: string } | { readonly field: Field } | { readonly column: string }
 
 export interface Block {
@@ -57,8 +58,8 @@ export function withoutLinesOf(blocks: readonly Block[], field: Field): readonly
 }
 
 /**
- * Splits a line into text and fields. An unknown field stays text with its braces, which {@link faultOf} then
- * refuses.
+ * Splits a line into text and fields. An unknown field is kept as text with its braces, and {@link faultOf}
+ * then refuses it.
  */
 function partsOf(line: string, columns: readonly string[]): readonly Part[] {
   return line

@@ -6,7 +6,7 @@ import { FIELDS, type Field } from './fields.ts'
  * The templates of a language. `psephos credentials template` prints them, so that a city can change them.
  */
 export interface LetterTexts {
-  /** The letter for any place to vote. */
+  /** The basic letter, in which `--where` says where to vote. */
   readonly plain: string
   /** The letter whose QR code opens a voters' page (`--page`). */
   readonly withPage: string

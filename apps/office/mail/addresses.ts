@@ -18,17 +18,19 @@ export function addressIn(cell: string): string | undefined {
 }
 
 /**
- * Returns a key for comparing addresses. It ignores capitals, although in theory they count before the `@`.
+ * Returns a key for comparing addresses. The key ignores case, although in theory case matters before the
+ * `@`.
  */
 export function addressKey(address: string): string {
   return address.normalize('NFC').toLowerCase()
 }
 
-/** Finds all addresses in a text, such as a message that came back, by their {@link addressKey}. */
+/** Returns the {@link addressKey} of every address in a text, such as a bounced e-mail. */
 export function addressesIn(text: string): ReadonlySet<string> {
-  // Returned messages can break long lines with `=` (RFC 2045, 6.7).
+  // Bounced e-mails can break long lines with `=` (RFC 2045, 6.7).
   const whole = text.replace(/=\r?\n/g, '')
-  // Split into words, which is fast for any text. A search for whole addresses can be very slow.
+  // Split the text into words first, which is always fast. A regular expression for whole addresses can be
+  // very slow on some texts.
   const words = whole.split(/[\s<>()[\]\\,;:"']+/).filter((word) => word.includes('@'))
   return new Set(
     words.flatMap((word) => {

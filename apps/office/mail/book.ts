@@ -1,7 +1,8 @@
 /**
- * The book of all e-mails of an election: an append-only file with one JSON object a line. An entry is
- * written to the disk before the e-mail leaves, and another after the server has answered. So a killed desk
- * leaves at most one e-mail in doubt, and two desks with the same folder send none twice.
+ * The book of all e-mails of an election: an append-only file with one JSON object a line. One entry is
+ * written to the disk before an e-mail is sent, and another after the server has answered. So if the desk is
+ * killed, the state of at most one e-mail is unknown. Two desks with the same folder never send an e-mail
+ * twice.
  */
 
 import { type FileHandle, open } from 'node:fs/promises'
@@ -33,7 +34,7 @@ export type NewEntry = MailEntry extends infer Entry
     : never
   : never
 
-/** The open books by path, so that each page reads only the new entries. */
+/** The open books by path. Sharing them lets each page of the desk read only the new entries. */
 const books = new Map<string, MailBook>()
 
 export class MailBook {
@@ -50,7 +51,7 @@ export class MailBook {
     this.#path = path
   }
 
-  /** Returns the book at a path, the same one for all pages. */
+  /** Returns the book at a path. All callers get the same instance. */
   static at(path: string): MailBook {
     const book = books.get(path) ?? new MailBook(path)
     books.set(path, book)
@@ -61,7 +62,7 @@ export class MailBook {
   read(): Promise<MailRecord> {
     return this.#turns.take(async () => {
       const file = await open(this.#path, 'r').catch(() => undefined)
-      // The file is deleted after the election.
+      // The file may be missing: it is deleted after the election.
       if (file === undefined) [this.#record, this.#length] = [new MailRecord(), 0]
       else await this.#readNew(file).finally(() => file.close())
       return this.#record
@@ -78,7 +79,7 @@ export class MailBook {
       const file = await open(this.#path, 'a+', 0o600).catch(unwritable)
       try {
         await this.#readNew(file)
-        // End a line that a power cut has left incomplete. Readers skip it.
+        // If a power cut has left the last line incomplete, end that line first. Readers skip it.
         const start = this.#isBrokenOff ? '\n' : ''
         const line = JSON.stringify({ ...entry, at: Date.now() })
         await file.appendFile(`${start}${line}\n`).catch(unwritable)
@@ -91,7 +92,9 @@ export class MailBook {
     })
   }
 
-  /** Notes that an e-mail is about to leave. Returns false if another pass has claimed the e-mail first. */
+  /**
+   * Records that an e-mail is about to be sent. Returns false if another run has claimed the e-mail first.
+   */
   async claim(mailing: Mailing, voter: string, run: string): Promise<boolean> {
     const record = await this.note({ what: 'sending', mailing, voter, run })
     const state = record.stateOf(mailing, voter)
@@ -101,7 +104,7 @@ export class MailBook {
   async #readNew(file: FileHandle): Promise<void> {
     const { size, ino } = await file.stat({ bigint: true })
     if (size > BOOK_BYTES_MAX) throw new OfficeError('file-too-large', `${this.#path} is too large`)
-    // The file was replaced, for example by a backup.
+    // Read from the start if the file was replaced, for example by a backup.
     if (ino !== this.#file || size < this.#length) [this.#record, this.#length] = [new MailRecord(), 0]
     this.#file = ino
     const bytes = Buffer.alloc(Number(size) - this.#length)
@@ -117,8 +120,8 @@ export class MailBook {
     try {
       json = JSON.parse(line)
     } catch {
-      // Skip an incomplete line. Its e-mail had not left yet, or its answer was not noted; the other entries
-      // show which.
+      // Skip an incomplete line. Either its e-mail was not sent yet, or the server's answer was not recorded.
+      // The other entries show which case applies.
       return
     }
     const entry = ENTRY.safeParse(json)

@@ -1,15 +1,18 @@
 /** Limits of the e-mails to voters, each with its reason. */
 
-/** Maximum e-mails over one connection. A pause follows, so that the server has time for other senders. */
+/**
+ * Maximum number of e-mails over one connection. A pause follows, so that the server has time for other
+ * senders.
+ */
 export const BATCH_MAILS = 10
 /**
- * The default number of e-mails a minute. Microsoft 365 takes no more from one sender (learn.microsoft.com,
+ * The default number of e-mails a minute. This is Microsoft 365's limit for one sender (learn.microsoft.com,
  * "SMTP submission improvements").
  */
 export const MAILS_PER_MINUTE = 30
-/** Maximum e-mails a minute: about as many as an office's small mail server can take. */
+/** Maximum number of e-mails a minute: about as many as an office's small mail server can take. */
 export const MAILS_PER_MINUTE_MAX = 6_000
-/** Maximum length of a subject. Longer ones are cut off on telephones and in lists. */
+/** Maximum length of a subject. Phones and inbox lists cut off longer subjects. */
 export const SUBJECT_LENGTH_MAX = 200
 /** Maximum length of an e-mail's text: four pages. */
 export const TEXT_LENGTH_MAX = 10_000
@@ -19,15 +22,15 @@ export const ADDRESS_LENGTH_MAX = 254
 export const CONNECT_TIMEOUT_MS = 20_000
 /** How long a server may be silent while it reads an e-mail and scans it for viruses. */
 export const ANSWER_TIMEOUT_MS = 120_000
-/** How long the e-mail in flight may still take when the desk stops. */
+/** How long the desk waits for the e-mail that is being sent when the desk stops. */
 export const STOP_TIMEOUT_MS = 5_000
 /**
- * Maximum refused recipients in a row. That many refusals mean that the server refuses this desk as a sender.
+ * Maximum number of refused recipients in a row. After that many, the server is assumed to refuse the sender.
  */
 export const REFUSED_IN_A_ROW_MAX = 10
-/** Maximum broken connections in a row. That many mean that the server is in trouble. */
+/** Maximum number of broken connections in a row. After that many, the server is assumed to be faulty. */
 export const LOST_IN_A_ROW_MAX = 3
-/** Maximum length that is kept of a server's reason. */
+/** Maximum stored length of a server's reason for a refusal. */
 export const REASON_LENGTH_MAX = 300
 /** Maximum size of an election's book of e-mails: ten lines for each of 100,000 voters. */
 export const BOOK_BYTES_MAX: number = 256 * 1024 * 1024

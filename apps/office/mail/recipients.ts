@@ -1,6 +1,6 @@
 /**
- * Reads the voters of an election as recipients of e-mails. Their addresses are in the register, which has no
- * secret, so only e-mails with voting codes need the private credentials.
+ * Reads the voters of an election as recipients of e-mails. The addresses come from the register, which
+ * contains no private credentials. Those are read only for e-mails with voting codes.
  */
 import { access } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -32,12 +32,12 @@ export function registerIn(directory: string): Promise<string> {
   )
 }
 
-/** Caches the recipients, because a page asks every second how far a mailing is. */
+/** Caches the recipients, because a page polls the progress of a mailing every second. */
 const last = lastRead<readonly Recipient[]>()
 
 /**
- * Reads the voters in the register of a directory with credentials, in its order. The list is empty if the
- * register was deleted. `corrected` has newer addresses.
+ * Reads the voters from the register in a directory of credentials, in the register's order. Returns an empty
+ * list if the register was deleted. `corrected` maps voters to addresses that replace the register's.
  */
 export async function readRecipients(
   directory: string,
@@ -100,8 +100,9 @@ export class Codes {
   }
 
   /**
-   * Returns the private credential that belongs to a public one. It derives public credentials only as far as
-   * needed. Both files usually have the same order, so each search ends at the next line.
+   * Returns the private credential for a voter's public credential. Public credentials are derived one by one
+   * until the voter is found. The register and the list of credentials usually have the same order, so a
+   * search normally takes one step.
    */
   async of({ voter }: Pick<Recipient, 'voter'>): Promise<string> {
     while (!this.#found.has(voter) && this.#next < this.#holders.length) {

@@ -5,8 +5,8 @@
 import type { Mailing } from './text.ts'
 
 /**
- * A line of the book. `voter` is a public credential in hexadecimal, `run` names one pass of one desk, and
- * `at` is in milliseconds since 1970.
+ * A line of the book. `voter` is a public credential in hexadecimal, `run` identifies one desk's pass over
+ * the waiting e-mails, and `at` is in milliseconds since 1970.
  */
 export type MailEntry = { readonly at: number } & (
   | {
@@ -18,14 +18,16 @@ export type MailEntry = { readonly at: number } & (
     }
   | { readonly what: 'handed' | 'returned'; readonly mailing: Mailing; readonly voter: string }
   | {
-      /** The server refuses the e-mail for good or for now, or the clerk wants to send it again. */
+      /**
+       * The server has refused the e-mail permanently or temporarily, or the clerk wants to send it again.
+       */
       readonly what: 'refused' | 'waiting'
       readonly mailing: Mailing
       readonly voter: string
       readonly reason?: string | undefined
     }
   | {
-      /** A mailing to this number of voters begins or goes on. */
+      /** A mailing to `voters` people starts or resumes. */
       readonly what: 'begun'
       readonly mailing: Mailing
       readonly voters: number
@@ -42,7 +44,8 @@ export type MailEntry = { readonly at: number } & (
 )
 
 /**
- * The state of one e-mail to one voter. If it is `sending` while no pass runs, the e-mail may have been sent.
+ * The state of one e-mail to one voter. If the state is `sending` while no desk is sending, it is unknown
+ * whether the e-mail was sent.
  */
 export interface MailState {
   readonly what: 'waiting' | 'sending' | 'handed' | 'refused' | 'returned'
@@ -78,13 +81,14 @@ export class MailRecord {
     return this.#tries.get(`${mailing} ${voter}`) ?? 0
   }
 
-  /** Returns how often the mailing was begun anew. */
+  /** Returns how many times the mailing has been repeated. */
   roundOf(mailing: Mailing): number {
     return this.#rounds.get(mailing) ?? 0
   }
 
   /**
-   * Returns how many e-mails of a mailing have left or failed, and their total. Both are 0 until it begins.
+   * Returns how many e-mails of a mailing were sent or have failed, and the total number of recipients. Both
+   * numbers are 0 until the mailing begins.
    */
   progressOf(mailing: Mailing): { readonly settled: number; readonly voters: number } {
     const states = [...(this.#states.get(mailing)?.values() ?? [])]
@@ -120,7 +124,7 @@ export class MailRecord {
         this.#begun.set(entry.mailing, entry.voters)
         return
       case 'anew':
-        // Two windows can ask for the same round.
+        // Ignore a duplicate entry: two browser windows can request the same round.
         if (entry.round !== this.roundOf(entry.mailing) + 1) return
         this.#rounds.set(entry.mailing, entry.round)
         this.#begun.delete(entry.mailing)

@@ -1,6 +1,6 @@
 /**
- * Sends a mailing to voters, one e-mail after the other, in small batches with pauses. It can be stopped at
- * any moment, and the next pass goes on where it was.
+ * Sends a mailing to voters, one e-mail after the other, in small batches with pauses. A pass over the voters
+ * can be stopped at any moment, and the next pass continues with the unsent e-mails.
  */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -15,7 +15,7 @@ import type { Mailing, MailText } from './text.ts'
 export interface MailingJob {
   readonly mailing: Mailing
   readonly book: MailBook
-  /** The recipients. Only those whose e-mail is waiting get one ({@link waitingAmong}). */
+  /** The recipients. A recipient gets the e-mail only if its state is `waiting` ({@link waitingAmong}). */
   readonly recipients: readonly Recipient[]
   /** Whether this only resends the e-mail to single voters, instead of running the mailing. */
   readonly isSingle?: boolean
@@ -34,7 +34,8 @@ export interface Ends {
 }
 
 /**
- * Returns the voters who are still to get the mailing, except those without an address or with a failing one.
+ * Returns the voters who have not got the mailing yet. Leaves out voters without an address, and voters whose
+ * last e-mail failed.
  */
 export function waitingAmong(
   recipients: readonly Recipient[],
@@ -50,13 +51,13 @@ export function waitingAmong(
 }
 
 /**
- * Sends the waiting e-mails. Fails if the server is in trouble; nothing is lost then, and the next call goes
- * on.
+ * Sends the waiting e-mails. Fails if the mail server is faulty; the next call then sends the remaining
+ * e-mails.
  */
 export async function sendMailing(job: MailingJob, { pause, stop }: Ends): Promise<void> {
   const { mailing, book, recipients, server, password } = job
   const record = await book.read()
-  // Addresses that fail again and again can end a pass, so they come last.
+  // Repeated failures can end a pass, so send to the addresses with the most failed tries last.
   const waiting = waitingAmong(recipients, mailing, record).toSorted(
     (one, other) => record.triesOf(mailing, one.voter) - record.triesOf(mailing, other.voter),
   )
@@ -88,9 +89,7 @@ class Pass {
     this.#stop = stop
   }
 
-  /**
-   * Sends some e-mails over one connection. After anything but a success, the next one gets a new connection.
-   */
+  /** Sends a batch of e-mails over one connection. After a failure, the next e-mail gets a new connection. */
   async sendBatch(batch: readonly Recipient[], connect: () => Promise<MailConnection>): Promise<void> {
     let connection: MailConnection | undefined
     try {
@@ -107,7 +106,7 @@ class Pass {
     }
   }
 
-  /** Sends an e-mail, unless another desk was faster. */
+  /** Sends an e-mail, unless another desk has claimed it first. */
   async #send(connection: MailConnection, recipient: Recipient): Promise<Outcome['what'] | undefined> {
     const { book, mailing, mailTo } = this.#job
     const { voter, address } = recipient

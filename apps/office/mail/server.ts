@@ -25,7 +25,8 @@ export interface MailServer {
 }
 
 /**
- * The outcome of sending an e-mail. If it is `lost`, the server has not taken it; if `unknown`, it may have.
+ * The outcome of sending an e-mail. `lost` means that the connection broke before the server could take the
+ * e-mail. `unknown` means that the server may have taken it.
  */
 export type Outcome =
   | { readonly what: 'handed' }
@@ -62,8 +63,8 @@ export class MailConnection {
   private constructor(server: MailServer) {
     this.#server = server
     this.#smtp = new SMTPConnection(connectionOptions(server))
-    // A call that waits for an answer gets the errors. Errors at other times would end the process without
-    // this listener.
+    // Without this listener, an error between two commands would end the process. `#wait` handles the errors
+    // during a command.
     this.#smtp.on('error', () => {})
   }
 
@@ -187,7 +188,7 @@ function senderError({ host, from }: MailServer, error: SMTPError): OfficeError 
     : new OfficeError('mail-sender-refused', `${host} takes no e-mails from ${from}: ${reason}`, error)
 }
 
-/** Matches the codes that Node.js gives to errors of certificates. */
+/** Matches Node.js' error codes for invalid certificates. */
 const CERTIFICATE = /CERT|SELF_SIGNED|UNABLE_TO_(?:GET|VERIFY)/
 
 function connectionError({ host, port }: MailServer, error: SMTPError): OfficeError {

@@ -1,6 +1,6 @@
 /**
- * The texts of e-mails to voters: plain text with a few fields in braces. Fields are filled in once, so a
- * voter called "{code}" gets no code.
+ * The texts of e-mails to voters: plain text with a few fields in braces. Fields are replaced in a single
+ * pass, so a voter's name such as "{code}" is not expanded.
  */
 import { cleanName } from '../voters/names.ts'
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './limits.ts'
@@ -20,8 +20,8 @@ export interface MailText {
 }
 
 /**
- * The values of the fields. Only the mailing `codes` has a code, and a link that opens the voting page with
- * it.
+ * The values of the fields. Only the mailing `codes` has `code`, and `link`, which opens the voting page with
+ * that code.
  */
 export interface MailFields {
   readonly voter: string
@@ -48,8 +48,8 @@ export function quotedName(name: string): string {
 }
 
 /**
- * Checks the subject and the text of an e-mail. Unknown words in braces are allowed inside `quoted`, such as
- * the election's name. Real fields count wherever they are.
+ * Checks the subject and the text of an e-mail. `quoted` is a text that the e-mail quotes, such as the
+ * election's name; unknown words in braces are allowed inside it. Known fields are checked everywhere.
  */
 export function faultsOf(
   mailing: Mailing,
@@ -64,7 +64,7 @@ function faultOfSubject(subject: string, quoted: string): TextFault | undefined 
   if (subject.trim() === '') return 'missing'
   if (subject.length > SUBJECT_LENGTH_MAX) return 'long'
   const fields = fieldsOf(subject, quoted)
-  // A subject must not have the code, because locked telephones show subjects.
+  // A subject must not contain the voting code, because phones show subjects on the lock screen.
   if (fields.some((field) => field === 'code' || field === 'link')) return 'code-outside'
   return fields.every((field) => field === 'voter') ? undefined : 'unknown-field'
 }

@@ -1,6 +1,6 @@
 /**
  * Compares the pages that web servers send with the pages of this release. A site's settings may differ, and
- * so may the headers that depend on them.
+ * so may the headers that depend on the settings.
  */
 
 import { parsePageAddress } from '../../../client/index.ts'
@@ -17,7 +17,7 @@ import { MANIFEST_FILE, ownRelease, releasedFiles, releaseIn } from './release.t
 /** The result of checking one server's pages. */
 export interface ServerReport {
   readonly address: string
-  /** Why the server gave no answer. If set, nothing else is known. */
+  /** Why the server gave no answer. If set, the other fields are empty, except for `address`. */
   readonly unreachable?: string
   /** The release that the server names. */
   readonly release?: string
@@ -148,8 +148,8 @@ function compareFile({ name, content, headers }: SiteFile, answer: Answer): File
 }
 
 /**
- * Says if several servers belong to different networks. A network's id is the hash of its genesis file, so
- * equal ids mean equal files.
+ * Returns a warning if the servers belong to different networks. Comparing the network ids is enough, because
+ * an id is the hash of the genesis file.
  */
 export function contradictions(reports: readonly ServerReport[]): readonly string[] {
   const known = reports.flatMap(({ address, site }) => (site === undefined ? [] : [{ address, site }]))

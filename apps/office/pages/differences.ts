@@ -3,7 +3,7 @@ import { listText } from '../../../core/base/index.ts'
 import { count } from '../text.ts'
 import type { HeaderFault } from './headers.ts'
 
-/** A difference that some files share. */
+/** A difference from the release, with the files that it affects. */
 export interface Difference {
   readonly what: 'release' | 'redirect' | 'settings' | 'missing' | 'content' | 'header'
   /** The difference and its meaning in plain words. */

@@ -11,7 +11,7 @@ import type { Prompter } from '../prompter.ts'
 import { MANIFEST_FILE, releasedFiles } from './release.ts'
 import { MARK, serverFiles } from './server-files.ts'
 
-/** The options that describe the site. Each one replaces the home's setting. */
+/** The options that describe the site. Each option overrides the corresponding setting of the home. */
 export interface ExportOptions {
   /** A home whose setting `pages` names the nodes and the office. */
   readonly home?: string
@@ -35,7 +35,7 @@ export interface Exported {
   readonly created: readonly string[]
   readonly replaced: readonly string[]
   readonly unchanged: readonly string[]
-  /** Other files in the directory, which stay. */
+  /** The other files in the directory, which are left untouched. */
   readonly others: readonly string[]
 }
 
@@ -148,14 +148,15 @@ function officeOf(
   const name = office ?? own?.name
   if (name === undefined && (telephone ?? email) !== undefined)
     throw usageError('name the office that voters reach there: --office NAME')
-  // If the options name another office, do not take the telephone number and e-mail address from the home.
+  // If the options name a different office from the home's settings, ignore the home's telephone number and
+  // e-mail address.
   const rest = office === undefined || office === own?.name ? own : undefined
   return name === undefined
     ? undefined
     : { name, telephone: telephone ?? rest?.telephone, email: email ?? rest?.email }
 }
 
-/** The option for each setting. */
+/** The command-line option for each setting. */
 const OPTIONS: Readonly<Record<string, string>> = {
   address: '--address',
   hosts: '--host',

@@ -15,7 +15,7 @@ export interface Answer {
   readonly content?: Uint8Array
 }
 
-/** Maximum redirects within a site. Browsers give up at a similar number. */
+/** Maximum number of redirects within a site. Browsers give up at a similar number. */
 const REDIRECTS_MAX = 10
 
 /** Fetches one file. Fails with `site-unreachable` if there is no answer in time. */

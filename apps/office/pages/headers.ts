@@ -1,6 +1,6 @@
 /**
- * Compares the headers of a server's answer with those that the pages need. A server may be stricter, and
- * write them in another way.
+ * Compares the headers of a server's answer with the headers that the pages need. A server's headers may be
+ * stricter, or formatted differently.
  */
 
 /** A header that is missing, weaker than it must be, or not allowed. */
@@ -14,7 +14,7 @@ export interface HeaderFault {
 
 type Comparison = (expected: string, found: string) => boolean
 
-/** Headers that change what a page does. The pages have none of them. */
+/** Headers that change a page's behaviour, and that a server must therefore not send. */
 const UNWANTED: readonly (readonly [name: string, value: RegExp])[] = [
   ['set-cookie', /./],
   ['refresh', /./],
@@ -23,7 +23,7 @@ const UNWANTED: readonly (readonly [name: string, value: RegExp])[] = [
 
 /** Directives that only make a policy stricter. */
 const STRICTER: readonly string[] = ['upgrade-insecure-requests', 'block-all-mixed-content']
-/** The types of scripts, which mean the same to browsers. */
+/** Matches the content types for JavaScript, which browsers treat alike. */
 const SCRIPT = /^(?:text|application)\/(?:x-)?javascript$/
 
 const COMPARISONS: Readonly<Record<string, Comparison>> = {

@@ -19,7 +19,7 @@ export async function releasedFiles(options: SiteOptions): Promise<ReadonlyMap<s
 }
 
 /**
- * Returns the release that a manifest names. Undefined if the bytes are no manifest, or one without a name.
+ * Returns the name of the release in a manifest. Undefined if the manifest is invalid or names no release.
  */
 export function releaseIn(manifest: Uint8Array | undefined): string | undefined {
   const { release } = ((manifest && fromJson(manifest)) ?? {}) as { readonly release?: unknown }

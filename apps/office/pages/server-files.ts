@@ -45,8 +45,8 @@ AddCharset utf-8 .html .js .css .json .svg
 }
 
 /**
- * Writes `_headers`. Each file gets exactly one rule for caching, because hosts join the values of several
- * rules.
+ * Writes `_headers`. Each file gets exactly one rule for caching, because Netlify and Cloudflare join the
+ * values of all matching rules.
  */
 function headersFile(all: readonly SiteFile[], common: HeaderList, path: string): string {
   const places = all.flatMap(({ name, headers }) => {
@@ -62,8 +62,8 @@ ${places.join('\n')}
 }
 
 /**
- * Writes `nginx.conf`. A location with its own headers does not inherit the outer ones, so it repeats them
- * all.
+ * Writes `nginx.conf`. In nginx, a `location` with its own headers inherits no outer headers, so all headers
+ * are repeated there.
  */
 function nginx(common: HeaderList, long: string, short: string): string {
   const lines = (caching: string, indent = ''): string =>

@@ -1,18 +1,21 @@
 /**
- * The code pages of text that is not Unicode, with the alphabets of their languages. If a text decoded with a
- * page fits none of the page's languages, that page is wrong.
+ * The code pages of text that is not Unicode, with the alphabets of their languages. A code page is ruled out
+ * if the text decoded with it fits none of its languages.
  */
 
 export interface CodePage {
-  /** The name that `--encoding` takes, and `TextDecoder` if `high` is not set. */
+  /** The name for `--encoding`. It is also passed to `TextDecoder`, unless `high` is set. */
   readonly name: string
   /** The characters of the bytes 128 to 255, for pages that `TextDecoder` does not know. */
   readonly high?: string
   /** The letters beyond a to z of each language, in lower case. */
   readonly alphabets: readonly string[]
-  /** Matches letter sequences that these languages never have, but that decoding with a wrong page gives. */
+  /** Matches letter sequences that never occur in these languages, and so indicate the wrong code page. */
   readonly misfit?: RegExp
-  /** Whether the page is rarely used, so that another page wins if both fit. */
+  /**
+   * Whether the code page is rarely used. If a rare and a common code page both fit, the common one is
+   * chosen.
+   */
   readonly isRare?: boolean
 }
 
@@ -53,7 +56,7 @@ const CYRILLIC: readonly string[] = [
   'абвгдђежзијклљмнњопрстћуфхцчџшѓќѕ', // Serbian, Macedonian
 ]
 
-/** Pages with one byte a character. */
+/** Code pages with one byte for each character. */
 export const SINGLE_BYTE_PAGES: readonly CodePage[] = [
   {
     name: 'windows-1252',
@@ -89,8 +92,8 @@ export const SINGLE_BYTE_PAGES: readonly CodePage[] = [
 ]
 
 /**
- * Pages with two bytes for most characters. `usual` matches the byte pairs, read as Latin-1, of the
- * characters that are common in names and addresses.
+ * Code pages with two bytes for most characters. `usual` matches the characters that are common in names and
+ * addresses. It is applied to the raw bytes, read as Latin-1.
  */
 export const DOUBLE_BYTE_PAGES: readonly { readonly name: string; readonly usual: RegExp }[] = [
   // Kana, signs, Cyrillic, and the kanji of the first level of JIS X 0208; half-width katakana are single

@@ -1,7 +1,7 @@
 /**
  * Reads CSV (RFC 4180) and its relatives: separated by commas, semicolons, tabs or bars, with any line end,
- * and with the line `sep=;` of some programs. It picks the separator that gives a heading row, or else the
- * one that gives columns.
+ * and with the line `sep=;` of some programs. The reader prefers a separator that yields a heading row, and
+ * then any separator that yields several columns.
  */
 import { ok, plainCell, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { CELL_LENGTH_MAX, COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
@@ -12,7 +12,7 @@ import type { Row } from './table.ts'
 const SEPARATORS = ['\t', ';', ',', '|'] as const
 type Separator = (typeof SEPARATORS)[number]
 
-/** Maximum lines that are read to find the separator. */
+/** Maximum number of lines that are read to find the separator. */
 const SAMPLE_LINES = 60
 
 /** Reads the rows that have a cell with text. An error names the line. */
@@ -49,7 +49,8 @@ function separatorOf(text: string): Separator | undefined {
     ({ separator, rows }) => start.endsWith(separator) && rows.every(({ cells }) => cells.length === 1),
   )
   if (atEnd !== undefined) return atEnd.separator
-  // The heading has one cell or is missing. Names can contain commas, but no tabs or semicolons.
+  // No separator gives a heading with several cells. Take one that gives columns, unless it is only the comma
+  // inside names.
   const columns = readings.filter(({ separator, rows }) => {
     const wide = rows.filter(({ cells }) => cells.length > 1)
     return wide.length > 0 && !(separator === ',' && wide.every(isNameWithComma))
@@ -69,7 +70,10 @@ function isNameWithComma({ cells: [last = '', first = '', ...more] }: Row): bool
   return more.length === 0 && /^[^\d@]+$/.test(last) && /^[^\d@]+$/.test(first)
 }
 
-/** Splits a text into rows. Without a separator each line is a cell, but quotation marks still count. */
+/**
+ * Splits a text into rows. Without a separator, each line is one cell, but quotation marks are still
+ * interpreted.
+ */
 function split(
   text: string,
   separator: Separator | undefined,
@@ -81,8 +85,8 @@ function split(
   let startedOn = 1
   let at = 0
   const isSample = linesMax === SAMPLE_LINES
-  // While sampling, ignore a fault once a heading is found. Otherwise another separator would win and hide
-  // the fault.
+  // While sampling, ignore a fault once a heading is found. Otherwise this separator would be ruled out, and
+  // reading with another separator would hide the fault.
   const fail = (detail: string): ReturnType<typeof split> =>
     isSample && rows.some(isWideHeading) ? ok(rows) : refuse('csv-malformed', detail)
   const quoted = new QuotedLines(separator)

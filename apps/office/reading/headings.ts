@@ -2,8 +2,8 @@
 import { normalised } from '../../../core/base/index.ts'
 
 /**
- * The content of a column. `first` and `last` are parts of a name. `person` has the names if no other column
- * does.
+ * The content of a column. `first` and `last` are parts of a name. A `person` column supplies the names if no
+ * other column does.
  */
 export type ColumnKind = 'name' | 'person' | 'first' | 'last' | 'id' | 'email' | 'weight'
 
@@ -64,7 +64,7 @@ const KINDS: ReadonlyMap<string, ColumnKind> = new Map(
   ),
 )
 
-/** Writes a heading without accents, blanks and signs, in small letters. */
+/** Normalises a heading for comparison: lower case, without accents, blanks and punctuation. */
 export function headingKey(heading: string): string {
   return normalised(heading, 'NFKD')
     .replace(/(?<=\p{Script=Latin})\p{M}+/gu, '')

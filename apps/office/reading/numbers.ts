@@ -2,18 +2,22 @@
 
 const DAY_MS = 86_400_000
 /**
- * Day 0 of each calendar. The 1900 calendar counts a 29 February that did not exist, so its value is right
- * only from 1 March 1900 on.
+ * Day 0 of Excel's two date systems. The 1900 system includes 29 February 1900, which did not exist, so its
+ * day 0 is right only for dates from 1 March 1900 on.
  */
 const DAY_ZERO_1900 = Date.UTC(1899, 11, 30)
 const DAY_ZERO_1904 = Date.UTC(1904, 0, 1)
 
-/** Maximum length of a number format, as in Excel. The format is parsed again for each cell. */
+/**
+ * Maximum length of a number format, as in Excel. A limit is needed because the format is parsed for each
+ * cell.
+ */
 const FORMAT_LENGTH_MAX = 255
 
 /**
  * Writes a number as its cell shows it. Dates and times follow their format, and numbers such as postal codes
- * keep their leading zeros. Other numbers get at most 15 digits, as programs store them.
+ * keep their leading zeros. Other numbers get at most 15 significant digits, the precision of spreadsheet
+ * programs.
  */
 export function numberText(value: string, format: string, is1904: boolean): string {
   const number = Number(value)

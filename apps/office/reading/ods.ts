@@ -63,7 +63,7 @@ export function readOds(content: Uint8Array): readonly Sheet[] {
     })
     const times = Number(rowAttributes['table:number-rows-repeated'] ?? 1)
     const isHidden = (rowAttributes['table:visibility'] ?? 'visible') !== 'visible'
-    // Sheets end with an empty row that repeats up to the last possible one.
+    // Do not repeat empty rows: a sheet ends with an empty row that is repeated up to the maximum row number.
     for (let i = 0; filled.length > 0 && i < times; i++) {
       for (const cell of filled) for (let j = 0; j < cell.times; j++) sheet.set(cell.column + j, cell.text)
       sheet.endRow(row + i + 1, isHidden)

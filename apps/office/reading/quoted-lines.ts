@@ -10,8 +10,8 @@ export class QuotedLines {
   /** The number of rows by their width. */
   readonly #widths = new Map<number, number>()
   /**
-   * For each width, the first quoted cell that contains a whole line of that width. A cell with text after
-   * its closing mark counts as infinitely wide.
+   * For each width in columns, the first quoted cell that contains a whole line of that width. A cell with
+   * text after its closing quotation mark counts as infinitely wide.
    */
   readonly #cells = new Map<number, { readonly from: number; readonly to: number }>()
 
@@ -19,12 +19,12 @@ export class QuotedLines {
     this.#separator = separator
   }
 
-  /** Notes a cell that begins on line `from`, and returns the number of its line ends. */
+  /** Records a quoted cell that begins on line `from`, and returns the number of line breaks in the cell. */
   addCell(cell: string, from: number, hasTextAfterMark: boolean): number {
     if (!/[\r\n]/.test(cell)) return 0
     const lines = cell.split(/\r\n?|\n/)
-    // Only lines with an e-mail address count as wide, because a postal address can have as many commas as a
-    // row.
+    // Count columns only in lines with an e-mail address, because a postal address can have as many commas as
+    // a row.
     const widthOf = (line: string): number =>
       this.#separator !== undefined && line.includes('@') ? line.split(this.#separator).length : 1
     const whole = lines.slice(1, -1).filter((line) => line.trim() !== '')
@@ -38,7 +38,10 @@ export class QuotedLines {
     this.#widths.set(width, (this.#widths.get(width) ?? 0) + 1)
   }
 
-  /** Names the first cell with a line that is as wide as most rows; undefined if there is none. */
+  /**
+   * Returns an error about the first quoted cell that contains a line as wide as a typical row; undefined if
+   * there is none.
+   */
   fault(): string | undefined {
     const [usual = 1] = [...this.#widths].sort((a, b) => b[1] - a[1] || a[0] - b[0])[0] ?? []
     const [, cell] = [...this.#cells].find(([width]) => width >= usual) ?? []

@@ -6,7 +6,8 @@
  */
 
 /**
- * Splits bytes at line ends. ASCII survives in any encoding, even if UTF-16 begins in the middle of the file.
+ * Splits bytes into lines. ASCII characters are preserved in any encoding, even if the file switches to
+ * UTF-16 in the middle.
  */
 export function rawLines(bytes: Uint8Array): readonly string[] {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
@@ -16,8 +17,8 @@ export function rawLines(bytes: Uint8Array): readonly string[] {
 }
 
 /**
- * Returns the number of the first line with a value that a reader has missed, or undefined. `valuesIn` finds
- * the values of a line. Each value in `read` accounts for one occurrence, ignoring capitals.
+ * Returns the number of the first line with a value that is missing from `read`, or undefined. `valuesIn`
+ * finds the values in a line. Each value in `read` accounts for one occurrence, and case is ignored.
  */
 export function firstUnread(
   lines: readonly string[],

@@ -1,6 +1,7 @@
 /**
  * Reads all lists that people bring: workbooks (.xlsx, .ods), CSV with any separator, and tab-separated or
- * pasted cells, in any usual encoding. It reports how it understood a file, and refuses to guess.
+ * pasted cells, in any usual encoding. The reader reports how it understood a file, and refuses an ambiguous
+ * file.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { readDelimited } from './delimited.ts'
@@ -11,7 +12,7 @@ import { isZip, readWorkbook } from './workbook.ts'
 export interface ReadOptions {
   /** The encoding of a text file, for cases in which it cannot be detected. */
   readonly encoding?: string
-  /** The name of the workbook's sheet to read. It may be a hidden one. */
+  /** The name of the workbook's sheet to read. */
   readonly sheet?: string
 }
 

@@ -7,8 +7,8 @@ import { readTextBytes } from './text.ts'
 type FieldsRefusal = Refusal<'file-malformed' | 'file-unreadable'>
 
 /**
- * Fields whose values are numbers or booleans. All other values are texts, even an answer such as 2027 or
- * true.
+ * The fields whose values are numbers or booleans. All other values are read as strings, even an answer such
+ * as 2027 or true.
  */
 const NO_TEXTS: ReadonlySet<string> = new Set([
   'min',
@@ -63,8 +63,8 @@ export function readStructured(bytes: Uint8Array): Result<unknown, FieldsRefusal
 }
 
 /**
- * Reads a number or boolean as people write it: "12", １２, yes. An ambiguous text stays a text, so that it is
- * refused: 1.000 is one to some people, and a thousand to others.
+ * Reads a number or boolean as people write it: "12", １２, yes. An ambiguous value stays a string, which the
+ * schema then refuses: 1.000 means one to some people, and a thousand to others.
  */
 function plainValue({ value, source }: Scalar): unknown {
   const text = (typeof value === 'string' ? value : (source ?? '')).normalize('NFKC').trim()
@@ -75,7 +75,8 @@ function plainValue({ value, source }: Scalar): unknown {
 }
 
 /**
- * Replaces typographic quotation marks around the keys and texts of JSON, if the file begins with such marks.
+ * Replaces typographic quotation marks around JSON keys and strings by plain ones, if the file begins with a
+ * typographic mark.
  */
 function withPlainQuotes(text: string): string {
   if (!/^\s*[[{]\s*[“”„‟«»]/.test(text)) return text

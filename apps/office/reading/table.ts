@@ -21,8 +21,8 @@ export interface Sheet {
 export class TooManyCells extends Error {}
 
 /**
- * Maximum memory of all sheets together, measured in cells. A few bytes of a workbook can repeat a row, or a
- * long text, any number of times.
+ * Maximum memory of all sheets together, measured in cells. A limit is needed because a few bytes of a
+ * workbook can repeat a row or a long text any number of times.
  */
 const ROOM = 4 * CELLS_MAX
 const ROW_CELLS = 8
@@ -47,7 +47,7 @@ export class SheetBuilder {
     this.#cells[column] = text
   }
 
-  /** Ends the current row. `number` is the one that the program shows, from 1. */
+  /** Ends the current row. `number` is the row number that the spreadsheet program shows, from 1. */
   endRow(number: number, isHidden: boolean): void {
     if (this.#cells.length > 0) {
       if (this.#rows.length >= ROWS_MAX) throw new TooManyCells(`a sheet has more than ${ROWS_MAX} rows`)

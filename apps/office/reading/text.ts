@@ -1,7 +1,7 @@
 /**
  * Decodes the text of people's files: UTF-8 and UTF-16 with or without a byte-order mark, and the code pages
- * of older spreadsheet programs. If several code pages fit equally well, it refuses the text and shows the
- * readings instead of guessing.
+ * of older spreadsheet programs. If several code pages fit equally well, the text is refused, and the error
+ * shows the possible readings.
  */
 import {
   ok,
@@ -110,8 +110,8 @@ function unicodeOf(bytes: Uint8Array): Text | undefined {
 }
 
 /**
- * Refuses a text in UTF-8 that has a few damaged bytes. The text counts as UTF-8 if it has at least `share`
- * intact non-ASCII letters for each damaged one.
+ * Refuses a UTF-8 text that has a few damaged bytes. A text is taken to be UTF-8 if it has at least `share`
+ * intact non-ASCII characters for each damaged character.
  */
 function damaged(bytes: Uint8Array, share: number): Result<never, TextRefusal> | undefined {
   const text = withPlainLineEnds(new TextDecoder().decode(bytes))
@@ -138,8 +138,8 @@ function garbled({ text }: Text): Result<never, TextRefusal> | undefined {
       `line ${lineAt(text, lost)}: letters were lost when the file was saved (${around(text, lost)}); ` +
         'save it again from its source as "CSV UTF-8" or .xlsx',
     )
-  // A UTF-8 sequence of two or three bytes, read as windows-1252. Quotation marks, dashes and no-break blanks
-  // also follow correct letters, as in "marché »".
+  // Matches a UTF-8 sequence of two or three bytes that was read as windows-1252. Quotation marks, dashes and
+  // no-break blanks are excluded, because they also follow correct accented letters, as in "marché »".
   const twice =
     /[ÂÃÄÅÎÏÐÑ](?![\u00a0»«“”‘’…–—])[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]|(?<!\p{Lu})[ÂÃ]\u00a0|[ãäåæçèé](?![\u00a0»«“”‘’…–—]{2})[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]{2}/u.exec(
       text,
@@ -173,12 +173,15 @@ interface Reading extends Text {
   readonly fit: number
 }
 
-/** Minimum fit of a reading, and its minimum lead over the next best. */
+/** Minimum fit of the best reading, and its minimum lead over the second-best reading. */
 const FIT_MIN = 0.65
 const LEAD_MIN = 0.1
-/** The penalty on the fit of a rarely used page, if there is enough text to judge. */
+/** The amount subtracted from the fit of a rarely used code page, if there is enough text to judge. */
 const RARE_LAG = 0.15
-/** Minimum number of different words with non-ASCII letters for preferring a common page to a rare one. */
+/**
+ * Minimum number of different words with non-ASCII letters before a common code page is preferred to a rare
+ * one.
+ */
 const EVIDENCE_MIN = 3
 
 /** Finds the code page of a text by its letters. */
@@ -228,7 +231,7 @@ function firstOddLine(bytes: Uint8Array): number {
   return lineAt(text, Math.max(0, text.indexOf('\ufffd')))
 }
 
-/** Maximum bytes that are examined. They are enough to recognise the language. */
+/** Maximum number of bytes that are examined, which is enough to recognise the language. */
 const SAMPLE_BYTES = 1 << 18
 
 function doubt(best: Reading, rival: Reading): string {
@@ -242,11 +245,12 @@ function doubt(best: Reading, rival: Reading): string {
 }
 
 /**
- * Returns the share of the words with non-ASCII letters that fit the best language. Words that fit another
- * language of the page count half.
+ * Scores a code page by the words with non-ASCII letters, from 0 to 1. A word scores 1 if it fits the
+ * best-matching language of the code page, and 0.5 if it fits only another of its languages.
  */
 function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): number {
-  // Match plain words, too. Otherwise the search would restart at each of their letters.
+  // Match pure ASCII words too, and filter them out afterwards. Otherwise the search would restart at each
+  // letter of such a word, which is slow.
   const all = text.match(/[\p{L}\p{M}'’]*[^\p{ASCII}\s]+[\p{L}\p{M}'’]*|[A-Za-z']+/gu) ?? []
   const words = all.filter((word) => /\P{ASCII}/u.test(word))
   if (words.length === 0) return 0
@@ -274,14 +278,14 @@ function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): numbe
 const VOWELS = 'aeiouyàáâãäåæèéêëìíîïòóôõöøùúûüýÿœāăąēėęěīįıőūůűų'
 
 /**
- * Whether a word looks real: its capitals are at the beginning or everywhere, and each non-ASCII consonant
+ * Whether a word looks real: it is lower case, capitalised or all capitals, and each non-ASCII consonant
  * inside it has a vowel beside it.
  */
 function hasPlainShape(word: string): boolean {
   if (/[\u0080-\u009f]|(?:\p{L}[“”„‘«»§№€·]*|^)[–—…]+\p{L}|\p{L}[“”„‘«»§№€·]+\p{L}/u.test(word)) return false
-  // Names in scripts with capitals begin with one.
+  // A Cyrillic or Greek name begins with a capital.
   if (/^(?=\p{Ll})[\p{Script=Cyrillic}\p{Script=Greek}]/u.test(word)) return false
-  // A capital that follows a small letter is usual in McDonald, but not for letters beyond a to z.
+  // A capital A to Z can follow a small letter, as in McDonald, but a non-ASCII capital cannot.
   if (/\p{Ll}(?![A-Z])\p{Lu}|[à-öø-ÿ]\p{Lu}|\p{Lu}(?![A-Z])\p{Lu}\p{Ll}/u.test(word)) return false
   const letters = word.toLowerCase()
   if (!/[a-z]/.test(letters)) return true
@@ -296,13 +300,14 @@ function hasPlainShape(word: string): boolean {
   return true
 }
 
-/** Whether a text has too few letters beyond ASCII to prefer one page to another. */
+/** Whether a text has too few non-ASCII bytes to prefer one code page to another. */
 function isShort(raw: string): boolean {
   return (raw.match(/[\x80-\xff]/g)?.length ?? 0) < 4 * EVIDENCE_MIN
 }
 
 /**
- * Whether a text in an Asian page has capitalised Cyrillic or Greek words, which a wrong page never gives.
+ * Whether a text decoded with an Asian code page has capitalised Cyrillic or Greek words. A wrong code page
+ * never produces such words.
  */
 function hasAlphabet(text: string): boolean {
   return /\p{Lu}(?<=[\p{Script=Cyrillic}\p{Script=Greek}])[\p{Script=Cyrillic}\p{Script=Greek}]{2}/u.test(
@@ -311,8 +316,8 @@ function hasAlphabet(text: string): boolean {
 }
 
 /**
- * Whether a text decoded as EUC-KR is really Korean. The bytes of Korean syllables are also common characters
- * in a Chinese page. But a Chinese text hardly ever decodes to Korean syllables alone.
+ * Whether a text decoded as EUC-KR is really Korean. Korean text also decodes to common characters in a
+ * Chinese code page. But Chinese text hardly ever decodes to Korean syllables alone, so Korean is preferred.
  */
 function isKorean(page: string, text: string): boolean {
   return page === 'euc-kr' && new Set(text.match(/\p{Script=Hangul}/gu)).size >= 2 * EVIDENCE_MIN
@@ -323,9 +328,9 @@ function mixes(text: string): boolean {
   return /[A-Za-z](?!\p{Script=Latin})\p{L}|(?!\p{Script=Latin})\p{L}[A-Za-z]/u.test(text)
 }
 
-/** Returns the share of the non-ASCII bytes that encode the page's usual characters. */
+/** Returns the fraction of the non-ASCII bytes that belong to the code page's common characters (`usual`). */
 function doubleFit(raw: string, usual: RegExp): number {
-  // Pairs begin at the first high byte of a run, and their second byte may be ASCII.
+  // A two-byte character begins with a byte above 127, and its second byte may be ASCII.
   let covered = 0
   let all = 0
   for (const run of raw.match(/(?:[\x80-\xff][\x40-\xff]?)+/g) ?? []) {

@@ -83,7 +83,7 @@ function dateIn(text: string): number | string {
     const [, a = '', sign, b = '', c = ''] = numbers
     if (a.length === 4) return dateOf(Number(a), Number(b), Number(c))
     if (c.length !== 4) return 'has a year of two digits; write all four'
-    // With points, the order is always day, month, year. With other signs, the month can come first.
+    // With dots, the order is always day, month, year. With other separators, the month can come first.
     if (sign === '.' || a === b || Number(a) > 12) return dateOf(Number(c), Number(b), Number(a))
     if (Number(b) > 12) return dateOf(Number(c), Number(a), Number(b))
     const readings = [dateOf(Number(c), Number(b), Number(a)), dateOf(Number(c), Number(a), Number(b))]
@@ -129,8 +129,8 @@ function clockIn(text: string): number | string {
 /** Maps the long and short names that each language has for its months or days to their numbers. */
 function namesOf(count: number, first: number, part: 'month' | 'weekday'): ReadonlyMap<string, number> {
   const names = new Map<string, number>()
-  // Some languages inflect a month's name beside a day. Skip the short names of weekdays, because they are
-  // also words such as h or mar.
+  // Format each month with and without a day, because some languages inflect the month's name beside a day.
+  // Skip the short names of weekdays, such as "h" or "mar", because they also have other meanings.
   for (const language of LANGUAGES)
     for (const width of part === 'month' ? (['long', 'short'] as const) : (['long'] as const))
       for (const day of [undefined, 'numeric'] as const) {

@@ -1,6 +1,6 @@
 /**
- * Refusals of a list that an option of the reader can resolve. Commands name the option in their message;
- * pages show buttons instead.
+ * Refusals of a list that the user can resolve with an option. Commands name the option in their error
+ * message, and pages show buttons instead.
  */
 import type { Refusal } from '../../../core/base/index.ts'
 

@@ -75,8 +75,8 @@ function readStrings(part: Uint8Array | undefined): readonly string[] {
 }
 
 /**
- * Passes on the text of `t` elements, except pronunciations (`rPh`), which Japanese workbooks keep beside
- * names.
+ * Passes the text of `t` elements to `add`. Skips pronunciations (`rPh`), which Japanese workbooks store
+ * beside names.
  */
 function textOfItems(add: (piece: string) => void): {
   open(name: string): void
@@ -120,8 +120,8 @@ function readFormats(part: Uint8Array | undefined): readonly string[] {
 }
 
 /**
- * Returns a built-in format of dates or times, for which the file has no code (ECMA-376, 18.8.30). Includes
- * the formats of East Asian versions.
+ * Returns the format code for a built-in date or time format, which the file refers to only by id (ECMA-376,
+ * 18.8.30). Includes the formats of East Asian versions of Excel.
  */
 function builtIn(id: number): string {
   if (id === 22) return 'yyyy-mm-dd hh:mm'

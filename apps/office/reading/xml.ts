@@ -10,7 +10,9 @@ export interface XmlEvents {
   close?(name: string): void
 }
 
-/** Maximum bytes that are parsed at a time, so that a limit can stop a long file early. */
+/**
+ * Maximum number of bytes that are parsed at a time, so that parsing can stop early when a limit is exceeded.
+ */
 const PIECE_BYTES = 1 << 18
 
 /** Parses a document. Throws if it is malformed, and passes on the errors of the event handlers. */

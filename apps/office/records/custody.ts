@@ -4,13 +4,13 @@ import type { Client, Custody } from '../../../client/index.ts'
 import { OfficeError } from '../error.ts'
 import type { Prompter } from '../prompter.ts'
 
-/** Returns all sentences, the dangers first. */
+/** Returns the sentences that say who can decrypt, with the warnings first. */
 export function custodyText(custody: Custody): readonly string[] {
   const { dangers, facts } = custodyLines(custody)
   return [...dangers, ...facts]
 }
 
-/** Tells a voter who can decrypt. If that cannot be read, the voter can still go on. */
+/** Tells a voter who can decrypt. If the network does not answer, says so and lets the voter continue. */
 export async function tellCustody(client: Client, uuid: string, prompter: Prompter): Promise<void> {
   const custody = await client.custody(uuid)
   if (custody.ok) for (const line of custodyText(custody.value)) prompter.progress(line)
@@ -18,7 +18,7 @@ export async function tellCustody(client: Client, uuid: string, prompter: Prompt
 }
 
 /**
- * Shows the sentences to a registrar who is about to sign a roll. Asks for confirmation if the outside
+ * Tells a registrar who can decrypt, before the registrar signs a roll. Asks for confirmation if the outside
  * trustees alone can decrypt.
  */
 export async function showBeforeSigning(custody: Custody, prompter: Prompter): Promise<void> {

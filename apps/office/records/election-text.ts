@@ -1,5 +1,5 @@
 /**
- * Describes one election as a quorum certified it, as text and as JSON, with the parties that it waits for.
+ * Describes a certified election as text and as JSON, including the parties that the election is waiting for.
  */
 
 import { explainResult, PLAIN_ENGLISH, winnerLines } from '../../../client/counting/index.ts'
@@ -96,8 +96,8 @@ export function electionJson(
 }
 
 /**
- * Explains an abandoned election whose roll is missing. The ledger does not say that a late trustee may be
- * the cause.
+ * A hint for an election that was abandoned without a roll. The ledger's reason does not mention that a late
+ * trustee may be the cause.
  */
 const LATE_EXCHANGE =
   'Registrars cannot make the roll before the exchanges are decrypted. ' +
@@ -161,8 +161,8 @@ export function electionText(
 }
 
 /**
- * Names the winners of each ranked or graded question; nothing for others. `election result` explains the
- * count.
+ * Returns the winners of each ranked or graded question, and an empty list for other questions. `election
+ * result` explains how they were counted.
  */
 function winnersOf(record: ElectionRecord): readonly (readonly string[])[] {
   const { isTallied, questions } = resultModel(recordFigures(record))

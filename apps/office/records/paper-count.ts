@@ -51,7 +51,7 @@ export interface StatedCount {
   readonly fate: Fate
 }
 
-/** States the totals in the file, as {@link statePaperTotals} does. */
+/** Reads totals from a file, and publishes them with {@link statePaperTotals}. */
 export async function statePaperCount(
   uuid: string,
   file: string,
@@ -62,7 +62,10 @@ export async function statePaperCount(
   return statePaperTotals(uuid, totals, options, prompter)
 }
 
-/** States totals, unless this registrar's last statement is the same and was not overruled. */
+/**
+ * Publishes a registrar's totals of the paper ballots. Does nothing if the registrar's last totals are the
+ * same and were not overruled.
+ */
 export function statePaperTotals(
   uuid: string,
   totals: PaperTotals,

@@ -37,7 +37,8 @@ export function lastTotals(
  * The status of a registrar's latest totals:
  * - `agreed`: they are the result on paper.
  * - `waiting`: no totals are agreed yet.
- * - `challenging`: other totals are agreed. These replace them if enough registrars newly state them.
+ * - `challenging`: other totals are agreed, but these totals replace them once enough registrars state these
+ *   anew.
  * - `overruled`: other totals were agreed after this statement. It counts again only if the registrar repeats
  *   it.
  * - `over-roll`: they exceed the roll, so they never count. Only older networks have such statements.
@@ -59,7 +60,7 @@ export interface PaperStanding {
   readonly agreed?: PaperTotals | undefined
   /** Registrars who have stated no totals, or only totals that exceed the roll. */
   readonly silent: readonly Uint8Array[]
-  /** How many more registrars must state the totals that most of them have stated. */
+  /** How many more registrars must state the leading totals before these are agreed. */
   readonly needed: number
 }
 
@@ -77,8 +78,8 @@ export function paperStanding(record: ElectionRecord): PaperStanding {
 }
 
 /**
- * Whether totals show how each voter on paper has voted: there is one ballot, or all have the same answer to
- * a question.
+ * Whether the totals reveal how each paper voter voted: there is only one ballot, or all ballots give the
+ * same answer to a question.
  */
 export function revealsVotes({ ballots, counts }: PaperTotals): boolean {
   const reveals = (row: readonly bigint[]): boolean => {
@@ -103,8 +104,8 @@ export type Doubt =
   | { readonly kind: 'other-number'; readonly struck: number }
 
 /**
- * Returns how many votes one ballot gives. On a question with lists, it votes for a list and at least one
- * candidate.
+ * Returns the minimum and maximum number of votes on one ballot. In a question with lists, a ballot votes for
+ * a list and at least one candidate.
  */
 function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'> {
   if (isNumbers(question)) return { blank: false, min: 0, max: 0 }
@@ -112,8 +113,8 @@ function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'
 }
 
 /**
- * Compares totals with the rules of the questions and with the voters struck off. Without weights, each
- * ballot is one vote.
+ * Checks totals against the rules of the questions and the number of voters struck off. The rules are checked
+ * only if the roll has no weights, because each ballot is then one vote.
  */
 export function doubtsAbout(record: ElectionRecord, totals: PaperTotals): readonly Doubt[] {
   const { draft, roll } = record

@@ -65,7 +65,7 @@ export function paperText(record: ElectionRecord): string | undefined {
   return phase === 'decrypting' || phase === 'tallied' ? `${said} ${countText(record)}` : said
 }
 
-/** Describes the voters whose tickets were named, but who are not struck off. */
+/** Describes the voters whose tickets the registrars have named for a strike, but who are not struck off. */
 function ticketsText({ tickets, phase }: ElectionRecord): string {
   const { waiting = 0, absent = 0 } = tickets ?? {}
   const when = phase === 'sorting' ? ', and the count waits for that' : ''

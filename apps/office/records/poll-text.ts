@@ -18,7 +18,10 @@ import { paperText } from './paper-text.ts'
 import { tiesText } from './ties.ts'
 import { countsJson, votesText } from './votes-text.ts'
 
-/** Reads the poll of this id; undefined if the id means an election, whose uuid can look like a poll's. */
+/**
+ * Reads the poll with this id. Undefined if the id belongs to an election; an election's uuid can look like a
+ * poll's id.
+ */
 export async function pollOf(client: Client, id: string): Promise<CertifiedPoll | undefined> {
   if (!isPollId(id)) return undefined
   const poll = await client.poll(id)
@@ -38,8 +41,8 @@ export function pollsAmong(
   const owners = new Map(elections.map(({ uuid }, i) => [uuid, administrators[i]]))
   for (const [uuid, owner] of owners) {
     const id = pollIdIn(uuid)
-    // Any administrator can draft under an electorate's uuid, so require the administrator of the first
-    // electorate.
+    // Any administrator can draft an election under an electorate's uuid. So count an election only if it has
+    // the same administrator as the poll's first electorate.
     if (id === undefined || owners.get(electorateUuid(id, 0)) !== owner) continue
     polls.set(id, [...(polls.get(id) ?? []), uuid])
   }
@@ -50,7 +53,10 @@ export function pollsAmong(
   })
 }
 
-/** Warns if the electorates have different descriptions, which the id of a poll does not cover. */
+/**
+ * Warns if the electorates have different descriptions. That can happen because a poll's id does not depend
+ * on them.
+ */
 function descriptionMessages({ otherDescriptions }: CertifiedPoll): readonly Message[] {
   if (otherDescriptions === undefined) return []
   return [(t) => t.otherDescriptions({ names: oneLine(otherDescriptions.join(', ')) })]

@@ -18,7 +18,10 @@ export function votesText(figures: Figures): string {
     .join('\n\n')
 }
 
-/** Returns the count of each ranked or graded question; nothing without a result or such a question. */
+/**
+ * Returns the outcome of each ranked or graded question as JSON; empty if there is no result or no such
+ * question.
+ */
 export function countsJson(figures: Figures): { readonly counts?: readonly object[] } {
   if (figures.numbers === undefined) return {}
   const counts = resultModel(figures)

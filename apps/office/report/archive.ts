@@ -16,7 +16,9 @@ import {
 } from '../../../core/election/index.ts'
 import { type AnyElection, parseAnyElection } from '../../../core/election/internal.ts'
 
-/** The parts of an archive that could be read. For any other file, only the hash and the size are known. */
+/**
+ * The parts of an archive that could be read. If the file is not an archive, only `hash` and `bytes` are set.
+ */
 export interface ArchiveFacts {
   /** SHA-256 of the file, hexadecimal. */
   readonly hash: string
@@ -31,8 +33,8 @@ export interface ArchiveFacts {
 }
 
 /**
- * Maximum events that are searched backwards for the tally. After it come only the shuffles and decryptions
- * of at most 256 trustees each, and the result.
+ * Maximum number of events that are searched backwards for the encrypted tally. The tally is followed by at
+ * most 256 shuffles, 256 decryptions and the result.
  */
 const LAST_EVENTS = 520
 
@@ -49,7 +51,7 @@ export function archiveFacts(archive: Uint8Array | ByteSource): ArchiveFacts {
     if (files.isData(index)) continue
     eventCount += 1
     events.push(index)
-    // Keep the first event and the last ones.
+    // Keep only the first event and the last `LAST_EVENTS` events.
     if (events.length > 1 + LAST_EVENTS) events.splice(1, 1)
   }
   const dataOf = (hash: Uint8Array | undefined): Uint8Array => {

@@ -1,7 +1,7 @@
 /**
  * The ballots of a ranked or graded question as an HTML file that people print and count by hand:
- * instructions first, then each ballot on a page of its own. Like reports, the file loads nothing, and its
- * content security policy forbids it.
+ * instructions first, then each ballot on a page of its own. As in reports, a content security policy forbids
+ * the file to load anything.
  */
 import type { Method } from '../../../core/election/counting/index.ts'
 import type { Rankings } from '../counting/rankings.ts'
@@ -88,7 +88,7 @@ const COUNT_BY_HAND: Readonly<Record<Method, readonly string[]>> = {
   approval: ['Count the ballots that name each answer. The greatest number wins.'],
 }
 
-/** Maximum answers on a page in large letters, and maximum answers in a single column. */
+/** Maximum number of answers for large print, and for a single column. */
 const ROWS_MAX = { large: 12, column: 28 }
 
 function ballotPage(content: BallotsContent, ballot: readonly number[], place: number): Html {

@@ -29,7 +29,7 @@ import { loadWords } from './words.ts'
 
 interface CertifiedContent extends ReportContent {
   readonly chain: NonNullable<ReportContent['chain']>
-  /** Undefined before the opening. */
+  /** The summary of the audit. Undefined before the election opens. */
   readonly summary?: AuditSummary
 }
 
@@ -97,7 +97,9 @@ export async function reportPoll(
   return problem === undefined ? {} : { problem }
 }
 
-/** Reads and audits an election. `keep` gets the archive before it is removed. */
+/**
+ * Reads and audits an election. `keep` is called with the temporary archive before the archive is deleted.
+ */
 function contentOf(
   uuid: string,
   { client, trust }: Network,
@@ -123,8 +125,8 @@ function contentOf(
 }
 
 /**
- * Maximum attempts to read the acts and the archive in the same state. An election changes state less often
- * than this during one read.
+ * Maximum number of attempts to read the acts and the archive from the same state of the election. The state
+ * changes fewer times than this while they are read.
  */
 const TRIES_MAX = 5
 

@@ -26,10 +26,10 @@ function partHtml(part: CountPart): Html {
   return html`${lines.map((line) => html`<p>${line}</p>`)}`
 }
 
-/** Maximum columns of numbers that fit on a page. */
+/** Maximum number of numeric columns that fit on a page. */
 const COLUMNS_MAX = 8
 
-/** Divides a table that is too wide for paper into several ones. Each repeats the columns of text. */
+/** Splits a table that is too wide for paper into several tables, each of which repeats the text columns. */
 function dividedTable({ caption, head, rows, texts }: TablePart): readonly Html[] {
   const tables: Html[] = []
   for (let from = texts; from < head.length || tables.length === 0; from += COLUMNS_MAX) {

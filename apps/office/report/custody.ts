@@ -13,8 +13,8 @@ export function custodyHtml(custody: Custody, words: CustodyWords = ENGLISH_CUST
 }
 
 /**
- * Replaces the Unicode direction marks around names by tags, because the `html` template does not let such
- * marks through.
+ * Replaces the Unicode direction marks around names by `<bdi>` tags, because the `html` template would
+ * replace the marks.
  */
 export function lineHtml(line: string): Html {
   return html`${line.split(/[\u2068\u2069]/).map((part, i) => (i % 2 === 1 ? foreign(part) : part))}`

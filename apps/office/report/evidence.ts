@@ -46,8 +46,8 @@ function fingerprints({ chain, board }: ReportContent, t: Texts): Html {
 const command = (text: string): Html => html`<pre><code>${text}</code></pre>`
 
 /**
- * Lists the steps for verifying a report that was made from a file alone. They also say what the file cannot
- * prove.
+ * Lists the steps for verifying a report that was made from an archive alone. The steps also say what an
+ * archive cannot prove.
  */
 function stepsOfFile(t: Texts): Html {
   return html`<li>${t.sameFile} ${command('sha256sum FILE.bel')}</li>

@@ -21,7 +21,7 @@ export interface ReportContent {
   readonly problem?: string
 }
 
-/** Takes the figures that the validators certified, or else those of the archive. */
+/** Returns the figures that the validators certified, or the archive's figures if no network was asked. */
 export function figuresOf({ chain, board }: ReportContent, { texts }: Words): Figures {
   if (chain !== undefined) return recordFigures(chain.records.read.record)
   const { audit, facts } = board ?? {}

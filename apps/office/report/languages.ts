@@ -1,4 +1,7 @@
-/** The languages of reports. The command line lists them without loading any text. */
+/**
+ * The languages of reports. This module is separate, so that the command line can list them without loading
+ * their texts.
+ */
 import { LANGUAGES } from '../../locales/index.ts'
 
 export type { Language } from '../../locales/index.ts'

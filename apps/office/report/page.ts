@@ -79,7 +79,7 @@ ${sections}
 </body>
 </html>
 `
-  // Missing parts leave lines that have only white space.
+  // Remove the white space that missing parts leave at the ends of lines.
   return page.text.replace(/[ \t]+$/gm, '')
 }
 

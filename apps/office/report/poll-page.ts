@@ -20,7 +20,10 @@ export interface PollContent {
   /** The names of the electorates; `contents` has the same order. */
   readonly names: readonly string[]
   readonly contents: readonly ReportContent[]
-  /** The electorates whose description differs from the first. Then each one is shown with its own. */
+  /**
+   * The names of the electorates whose description differs from the first electorate's. If there are any,
+   * every electorate is shown with its own description.
+   */
   readonly otherDescriptions: readonly string[]
 }
 

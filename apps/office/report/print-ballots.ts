@@ -1,6 +1,6 @@
 /**
- * Writes the ballots of a ranked or graded question for people who count by hand, from the public record of
- * an election, which is audited first.
+ * Writes the ballots of a ranked or graded question for people who count by hand. The ballots come from the
+ * election's archive, which is audited first.
  */
 import { auditFile } from '../audit/audit-file.ts'
 import { requireSound } from '../audit/sound.ts'

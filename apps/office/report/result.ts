@@ -65,7 +65,7 @@ function table(
       <thead><tr><th scope="col">${words.texts.result.answer}</th>${heads}</tr></thead><tbody>${rows}</tbody></table>`
 }
 
-/** Says what a voter may choose. In English, it is the sentence of the draft's preview. */
+/** Says what a voter may choose. English reports use the same sentence as the draft's preview. */
 function ruleOf(question: AnyQuestion, words: Words): string {
   const { texts, results, counting } = words
   if (words === ENGLISH) return ruleText(question)
@@ -103,7 +103,7 @@ function shareHtml(part: bigint, whole: bigint, { format }: Words): Html {
   return html`<td class="number">${format.share(part, whole)}</td><td class="bar">${bar}</td>`
 }
 
-/** Returns the sentences that name the base of the shares, and say how paper ballots are included. */
+/** Returns the notes that say which total the percentages refer to, and how paper ballots are included. */
 function notesOn(
   { questions, columns, base, lacksPaperTotals }: ElectionResult,
   words: Words,

@@ -43,7 +43,7 @@ function chainRows({ records, trust }: NonNullable<ReportContent['chain']>, word
   ]
 }
 
-/** Says which trustees it takes to decrypt. In English, it is the sentence that the commands print. */
+/** Says which trustees are needed to decrypt. English reports use the same sentence as the commands. */
 function neededText({ read, genesis }: ElectionRecords, words: Words): string {
   if (words === ENGLISH) return thresholdText(read, genesis)
   const t = words.texts.rules

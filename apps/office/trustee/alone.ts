@@ -1,7 +1,8 @@
 /**
- * Runs the trustee of a home without a validator (`psephos trustee run`), with data from peers. It holds the
- * lock of the home's database, as a daemon does, so only one process runs in a home. A second database has
- * the newest verified head. A new validator set needs signatures of a quorum of the known one (T22).
+ * Runs the trustee of a home without a validator (`psephos trustee run`), with data from peers. Like a
+ * daemon, the trustee locks the home's database, so that only one process runs in a home. A second database
+ * stores the newest verified head of the chain. A new validator set is accepted only with signatures from a
+ * quorum of the known set (T22).
  */
 
 import { mkdir } from 'node:fs/promises'
@@ -160,8 +161,8 @@ async function run(
   const stopPolling = every(pollMs, () => trustee.look())
   const syncs = new Turns()
   /**
-   * Stores the newest head, so that a restart continues from there. Errors are ignored here, because the next
-   * read reports a fork.
+   * Stores the newest head of the chain, so that a restart continues from there. Errors can be ignored here,
+   * because the trustee's next read would report a fork, too.
    */
   const follow = (): void => {
     syncs.take(() => client.light.sync()).catch(() => undefined)

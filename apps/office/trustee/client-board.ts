@@ -1,12 +1,12 @@
 /**
- * The board of a trustee without a validator. It reads from two peers at a time, and from other peers for
- * each request (T24). It accepts only data that a quorum certified, so peers can delay the trustee but not
- * mislead it. It recounts the tally itself (`recount.ts`, T22).
+ * Gives a trustee without a validator access to the bulletin board. Each request goes to two peers, and the
+ * peers change with each request (T24). Only data that a quorum certified is accepted, so peers can delay the
+ * trustee but not mislead it. The trustee recounts the tally itself (`recount.ts`, T22).
  *
  * A list of elections may come from a peer that is behind. So the trustee reads its own elections in every
- * pass, whatever the lists contain, until their end is certified. In most passes it reads only the end of a
- * long list. Administrators take turns, and each has its own queue of reads (`reads.ts`), so one
- * administrator's many or large drafts cannot hide another's.
+ * pass, whatever the lists contain, until their end is certified. If the list is long, most passes read only
+ * its end. Administrators take turns, and each has its own queue of reads (`reads.ts`). So many or large
+ * drafts from one administrator cannot block the elections of another.
  */
 
 import {
@@ -54,12 +54,12 @@ export function createClientBoard(
   /** This trustee's elections that are not over, each in its newest state. */
   const own = new Map<string, CertifiedElection>()
   /**
-   * Whether each election got its roll from an exchange. If so, registrars can strike off tickets until the
-   * closing.
+   * Whether each election got its roll from an exchange. In such an election, registrars can strike off
+   * tickets until it closes.
    */
   const hasExchange = new Map<string, boolean>()
   const settled = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
-  /** The listed live elections that are still unread, each with its administrator. */
+  /** Maps each listed election that is not over and has not been read yet to its administrator. */
   const unread = new Map<string, string>()
   const list = listInPasses(client)
   const [ownReads, newReads] = [new Reads(clock), new Reads(clock)]
@@ -131,7 +131,8 @@ export function createClientBoard(
   const ownRecords = (): ElectionRecord[] => [...own.values()].map(({ record }) => record)
 
   /**
-   * Learns which elections got their roll from an exchange. No exchange can be added once the roll is there.
+   * Finds out which elections got their roll from an exchange. One check is enough, because no exchange can
+   * be added once an election has its roll.
    */
   const lookForExchanges = (): Promise<boolean> => {
     for (const uuid of hasExchange.keys()) if (!own.has(uuid)) hasExchange.delete(uuid)
@@ -160,7 +161,7 @@ export function createClientBoard(
     exchanges.set(uuid, read.value)
     return read.value
   }
-  /** Caches whether each exchange counts, because that never changes. */
+  /** Caches whether each exchange counts for its election, because that never changes. */
   const counting = new RecentMap<boolean>(MAX_KNOWN_EXCHANGES)
   const readCounting = async (election: ElectionRecord, last: number): Promise<boolean | undefined> => {
     const uuidOf = (number: number): string => exchangeUuid(election.draft.uuid, number)
@@ -176,7 +177,9 @@ export function createClientBoard(
     counting.set(uuidOf(last), isCounting)
     return isCounting
   }
-  /** The exchanges of the open batches and whether they count, by their ids. */
+  /**
+   * For each exchange with an open batch of tickets: the exchange, and whether it counts for its election.
+   */
   const ofBatches = new Map<string, Pick<OpenBatch, 'exchange' | 'isCounting'>>()
   const readBatches = async (election: ElectionRecord): Promise<boolean> => {
     for (const { batch, uuid } of batchesOf(election)) {
@@ -208,8 +211,8 @@ export function createClientBoard(
     },
     checkTally,
     transaction: async (id) => {
-      // Some peers may be one block behind the peer that named the transaction. Each request goes to other
-      // peers.
+      // Ask several times, because some peers may be one block behind the peer that named the transaction.
+      // Each request goes to different peers.
       for (let question = 0; question < MAX_TRANSACTION_QUESTIONS; question++) {
         const read = await client.transaction(id)
         if (!read.ok) return undefined
@@ -228,8 +231,8 @@ export function createClientBoard(
         refusals.find(({ code }) => code !== 'busy') ?? { code: 'busy', detail: 'all peers are too busy' }
       )
     },
-    // It is unknown whether the peers' pools still have the transaction. The trustee submits it again after a
-    // while.
+    // This board cannot tell whether the peers' pools still have the transaction, so the trustee resubmits it
+    // after a while.
     isWaiting: () => false,
   }
 }

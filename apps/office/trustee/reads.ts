@@ -21,7 +21,10 @@ export class Reads {
     this.#clock = clock
   }
 
-  /** Whether reads of an earlier pass are under way for this administrator. It then gets no new ones. */
+  /**
+   * Whether this administrator's reads from a previous pass are still running. If so, no new reads are
+   * started for the administrator.
+   */
   isBusy(administrator: string): boolean {
     return this.#lanes.isBusy(administrator)
   }

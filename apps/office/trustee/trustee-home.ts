@@ -1,7 +1,7 @@
 /**
  * Creates the home of a trustee that is not a validator, such as a notary, and moves a trustee to another
  * machine. Two machines with the same seed would both act as this trustee, so `psephos trustee restore` asks
- * the operator to confirm that the first one has stopped for good.
+ * the operator to confirm that the old machine has stopped for good.
  */
 
 import { readFile } from 'node:fs/promises'
@@ -116,7 +116,7 @@ export async function planRestore(
   return { kind: 'existing', directory, isEncrypted: isKeystore(await readKeyFile(networkKey.path)) }
 }
 
-/** Fails unless the passphrase opens an existing home's keys. All keys of a home have the same one. */
+/** Fails unless the passphrase opens an existing home's keys. All keys of a home share one passphrase. */
 export async function requirePassphraseOf(directory: string, passphrase: string): Promise<void> {
   const { path, purpose } = homeKeyFiles(directory).network
   await loadKey(path, purpose, () => Promise.resolve(passphrase))
@@ -133,7 +133,8 @@ export async function restoreTrustee(
   protection?: Protection,
 ): Promise<TrusteeCard> {
   const { directory } = place
-  // Written before the seed, so that a restored trustee always has this mark.
+  // Mark the trustee as restored before writing the seed, so that a restored seed never exists without the
+  // mark.
   await openDecryptions(directory).markRestored(systemClock.now())
   if (place.kind === 'new') {
     const { genesisFile } = place
@@ -141,8 +142,8 @@ export async function restoreTrustee(
   }
   const card = trusteeCard(name, seed)
   const { path, purpose } = homeKeyFiles(directory).trusteeSeed
-  // Replace any card: without a seed, it is from an earlier trustee of this home, or from an interrupted
-  // restore.
+  // Replace any existing card. The home has no seed, so the card is left over from an earlier trustee or an
+  // interrupted restore.
   await replaceFile(cardPath(directory), encodeCard(card), 0o644)
   await saveKey(path, seed, purpose, protection)
   return card

@@ -1,7 +1,4 @@
-/**
- * Describes how a list of voters was understood, so that a person can check that before anything is made from
- * it.
- */
+/** Describes how a list of voters was understood, so that the user can check this before the list is used. */
 import { count } from '../text.ts'
 import type { VoterList } from './voter-list.ts'
 

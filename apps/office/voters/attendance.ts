@@ -1,7 +1,7 @@
 /**
- * Writes the list of people who have voted, for places where the law asks for one. It has their names and
- * ways of voting, but no times. A reader could put pressure on the people who are missing, so the list is
- * only made on request.
+ * Writes the list of people who have voted, for places where the law requires such a list. The list has their
+ * names and ways of voting, but no times. It could be used to put pressure on people who have not voted, so
+ * it is only made on request.
  */
 
 import { orFail } from '../error.ts'
@@ -48,8 +48,8 @@ export interface Attendance {
 }
 
 /**
- * Fails if the register is not the one with which the holder of `key` signed the roll. Warns if that is not
- * known.
+ * Fails if the register differs from the register that the holder of `key` used when signing the roll. Warns
+ * if this cannot be checked.
  */
 export async function checkAttendanceRegister(
   uuid: string,

@@ -33,7 +33,7 @@ import { votersIn } from './voters-in.ts'
 import type { WeightReport } from './weight-report.ts'
 
 export interface CollectOptions extends CredentialsOptions {
-  /** How to treat voters who handed in nothing. By default, each is a fault. */
+  /** How to treat voters who handed in no entry. By default, each such voter is reported as a fault. */
   readonly missing?: 'omit' | 'issue'
 }
 
@@ -124,7 +124,10 @@ interface Accepted {
   readonly enrolment: Enrolment
 }
 
-/** The valid entry of each voter, the faults of the other entries, and all voters whom entries name. */
+/**
+ * The valid entry of each voter, the faults of the invalid entries, and all voters who are named in any
+ * entry.
+ */
 interface Judgement {
   readonly accepted: ReadonlyMap<Voter, Accepted>
   readonly faults: readonly string[]
@@ -182,7 +185,8 @@ function judge(
 }
 
 /**
- * Says why a clerk who opens the file would not see the entry as it is; undefined if there is no such reason.
+ * Returns a fault if the entry would look different to a clerk who opens the file: its row is hidden, or its
+ * name has reversed text.
  */
 function hiddenEntryFault(name: string, isHidden: boolean): string | undefined {
   if (isHidden)

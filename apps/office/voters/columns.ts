@@ -18,7 +18,9 @@ export interface ColumnOptions {
 
 /** Columns of a sheet, counted from 0. */
 export interface Columns {
-  /** The column of the names; two columns, in the order of writing, if the names are divided. */
+  /**
+   * The column of the names, or two columns if first and last names are separate. The first name comes first.
+   */
   readonly name: readonly number[]
   readonly weight?: number
   readonly id?: number
@@ -36,7 +38,7 @@ export interface Layout {
 
 type LayoutRefusal = Refusal<'voters-invalid'>
 
-/** Maximum rows that are searched for the heading. Rows above the heading are titles. */
+/** Maximum number of rows that are searched for the heading. Rows above the heading are titles. */
 const TITLE_ROWS_MAX = 10
 
 /** Finds the sheet and its columns. If they are unclear, the refusal names the option that resolves it. */
@@ -117,7 +119,7 @@ function columnsOf({ number, cells }: Row, options: ColumnOptions): Result<Colum
     )
   const ids = at('id').filter((i) => !name.includes(i) && i !== weights[0])
   const emails = at('email').filter((i) => !name.includes(i))
-  // A list without names has numbers or addresses instead.
+  // If the list has no column of names, use the numbers or e-mail addresses as names.
   const names = name.length > 0 ? name : (ids.length > 0 ? ids : emails).slice(0, 1)
   if (name.length > 2 || (name.length === 2 && at('name').length === 2))
     return unclear(
@@ -141,8 +143,8 @@ function columnsOf({ number, cells }: Row, options: ColumnOptions): Result<Colum
 }
 
 /**
- * Finds the columns with names: one for whole names, or first and last names. In "Nom, Prénom" and "Nombre,
- * Apellidos", the word for a whole name means one half.
+ * Finds the columns with names: one column for whole names, or two for first and last names. In headings such
+ * as "Nom, Prénom" and "Nombre, Apellidos", the word that usually means the whole name means only one half.
  */
 function namesAmong(at: (kind: ColumnKind) => readonly number[]): readonly number[] {
   const [first, last, whole] = [at('first'), at('last'), at('name')]

@@ -1,7 +1,7 @@
 /**
  * Compares a roll with a registrar's own list of voters. A roll has no names, so people can only be compared
- * through a register: it must have exactly the credentials of the roll, and exactly the people of the list,
- * with their weights.
+ * through a register. The register must have exactly the credentials of the roll, and exactly the people of
+ * the list, with their weights.
  *
  * This does not prove that a person has received the credential that the register names.
  */
@@ -21,7 +21,7 @@ export interface PeopleDifferences {
   readonly strangers: readonly string[]
   /** Voters of the list without a credential. */
   readonly missing: readonly string[]
-  /** Voters whose credential has another weight than the list gives them. */
+  /** Voters whose weight on the roll differs from their weight in the list. */
   readonly reweighted: readonly string[]
 }
 
@@ -47,7 +47,7 @@ function some(what: string, names: readonly string[]): string {
   return names.length === 0 ? '' : `${names.length} ${what}: ${quotedNames(names)}. `
 }
 
-/** Quotes the first names of a list, for a message. */
+/** Quotes the first few names of a list, for an error message. */
 export function quotedNames(names: readonly string[]): string {
   const shown = names.slice(0, PAPER_FAULTS_MAX).map((name) => `"${name}"`)
   return [...shown, ...(names.length > shown.length ? ['...'] : [])].join(', ')
@@ -61,7 +61,7 @@ export interface ComparedVoter extends Voter {
 /** The voters who are on a roll, in the order of the list. */
 export interface ComparedPeople {
   readonly voters: readonly ComparedVoter[]
-  /** Voters with the weight of an exchange who have no ticket for it. Empty for other rolls. */
+  /** For the roll of an exchange, the voters of its weight who have no ticket. Empty for other rolls. */
   readonly withoutTicket: readonly string[]
   /** Voters who are not on the roll, if the roll may leave people out. */
   readonly omitted: readonly string[]
@@ -70,8 +70,8 @@ export interface ComparedPeople {
 }
 
 /**
- * Compares the people, and throws if they differ. Voters may be missing from an exchange, which has only
- * those who enrolled for it, and from any roll if `mayOmit` is set.
+ * Compares the people of a register with the list of voters, and throws if they differ. Voters may be missing
+ * if `mayOmit` is set, or if the roll is for an exchange, which has only the voters who enrolled for it.
  */
 export function comparePeople(
   entries: readonly RollEntry[],
@@ -132,7 +132,10 @@ export function comparePeople(
   }
 }
 
-/** Returns the keys of a voter's cells. A polling station can name the voter by any of them. */
+/**
+ * Returns a voter's cells, normalised with `nameKey`. A polling station can identify the voter by any of
+ * these cells.
+ */
 export function cellsOf({
   name,
   id = '',
@@ -143,21 +146,22 @@ export function cellsOf({
 }
 
 /**
- * Returns the number and the address in a register's line, except those that the voter also has in the list.
+ * Returns the number and the e-mail address from a register's line, if they are not in the voter's row of the
+ * list.
  */
 function aliasesOf({ id = '', email = '' }: Person, voter: Voter): readonly string[] {
   const own = cellsOf(voter)
   return [id, email].filter((text) => nameKey(text) !== '' && !own.includes(nameKey(text)))
 }
 
-/** Returns the keys of a person's name, number and address. */
+/** Returns a person's name, number and e-mail address, normalised with `nameKey`. */
 function marksOf(person: Person): readonly string[] {
   return cellsOf({ ...person, others: [] })
 }
 
 /**
- * Whether the line's number or address is another voter's name, number or address. This holds even if the
- * same text is in one of this voter's other columns, such as the house number.
+ * Whether the number or e-mail address in a register's line is another voter's name, number or address. The
+ * result is true even if this voter has the same text in another column, such as the house number.
  */
 function hasMarkOfAnother(
   { id = '', email = '' }: Person,
@@ -196,7 +200,7 @@ export function finderOf<T extends Person>(
 function isSamePerson(person: Person, voter: Person): boolean {
   const [name, id, email] = personKey(person).split('\n')
   const own = personKey(voter).split('\n')
-  // An entry that a voter has handed in can have the number or the address instead of the name.
+  // In an entry that a voter has handed in, the name field can hold the voter's number or e-mail address.
   if (id === '' && email === '') return own.includes(name!)
   if (name !== own[0]) return false
   if (id !== '' && own[1] !== '') return id === own[1]

@@ -1,7 +1,7 @@
 /**
- * Reads the files that say who has which credential: `credentials.csv` with private and `register.csv` with
- * public ones, even after a spreadsheet program has saved them in its own way. The heading names the columns.
- * Without a heading, the first two columns are the name and the credential.
+ * Reads the files that say who has which credential: `credentials.csv` with private credentials, and
+ * `register.csv` with public credentials. A file may have been saved again by a spreadsheet program. The
+ * heading names the columns. Without a heading, the first two columns are the name and the credential.
  */
 import { access } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -27,7 +27,7 @@ export type PrivateCredential = Pick<Holder, 'name' | 'credential'> & Partial<Pi
 
 type CredentialsRefusal = Refusal<'credentials-invalid'>
 
-/** Reads names and credentials of any kind. An error names the line but never its content. */
+/** Reads names with private or public credentials. An error names the line but never quotes it. */
 export function readHolders(bytes: Uint8Array): Result<readonly Holder[], CredentialsRefusal> {
   const list = readList(bytes)
   if (!list.ok) return refuse('credentials-invalid', list.error.detail)
@@ -42,7 +42,8 @@ export function readHolders(bytes: Uint8Array): Result<readonly Holder[], Creden
     if (cells.slice(width).some(hasCredential)) return refuse('credentials-invalid', unreadText(number))
     const credential = cells[credentialAt] ?? ''
     const text = cells.join()
-    // In a row with a private credential, a voter's number can look like a public credential.
+    // In a row with a private credential, search all cells: a voter's number can look like a public
+    // credential, and `faultOfUnread` would report it as missed.
     const [visible = ''] = credentialsOf(isCredential(credential) ? text : credential)
     read.push({ credential: visible, proof: proofsOf(text)[0] })
     const name = cleanName(cells[nameAt] ?? '')
@@ -78,12 +79,12 @@ interface Layout {
   readonly credentialAt: number
 }
 
-/** Maximum rows that are searched for the heading. Rows above the heading are titles. */
+/** Maximum number of rows that are searched for the heading. Rows above the heading are titles. */
 const HEADING_ROWS_MAX = 10
 
 /**
- * Finds the columns by the heading, because people insert and move columns. Without a heading, the first two
- * count.
+ * Finds the columns by their headings, because people insert and move columns. Without a heading, uses the
+ * first two columns.
  */
 function layoutIn(sheets: readonly Sheet[]): Layout {
   for (const { rows } of sheets)
@@ -100,7 +101,7 @@ function layoutIn(sheets: readonly Sheet[]): Layout {
   return { rows: sheets[0]?.rows ?? [], heading: [], nameAt: 0, credentialAt: 1 }
 }
 
-/** Reads private credentials, and refuses a file that has one twice. */
+/** Reads private credentials, and refuses a file in which a credential occurs twice. */
 export function readCredentials(bytes: Uint8Array): Result<readonly Holder[], CredentialsRefusal> {
   const holders = readHolders(bytes)
   if (!holders.ok) return holders

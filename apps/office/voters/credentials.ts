@@ -33,15 +33,15 @@ export interface CredentialsOptions extends VoterOptions {
   /** The list of voters. */
   readonly voters: string
   readonly election: string
-  /** The exchange in reserve, which gets a roll with the same private credentials. */
+  /** The id of the reserve exchange, which gets a roll made from the same private credentials. */
   readonly reserve?: string
   /** The directory for the files. */
   readonly out: string
   /** The format of the lists with names. */
   readonly format?: TableFormat
-  /** The address of the voters' page, for a column with links. A second address is not needed here. */
+  /** The addresses of the voters' page. The first address is used for a column of links. */
   readonly page?: readonly string[]
-  /** Whether to leave out the file for each single voter. */
+  /** Whether to write only the lists, and no separate file for each voter. */
   readonly listOnly?: boolean
 }
 
@@ -69,13 +69,13 @@ export interface IssuedFiles {
   readonly credentials: string
   /** The list of voters and their public credentials. */
   readonly register: string
-  /** The register of the exchange in reserve, which has other tickets. */
+  /** The register of the reserve exchange, where the same voters have different tickets. */
   readonly reserveRegister?: string
   /** The directory with a file for each voter; undefined if there are too many voters. */
   readonly letters?: string
 }
 
-/** The number of entries between two lines of progress. */
+/** The number of entries between two progress messages. */
 export const PROGRESS_EVERY = 5000
 
 /** Reads the voters, and writes their credentials and the roll. */
@@ -287,8 +287,8 @@ async function writeSingleFiles(
 }
 
 /**
- * Seals a register as others will read it. They recognise a column of numbers or addresses only by its
- * heading.
+ * Computes the seal of a register. The seal covers a column of numbers or e-mail addresses only if its
+ * heading is a known one, because readers of the register recognise such a column only by its heading.
  */
 function sealOf(
   uuid: string,

@@ -18,8 +18,8 @@ export class Directory<T extends Person> {
   }
 
   /**
-   * Finds a person; `several` if the text fits more than one. A number or an address has priority over the
-   * name.
+   * Finds a person, or returns `several` if more than one person fits. A number or an e-mail address has
+   * priority over the name.
    */
   find({ name, id = '', email = '' }: Person): T | 'several' | undefined {
     const found = [id, email, name]

@@ -10,7 +10,7 @@ import { type NetworkOptions, withNetwork } from '../network.ts'
 import type { Prompter } from '../prompter.ts'
 import type { PaperVoter } from './paper-voters.ts'
 
-/** Maximum voters that are looked up at once: few enough for one node. */
+/** Maximum number of voters that are looked up at once, so that a single node is not overloaded. */
 const AT_ONCE = 8
 
 export interface StruckKeys {
@@ -40,8 +40,8 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
 }
 
 /**
- * Returns the voters whose electronic ballot counts. Fails if only a voter's ticket is known, because a
- * ticket does not show that.
+ * Returns the paper voters who also have an electronic ballot that counts. Fails if only a voter's ticket is
+ * known, because a ticket does not show whether the voter voted.
  */
 export function votedTwice(
   uuid: string,

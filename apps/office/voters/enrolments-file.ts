@@ -48,7 +48,8 @@ export function enrolmentLine(enrolment: Enrolment): string {
 }
 
 /**
- * Verifies an entry. A spreadsheet program may have changed the blanks of the name, which the proof includes.
+ * Verifies an entry's proof. The proof covers the name, so the name is tried both as written and with
+ * normalised blanks: a spreadsheet program may have changed them.
  */
 export function isProven(uuid: string, enrolment: Enrolment): boolean {
   const names = [enrolment.name, cleanName(enrolment.name)]
@@ -71,15 +72,15 @@ export function readEnrolments(
   const read = entries.value.flatMap(({ enrolment }) =>
     enrolment ? [{ credential: toHex(enrolment.credential), proof: toHex(enrolment.proof) }] : [],
   )
-  // Search for missed lines only if no entry is malformed. Callers refuse a malformed entry anyway, by its
-  // place.
+  // Search for missed lines only if no entry is malformed, because callers refuse a file with a malformed
+  // entry anyway.
   const fault = read.length === entries.value.length ? faultOfUnread(bytes, read) : undefined
   return fault === undefined ? entries : refuse('enrolments-invalid', fault)
 }
 
 /**
- * Reads an object per line, or a list. Also takes objects on several lines and extra commas, which editors
- * and other programs produce.
+ * Reads a JSON list, or one object per line. Also accepts objects that span several lines, and extra commas,
+ * because editors and other programs produce them.
  */
 function entriesInJson(text: string): readonly EnrolmentEntry[] {
   const whole = jsonOf(text)
@@ -93,7 +94,10 @@ function entriesInJson(text: string): readonly EnrolmentEntry[] {
     .map(({ text, line }) => ({ place: `line ${line}`, enrolment: ofPiece(text) }))
 }
 
-/** Splits a text into flat objects and the other text between them, without brackets and commas. */
+/**
+ * Splits a text into JSON objects without nesting, and the text between the objects. Drops the brackets and
+ * commas of a list.
+ */
 function objectsIn(text: string): readonly { readonly text: string; readonly line: number }[] {
   let line = 1
   return (text.match(/\{[^{}]*\}?|[^{]+/g) ?? []).map((piece) => {
@@ -108,15 +112,16 @@ function objectsIn(text: string): readonly { readonly text: string; readonly lin
 }
 
 /**
- * Reads CSV or a workbook, in which clerks may have collected the entries with a heading and more columns, or
- * each entry in one cell.
+ * Reads entries from CSV or a workbook. Clerks may have added a heading and more columns, or pasted each
+ * entry into one cell.
  */
 function entriesInList(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
   const list = readList(bytes)
   if (!list.ok) return refuse('enrolments-invalid', list.error.detail)
   const rows = list.value.sheets[0]?.rows ?? []
   const first = rows.findIndex(({ cells }) => credentialsOf(cells.join()).length > 0)
-  // A heading below an entry came with one voter's file, and says nothing about the others.
+  // Look for the heading only above the first entry. A later heading came with one voter's file, and does not
+  // describe the other rows.
   const titles = rows.slice(0, first === -1 ? HEADING_ROWS_MAX : Math.min(first, HEADING_ROWS_MAX))
   const top = titles.findIndex(({ cells }) => isHeadingOfEntries(cells))
   const heading = rows[top]?.cells ?? []
@@ -133,7 +138,7 @@ function entriesInList(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
   )
 }
 
-/** Maximum rows that are searched for the heading. */
+/** Maximum number of rows that are searched for the heading. */
 const HEADING_ROWS_MAX = 10
 
 function isHeadingOfEntries(cells: readonly string[]): boolean {
@@ -141,8 +146,8 @@ function isHeadingOfEntries(cells: readonly string[]): boolean {
 }
 
 /**
- * Reads a row. It is malformed if it has a second credential, or another name beside the credential, because
- * a clerk would then read it differently from the program.
+ * Reads a row. The row is malformed if it has a second credential or a second name, because a clerk might
+ * then read it differently from the program.
  */
 function ofRow(cells: readonly string[], nameAt: number): Enrolment | undefined {
   const entry = ofCells(cells, nameAt)
@@ -160,8 +165,8 @@ function ofRow(cells: readonly string[], nameAt: number): Enrolment | undefined 
 const WHOLE_ENTRY = /,[\da-f]{64},[\da-f]{128}$/i
 
 /**
- * Finds the credential and the proof by their lengths. Without a heading, the name is the only other cell, or
- * the cell before them.
+ * Finds the credential and the proof by their lengths. Without a heading, the name is the only remaining
+ * cell, or else the cell before the credential.
  */
 function ofCells(cells: readonly string[], nameAt: number): Enrolment | undefined {
   const line = cells.find((cell) => WHOLE_ENTRY.test(cell))

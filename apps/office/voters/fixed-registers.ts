@@ -1,10 +1,11 @@
 /**
- * Remembers which register a registrar compared when it signed a roll with a command, so that a strike uses
- * the same one. A register that arrives later could give a paper voter's name to another voter's credential.
+ * Remembers which register a registrar used when signing a roll on the command line, so that strikes use the
+ * same register. A register that arrives later could put a paper voter's name beside another voter's
+ * credential.
  *
  * The notes are in `KEY.registers`, beside the registrar's key. Each line has an election, the hash of its
- * roll and the fingerprint of a register. The fingerprint is an HMAC under the key, so the file says nothing
- * about voters.
+ * roll and the fingerprint of a register. The fingerprint is an HMAC under the key, so the file reveals
+ * nothing about voters.
  */
 import { createHmac } from 'node:crypto'
 import { access, constants, stat } from 'node:fs/promises'
@@ -23,16 +24,16 @@ import { personKey } from './directory.ts'
 import type { Registered } from './register.ts'
 
 /**
- * Whether a register can still be noted: only until the election opens. Striking off a voter does not end
- * this period, because a single registrar can send a strike.
+ * Whether a register can still be noted, which is possible until the election opens. The first strike must
+ * not end this period, because a single registrar could then end it early.
  */
 export function mayFixRegister({ phase }: ElectionRecord): boolean {
   return phase === 'draft' || phase === 'frozen'
 }
 
 /**
- * Whether the key's folder is writable. Keys are often on read-only media. The folder's mode counts even for
- * root.
+ * Whether the key's folder is writable; keys are often on read-only media. A folder without write permission
+ * counts as read-only even for root.
  */
 export function canNote(key: string): Promise<boolean> {
   return Promise.all([stat(dirname(key)), access(dirname(key), constants.W_OK)]).then(
@@ -58,8 +59,8 @@ async function notesOf(key: string): Promise<readonly string[]> {
 }
 
 /**
- * Notes the fingerprints of a roll's registers, or warns that it cannot. If others are noted already, it
- * refuses the new ones. `key` is the path of the registrar's key.
+ * Saves the fingerprints of a roll's registers, or warns if they cannot be saved. Fails if different
+ * fingerprints are already saved for this roll. `key` is the path of the registrar's key.
  */
 export async function fixRegisters(
   key: string,
@@ -86,8 +87,8 @@ export async function fixRegisters(
 }
 
 /**
- * Returns each group's first exchange, or its reserve if the first was abandoned. The register of the unused
- * one could have the same voters beside other tickets.
+ * Returns each group's first exchange, or its reserve if the first was abandoned. Unused exchanges are left
+ * out, because their registers could list the same voters with different tickets.
  */
 export function heldExchanges<T extends Pick<ElectionRecord, 'phase'>>(
   exchanges: readonly (Exchange & { readonly read: { readonly record: T } })[],
@@ -107,8 +108,8 @@ export async function fixedRegisters(
 }
 
 /**
- * Whether these exchanges have enough ballots for a roll of this many voters. If not, the registrars signed
- * the roll although it does not follow from the exchanges.
+ * Whether the `held` exchanges have enough ballots to produce a roll with `voters` entries. If not, the roll
+ * cannot have come from the exchanges, even if the registrars have signed it.
  */
 export function canBeExchanged(held: readonly ElectionRecord[], voters: number): boolean {
   const ballots = held.reduce((sum, { phase, voted }) => sum + (phase === 'tallied' ? voted : 0), 0)

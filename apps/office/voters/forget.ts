@@ -1,6 +1,6 @@
 /**
- * Deletes the private files that `credentials.ts` and `matches.ts` wrote into a directory, and any letters
- * there, after the letters are posted. The public roll and all other files stay.
+ * Deletes the private files in a directory once the letters are posted: the files from `credentials.ts` and
+ * `matches.ts`, and the letters themselves. The public roll and all other files stay.
  */
 import { open, readdir, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
@@ -30,8 +30,8 @@ printer's memory, or letters that were written
 to another directory; and traces of deleted files that the disk may keep.`
 
 /**
- * Finds the files with voting codes in a directory, letters included. Returns `voters/` as a whole if it has
- * nothing else.
+ * Finds the files with voting codes in a directory, including letters. Returns the directory `voters/`
+ * instead of its files if it contains nothing else.
  */
 export async function codesIn(directory: string): Promise<readonly string[]> {
   if (!(await exists(directory))) return []
@@ -95,7 +95,10 @@ export async function deletePrivate(paths: readonly string[]): Promise<void> {
     })
 }
 
-/** Finds the lists and letters, with the list of credentials last, and the files in `voters/`. */
+/**
+ * Finds the private files in a directory. `lists` has the lists and letters, with the list of credentials
+ * last. `single` has the files in `voters/`.
+ */
 async function privateFilesOf(
   directory: string,
   keepRegister: boolean,

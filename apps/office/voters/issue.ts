@@ -8,14 +8,14 @@ import { systemRandom } from '../../../node/random.ts'
 import { startThread } from '../../../node/thread.ts'
 import { onThreads } from '../../../node/thread-pool.ts'
 
-/** New credentials. They have no object each, because there can be a million. */
+/** New credentials. They are kept in flat arrays instead of objects, because there can be a million. */
 export interface NewCredentials {
   readonly credentials: readonly string[]
   /** The public credentials in the same order, of {@link POINT_BYTES} each. */
   readonly points: Uint8Array
 }
 
-/** Credentials to draw for an election or exchange. */
+/** A request for random credentials for an election or exchange. */
 export interface IssueTask {
   readonly uuid: string
   readonly count: number
@@ -30,13 +30,16 @@ export interface IssueTask {
 
 /** Bytes of a public credential. */
 export const POINT_BYTES = 32
-/** Maximum credentials that a thread draws before it sends them. */
+/** Maximum number of credentials that a thread generates before it sends them. */
 const BATCH = 1000
-/** Minimum draws for which threads are used. Fewer are finished before a thread has started. */
+/**
+ * Minimum number of credentials to generate for using threads. Fewer credentials are finished before a thread
+ * has started.
+ */
 const THREADS_FROM = 4 * BATCH
 /**
- * Random bytes fetched at a time, enough for about 200 credentials. Fetching them for each credential would
- * double the work.
+ * The number of random bytes fetched at a time, enough for about 200 credentials. A separate call for each
+ * credential would double the time.
  */
 const RANDOM_BYTES = 4096
 
@@ -57,7 +60,7 @@ export function issueHere({ uuid, count, among }: IssueTask): NewCredentials {
   return pointsFor(uuid, reserve === undefined ? own : belonging(pointsFor(reserve, own)))
 }
 
-/** Returns the public credentials that private ones have in an election or exchange. */
+/** Derives the public credentials for an election or exchange from private credentials. */
 export function pointsFor(uuid: string, credentials: readonly string[]): NewCredentials {
   return { credentials, points: publicCredentials(credentials.map((one) => credentialSecret(uuid, one))) }
 }
@@ -73,7 +76,9 @@ export function inAdvance(random: Random, size: number): Random {
   }
 }
 
-/** Makes `count` wanted credentials, on several threads if many must be drawn. */
+/**
+ * Makes `count` credentials of the wanted group. Uses several threads if many credentials must be generated.
+ */
 export async function issueOnThreads(
   { count, ...task }: IssueTask,
   onProgress: (done: number) => void,

@@ -1,7 +1,7 @@
 /**
- * Reports which voter each entry has enrolled. An entry does not prove who made it, so a clerk compares it
- * with its sender. A voter's file can show one name and hold another, so all names come from the registrar's
- * list.
+ * Reports which voter each entry has enrolled. An entry does not prove who made it, so a clerk compares the
+ * enrolled voter with the file's sender. A voter's file can display one name but contain another, so the
+ * report takes all names from the registrar's list.
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -23,7 +23,7 @@ const TABLE_NAME = 'entries-matched'
 /** The possible file names of the table. */
 export const MATCHES_FILES: readonly string[] = TABLE_FORMATS.map((format) => `${TABLE_NAME}.${format}`)
 
-/** Maximum voters that are named on the screen. The table has all of them. */
+/** Maximum number of voters that are named on the screen. The file with the table lists all voters. */
 export const MATCHES_SHOWN_MAX = 50
 
 /** Returns a heading and a row for each entry. */
@@ -59,8 +59,8 @@ export async function writeMatches(
 }
 
 /**
- * Warns of each file with more than one entry, unless it is the only file: that is the clerk's own
- * collection.
+ * Warns about each file with more than one entry. A single input file causes no warning, because it is the
+ * clerk's own collection of entries.
  */
 export function warnOfSharedFiles(matches: readonly Match[], prompter: Pick<Prompter, 'warn'>): void {
   const files = new Map<string, Match[]>()

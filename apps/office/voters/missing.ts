@@ -16,7 +16,7 @@ import { readVoterList, type Voter } from './voter-list.ts'
 export async function missingBeside(registers: readonly string[]): Promise<readonly Voter[]> {
   const folders = registers
     .map((path) => dirname(resolve(path)))
-    // The register of an exchange is in a directory of its own, below the list.
+    // The register of an exchange is in a subdirectory, so also look for the list in the parent directory.
     .flatMap((folder) => (isUuid(basename(folder)) ? [folder, dirname(folder)] : [folder]))
   const voters = new Map<string, Voter>()
   for (const folder of new Set(folders))
@@ -31,9 +31,9 @@ export async function missingBeside(registers: readonly string[]): Promise<reado
 }
 
 /**
- * Reads the people in the registers of the other exchanges beside these registers. A voter who has a ticket
- * only for the reserve is neither missing nor in the register of the held exchange, but can have a namesake
- * there.
+ * Reads the people from the registers of other exchanges, which are in neighbouring directories. A voter who
+ * has a ticket only for the reserve is neither in the list of missing voters nor in the held exchange's
+ * register, and could be mistaken for a namesake in that register.
  */
 export async function enrolledBeside(registers: readonly string[]): Promise<readonly Voter[]> {
   const given = registers.map((path) => resolve(path))

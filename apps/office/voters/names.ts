@@ -3,8 +3,8 @@ import { normalised } from '../../../core/base/index.ts'
 import { VOTER_NAME_LENGTH_MAX } from '../limits.ts'
 
 /**
- * Invisible marks that programs put into cells, such as those of direction and byte order. Joiners stay,
- * because they belong to the spelling of names.
+ * Matches invisible marks that programs put into cells, such as direction marks and byte-order marks. Joiners
+ * are not matched, because they belong to the spelling of names.
  */
 const UNSEEN = /[\u061c\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff\u00ad]/g
 
@@ -14,8 +14,8 @@ export function cleanName(name: string): string {
 }
 
 /**
- * Whether a mark of direction shows letters or digits in reverse order. The mark for left to right is
- * harmless around numbers, where telephones put it.
+ * Whether a name has a direction override that displays its characters in reverse order. A left-to-right
+ * override counts only with right-to-left script, because phones put that mark around numbers.
  */
 export function hasReversedText(name: string): boolean {
   const hasRightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/.test(name)
@@ -23,8 +23,8 @@ export function hasReversedText(name: string): boolean {
 }
 
 /**
- * Returns the same text for all spellings of a name: blanks, capitals, width, accents, joiners and
- * apostrophes do not count.
+ * Returns a key for comparing names. The key ignores blanks, case, character width, joiners, the way accents
+ * are encoded, and the style of apostrophes and dashes.
  */
 export function nameKey(name: string): string {
   return normalised(cleanName(name), 'NFKC')

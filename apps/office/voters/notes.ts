@@ -24,7 +24,10 @@ export function isDated(text: string): boolean {
   return DATE.test(text)
 }
 
-/** Whether a text of several words speaks of voters or members, as a title does. */
+/**
+ * Whether a text looks like a title: it has a date, or has several words and mentions voters, members or a
+ * list.
+ */
 export function isTitle(text: string): boolean {
   const words = text.split(/\s+/)
   return (

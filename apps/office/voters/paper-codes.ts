@@ -4,7 +4,7 @@
  */
 import { isPaperCode, parsePaperCode, plainStation, verifyPaperCode } from '../../../core/election/index.ts'
 
-/** The election and the polling station for which a code must be made. */
+/** The election and the polling station that a code must name in order to be valid. */
 export interface PaperPlace {
   /** The id (UUID) of the election. */
   readonly uuid: string

@@ -1,7 +1,7 @@
 /**
  * Matches the rows of a polling station's list with voters, for the command and the desk. A wrong match
- * removes another person's ballot, and a lost row lets a voter vote twice. So each row that may mean a voter
- * gets either exactly one voter or a doubt.
+ * removes another person's ballot, and a lost row lets a voter vote twice. So each row that may refer to a
+ * voter is either matched to exactly one voter or reported as doubtful.
  */
 import { fromHex } from '../../../core/base/index.ts'
 import type { Row } from '../reading/table.ts'
@@ -11,7 +11,7 @@ import { nameKey } from './names.ts'
 import { CREDENTIAL_BYTES } from './register.ts'
 import { nameIn, type Voter, type VoterList } from './voter-list.ts'
 
-/** A person of a register, with the same person on the list of voters, if that is known. */
+/** A person in a register. `listed` is the same person's row in the list of voters, if it was found. */
 export interface Enrolled extends Person {
   readonly listed?: Voter
 }
@@ -38,16 +38,17 @@ export function electorateOf<T extends Person>(
 }
 
 /**
- * Adds the voters from a list of missing voters. No registrar has compared that file with the roll, so it is
- * not used for people in a register. A line is dropped only if its voter has got a credential since.
+ * Joins the people of registers with a list of missing voters. No registrar has compared that list with the
+ * roll, so its data is never attached to people in a register. A missing voter is dropped only if a register
+ * shows that the voter has since got a credential.
  */
 export function electorateWithMissing<T extends Person>(
   registered: readonly T[],
   missing: readonly Voter[],
 ): Electorate<T & Enrolled> {
   const find = finderOf(missing)
-  // Require the same number and address, which a letter's register copies from this list. Namesakes can share
-  // an address, or differ only by a number.
+  // Require the same number and e-mail address; the register of the letters copies both from this list. A
+  // weaker match is unsafe, because namesakes can share an address, or differ only by a number.
   const marksOf = ({ id, email }: Person): string => keysOf([id, email]).join('\n')
   const isSame = (person: Person, voter: Voter | undefined): boolean =>
     voter !== undefined && marksOf(person) === marksOf(voter)
@@ -62,8 +63,8 @@ export function electorateWithMissing<T extends Person>(
 export type Doubt = 'unknown' | 'several' | 'differs' | 'absent' | 'note'
 
 /**
- * The voter that a row means, or a doubt. `isRenamed`: only the number or address fits, and no voter has the
- * name.
+ * The voter that a row refers to, or a doubt. `isRenamed` is true if only the row's number or e-mail address
+ * matches, and no voter has the row's name.
  */
 type Meaning<T> =
   | { readonly voter: T; readonly isRenamed: boolean }
@@ -73,15 +74,15 @@ type Meaning<T> =
 export type PaperRow<T> = { readonly line: number; readonly written: Person } & Meaning<T>
 
 /**
- * Maximum comparisons with people for one list, because a row can have a text that all voters share. Beyond
- * it, rows that fit many people stay in doubt.
+ * Maximum number of comparisons between rows and people for one list. A row can have a text that all voters
+ * share, which is slow to resolve. Beyond the limit, rows that fit many people are reported as doubtful.
  */
 const LOOKS_MAX = 10_000_000
 const FEW_PEOPLE = 30
 
 /**
- * Looks up all rows of a list, in their order. Titles, headings and sums that name no voter are left out.
- * `isWhole` says that the electorate has every voter; a unique name is then enough, even beside an unknown
+ * Looks up all rows of a list, in their order. Titles, headings and sums that name no voter are left out. Set
+ * `isWhole` if `electorate` contains every voter: a unique name then matches even if the row has an unknown
  * number.
  */
 export function matchPaperList<T extends Enrolled>(
@@ -113,7 +114,7 @@ export function matchPaperList<T extends Enrolled>(
   return [...rows, ...notes].sort((a, b) => a.line - b.line)
 }
 
-/** A person, with the keys of all their texts in the register and in the list of voters. */
+/** A person, with all their texts from the register and the list of voters, normalised with `nameKey`. */
 interface Candidate<T> {
   readonly person: Person
   /** Undefined if the person is in no register. */
@@ -128,9 +129,9 @@ type Lookup<T> = (text: string) => readonly Candidate<T>[]
 
 interface Index<T> {
   readonly byName: Lookup<T>
-  /** By name, number or e-mail address. */
+  /** Looks people up by name, number or e-mail address. */
   readonly byAny: Lookup<T>
-  /** By the other columns of the list of voters. */
+  /** Looks people up by the other columns of the list of voters. */
   readonly byCell: Lookup<T>
 }
 
@@ -199,8 +200,8 @@ function meaningOf<T>(
     const owner = owners.find((all) => !has(all, group[0]!))?.[0]?.person
     return { doubt: 'differs', ...(owner && { owner }) }
   }
-  // To choose among namesakes, a cell of the row must match one of them. The absence of contradictions is not
-  // enough.
+  // To choose among namesakes, a cell of the row must positively match one of them. It is not enough that no
+  // cell contradicts that voter.
   const told = new Set(keysOf([id, email, ...others]))
   const isTold = ({ ids, emails, cells }: Candidate<T>): boolean =>
     [ids, emails, cells].some((keys) => keys.some((key) => told.has(key)))
@@ -231,7 +232,8 @@ function voterTextIn<T>(
   if (byAny(name).some(isLost) || fromHex(name, CREDENTIAL_BYTES) !== undefined) return name
   const worded = [...cells, cells.join(' ')].find((text) => /\p{L}/u.test(text) && byAny(text).some(isLost))
   if (worded !== undefined) return worded
-  // A sum can equal a voter's number. So a number counts only if the register has it instead of the name.
+  // A sum can equal a voter's number by chance. So a number names a voter only if the register uses it in
+  // place of the name.
   const id = columns.id === undefined ? '' : (cells[columns.id] ?? '')
   const isNameless = (one: Candidate<T>): boolean => isLost(one) && new Set(one.names).size === 1
   return id !== `${voters.length}` && byName(id).some(isNameless) ? id : undefined

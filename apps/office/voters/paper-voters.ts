@@ -31,17 +31,23 @@ export interface PaperVoter {
   readonly name: string
   /** The public credential, or a ticket. */
   readonly credential: Uint8Array
-  /** The voter's tickets in other registers, such as that of a reserve. Absent if there are none. */
+  /** The voter's tickets in other registers, such as a reserve's register. Absent if there are none. */
   readonly others?: readonly Uint8Array[]
   /** The voter's name in the register. Set if the file has another name, or if the match is unconfirmed. */
   readonly registered?: string
-  /** The matched voter's name with the number or address, if the line has a name. */
+  /**
+   * The matched voter's name with the number or e-mail address. Set if the line has a name and not a bare
+   * credential.
+   */
   readonly label?: string
   /** Whether the file has only a public credential or a telephone code, and no register says whose it is. */
   readonly isNameless?: boolean
-  /** Whether the voter showed a telephone code. Such a code gives up a credential, never a ticket. */
+  /**
+   * Whether the voter showed a code on a phone. Such a code always stands for a credential, never for a
+   * ticket.
+   */
   readonly isCode?: boolean
-  /** The lines of the file, if it has the voter more than once. */
+  /** The voter's line numbers, if the voter occurs in the file more than once. */
   readonly lines?: readonly number[]
   /** Whether the match rests only on files that another registrar may have made. */
   readonly isUnconfirmed?: boolean
@@ -52,8 +58,8 @@ export interface PaperOptions extends VoterOptions {
   /** The name or number of the polling station, if the file has codes. The file must then have only codes. */
   readonly station?: string | undefined
   /**
-   * The path of the list of all voters. Without it, the lists of missing voters beside the registers are
-   * read.
+   * The path of the list of all voters. If it is missing, the lists of missing voters beside the registers
+   * are used.
    */
   readonly voters?: string | undefined
 }
@@ -84,7 +90,7 @@ export async function readPaperVoters(
   const people = await readRegisters(uuid, registers)
   const holderOf = holdersAmong(people)
   const all = await listedVoters(registers, options)
-  // A file of voting codes has every voter.
+  // A register with private credentials contains every voter, so it counts as a whole list.
   const isWhole = all.length > 0 || people.every(({ isSecret }) => isSecret)
   const electorate =
     options.voters === undefined
@@ -170,9 +176,10 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
   const { voter: found, written: line } = row
   const isNamed = nameKey(found.name) === nameKey(line.name)
   const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter((key) => key !== '')
-  // A match is unconfirmed unless the registrar's own list has the line's number or address. If the line has
-  // neither, the list must have its name. Without that list, a match is unconfirmed if the register lacks the
-  // number or address: it may belong to a namesake who was left out of the list of missing voters.
+  // Decide whether the match is unconfirmed. With the registrar's own list, the list must have the line's
+  // number or e-mail address, or its name if the line has neither. Without that list, the register must have
+  // the line's number and address. Otherwise the line could mean a namesake who was left out of the list of
+  // missing voters.
   const isUnconfirmed =
     options.voters === undefined
       ? found.isSecret !== true && marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key))
@@ -195,8 +202,8 @@ function byCredential(credential: Uint8Array, holder: Person | undefined): Paper
 }
 
 /**
- * Returns a function that finds a credential's holder. It builds its table only when called, which can be
- * slow.
+ * Returns a function that finds a credential's holder. Building the lookup table can be slow, so it is built
+ * on the first call.
  */
 function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => Person | undefined {
   let holders: ReadonlyMap<string, Person> | undefined
@@ -208,7 +215,7 @@ function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => Per
   }
 }
 
-/** Joins the first faults, and counts the others. */
+/** Joins the first few faults into one text, and adds the number of remaining faults. */
 export function listed(faults: readonly string[]): string {
   const more = faults.length > PAPER_FAULTS_MAX ? `; and ${faults.length - PAPER_FAULTS_MAX} more` : ''
   return `${faults.slice(0, PAPER_FAULTS_MAX).join('; ')}${more}`

@@ -1,7 +1,7 @@
 /**
- * Finds who has taken part in an election, and how. It joins a register with the certified board and the
- * registrars' lists of paper voters. The result has no times. It names people, so only the office that keeps
- * the register may have it.
+ * Finds who has taken part in an election, and how. The module joins a register with the certified board and
+ * the registrars' lists of paper voters. The result has no times. Because the result names people, only the
+ * office that keeps the register may have it.
  */
 
 import { archivedBallots, type Client } from '../../../client/index.ts'
@@ -39,7 +39,8 @@ export async function readParticipation(
   const people = await readRegister(uuid, register)
   return withNetwork(options, prompter, async ({ client }) => {
     const electronic = await voterCredentials(client, uuid, prompter)
-    // Read this after the ballots, so that a voter who is struck off meanwhile counts as a paper voter.
+    // Read the strikes after the ballots, so that a voter who is struck off meanwhile counts as a paper
+    // voter.
     const paper = orFail(await client.struckOff(uuid))
     const voters = people.map(({ credentialOf, ...person }): Participant => {
       const credential = toHex(credentialOf())

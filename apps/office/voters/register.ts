@@ -33,8 +33,9 @@ export interface Registered extends Person {
 export interface RegisterFile {
   readonly people: readonly Registered[]
   /**
-   * Checks that the holders of the private credentials vouch for every line, by a seal or by their entries.
-   * Returns their statement about the roll, or undefined if nothing shows who wrote the file.
+   * Checks that the holders of the private credentials vouch for every line, with a seal or with the proofs
+   * of their entries. Returns the election and roll that the file was made for, or undefined if nothing
+   * proves who wrote the file.
    */
   proven(): Partial<SealedFor> | undefined
 }
@@ -54,7 +55,8 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   const text = readTextBytes(bytes)
   const isJson = text.ok && /^\s*[[{]/.test(text.value.text)
   const entries = readEnrolments(bytes)
-  // Read a voter's file as `credentials collect` does. Another way of reading could find another name or key.
+  // Read a voter's file exactly as `credentials collect` does. A different parser could find a different name
+  // or key in it.
   const isEntry = ({ enrolment }: EnrolmentEntry): boolean =>
     enrolment !== undefined && (uuid === '' || isProven(uuid, enrolment))
   if (isJson || (entries.ok && isEntry(entries.value[0]!))) {

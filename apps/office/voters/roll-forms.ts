@@ -1,11 +1,15 @@
 /**
- * A roll in which every voter has one vote has two forms, with two hashes: without weights, and with weights
- * of 1. Any registrar can publish the other form, and the same codes vote under both.
+ * A roll in which every voter has one vote can be written in two forms with different hashes: without
+ * weights, or with weights of 1. Any registrar can publish either form, and the same voting codes work with
+ * both forms.
  */
 import { toHex } from '../../../core/base/index.ts'
 import { payloadHash } from '../../../core/election/index.ts'
 
-/** Returns the hash of a roll file in hexadecimal, or `wanted` if that is the hash of its other form. */
+/**
+ * Returns the hash of a roll file in hexadecimal. If the roll's other form has the hash `wanted`, returns
+ * `wanted` instead.
+ */
 export function formHash(text: string, wanted?: string): string {
   const json = text.trimEnd()
   const hash = toHex(payloadHash(json))

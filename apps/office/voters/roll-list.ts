@@ -82,7 +82,8 @@ export async function withList<T extends ListOptions>(options: T, prompter: Prom
 }
 
 /**
- * Compares as much as the options allow, and throws if something differs. For a signer, notes the registers.
+ * Compares a roll with the files that the options name, and throws if they differ. If a registrar is signing,
+ * also saves the fingerprints of the registers.
  */
 export async function compareWithList(
   roll: ComparedRoll,
@@ -147,7 +148,7 @@ export async function compareWithList(
 
 /**
  * Fails if a sealed register was made for another election, or for a roll with the same credentials but
- * another form or other weights. Once a roll is accepted, only the election matters.
+ * different weights or a different form. For an accepted roll, only the election is checked.
  */
 function requireOwnRoll(
   { file, entries, isWeighted }: ComparedRoll,
@@ -171,7 +172,10 @@ function requireOwnRoll(
     )
 }
 
-/** Warns if a sealed register is only a part of a roll, unless the rest are entries of voters. */
+/**
+ * Warns if a sealed register covers only part of a roll, unless the rest of the roll comes from voters' own
+ * entries.
+ */
 async function judgeParts(
   proofs: readonly (Partial<SealedFor> | undefined)[],
   signs: boolean,
@@ -185,7 +189,10 @@ async function judgeParts(
     throw new OfficeError('not-confirmed', 'nothing was signed. Ask the registrar who made the codes')
 }
 
-/** Warns of registers that anybody could have written, and asks before one is used for a signature. */
+/**
+ * Warns about registers without a valid seal, which anybody could have written. Asks before a registrar signs
+ * on their basis.
+ */
 async function judgeUnproven(
   files: readonly string[],
   { unproven }: ListOptions,
@@ -202,7 +209,10 @@ async function judgeUnproven(
     )
 }
 
-/** Fails if the roll comes from exchanges. Such a roll has no register, so any register of it is forged. */
+/**
+ * Fails if the roll comes from exchanges. Nobody can make a true register of such a roll, so the given
+ * register is forged.
+ */
 async function requireNoExchanges({ client, record: { draft } }: RollPlace, voters: number): Promise<void> {
   const exchanges = orFail(await client.exchanges(orFail(await client.election(draft.uuid))))
   if (!canBeExchanged(heldExchanges(exchanges), voters)) return
@@ -225,11 +235,14 @@ async function requireConsent({ withoutTicket, omitted }: ComparedPeople, prompt
   )
 }
 
-/** Warns of voters who lack a ticket or a credential, and of numbers and addresses that the list lacks. */
+/**
+ * Warns about voters without a ticket or credential, and about numbers and e-mail addresses that are in the
+ * register but not in the list.
+ */
 function warnOfGaps({ withoutTicket, omitted, aliased }: ComparedPeople, prompter: Prompter): void {
   if (withoutTicket.length > 0)
     warn(prompter, (t) => t.withoutTicket({ count: withoutTicket.length, names: quotedNames(withoutTicket) }))
-  // Name them all, so that the maker of the roll cannot hide one among the others.
+  // Name all omitted voters, so that the maker of the roll cannot hide one name in a shortened list.
   if (omitted.length > 0)
     warn(prompter, (t) =>
       t.omitted({ count: omitted.length, names: omitted.map((name) => `"${name}"`).join(', ') }),

@@ -89,8 +89,8 @@ export async function publishRollFile(
 }
 
 /**
- * Co-signs a roll that another registrar published. It needs the file, so a registrar never signs an unseen
- * roll.
+ * Co-signs a roll that another registrar published. The roll's file is required, so that a registrar never
+ * signs an unseen roll.
  */
 export async function signRollFile(
   uuid: string,
@@ -133,8 +133,8 @@ export async function signRollFile(
 }
 
 /**
- * Before a registrar signs a roll, shows the election's terms and who can decrypt. Then compares the roll
- * with the exchanges, and returns whether it did.
+ * Shows the election's terms and who can decrypt, before a registrar signs a roll. Then compares the roll
+ * with the election's exchanges. Returns whether that comparison took place.
  */
 async function checkBeforeSigning(
   { client }: Connection,

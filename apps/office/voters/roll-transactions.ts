@@ -14,16 +14,19 @@ import type { SigningKey } from '../offices.ts'
 import { send } from '../transact.ts'
 import type { RollFile } from './roll.ts'
 
-/** Maximum chunks that are sent before waiting. The peers' pools have room for so many. */
+/**
+ * Maximum number of chunks that are sent before waiting for them to be final. The peers' pools have room for
+ * that many.
+ */
 const CHUNKS_AT_ONCE = 16
 
 /** The errors that a registrar gets if its roll has disappeared from the chain. */
 const LOST: readonly string[] = ['roll-unknown', 'roll-incomplete', 'not-final-in-time']
 
 /**
- * Repeats `work` if it fails because another registrar has replaced a roll. That registrar can publish a copy
- * of this roll first, and drop the copy before it is signed. The ledger limits the number of replacements, so
- * the repetitions end.
+ * Repeats `work` if it fails because another registrar has replaced a roll. A cheating registrar can publish
+ * a copy of our roll first, and then replace the copy before it is signed. The ledger limits the number of
+ * replacements, so this loop ends.
  */
 export async function despiteCopies<T>(
   { client }: Pick<Connection, 'client'>,
@@ -116,8 +119,8 @@ export interface Standing {
 }
 
 /**
- * Finds a roll on the chain. Undefined if no registrar has published all of it, because an unfinished roll
- * can claim any hash.
+ * Finds a roll on the chain. Undefined if no registrar has published the whole roll; a partly published roll
+ * is ignored, because it can claim any hash.
  */
 export function standingOf(
   { roll: accepted, rolls }: ElectionRecord,

@@ -38,7 +38,10 @@ export async function readRoll(file: string): Promise<RollFile> {
   return { entries, isWeighted: weighted, hash: payloadHash(json) }
 }
 
-/** Returns a roll in the form in which the election has accepted it, if that has the same voters. */
+/**
+ * Returns the roll in the form that the election has accepted (with or without weights of 1), if the accepted
+ * roll has the same voters.
+ */
 export function asAccepted(roll: RollFile, { roll: accepted }: ElectionRecord): RollFile {
   if (accepted === undefined || accepted.isWeighted === roll.isWeighted) return roll
   const isSame = isRollOf(publicCredentialsJson(roll.entries, roll.isWeighted), toHex(accepted.hash))

@@ -15,13 +15,15 @@ const NO_CODE =
   'this is not the code of a voter. If a clerk wrote it, put it into a separate file, without --station'
 const JOINED = 'a code shares this line with other text; keep the code, on a line of its own'
 
-/** A credential that a code gives up, and the line of the code. */
+/** The credential in a scanned code, and the code's line number. */
 interface Scan {
   readonly line: number
   readonly credential: Uint8Array
 }
 
-/** Returns the credentials that the codes give up. Throws with all lines that are not valid codes. */
+/**
+ * Returns the credentials in the scanned codes. Throws an error that lists all lines without a valid code.
+ */
 export async function readScans(file: string, place: PaperPlace): Promise<readonly Scan[]> {
   const credentials: Scan[] = []
   const faults = new Map<string, number[]>()
@@ -48,7 +50,7 @@ export async function readScans(file: string, place: PaperPlace): Promise<readon
 
 async function scansIn(file: string): Promise<readonly { readonly line: number; readonly text: string }[]> {
   const bytes = await readInput(file, VOTERS_BYTES_MAX)
-  // Check the file's name, too, because the first scan can begin like a workbook.
+  // Check the file's extension, too, because a voter could show a code that begins like a workbook.
   if (!(/\.(?:xlsx|ods)$/i.test(file) && isZip(bytes)))
     return rawLines(bytes).map((text, i) => ({ line: i + 1, text }))
   return ofFile(file, readWorkbook(bytes)).flatMap(({ rows }) =>

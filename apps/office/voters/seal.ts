@@ -1,7 +1,7 @@
 /**
- * Writes and checks the column `seal` of a register. One of its cells proves that the holder of the private
- * credentials wrote the register. The chain cannot show that, because a roll is public and any registrar can
- * publish it.
+ * Writes and checks the column `seal` of a register. One cell in that column proves that the holder of the
+ * private credentials wrote the register. The chain cannot prove who made a roll, because a roll is public
+ * and any registrar can publish it.
  */
 import { fromBase64, toBase64 } from '../../../core/base/index.ts'
 import {
@@ -37,7 +37,7 @@ export function sealCell(register: SealedRegister, credentials: readonly string[
   return `seal:${uuid}:${Number(isWeighted)}:${roll}:${toBase64(seal)}`
 }
 
-/** Returns a cell's statement about the roll, if the cell has a valid seal of these lines. */
+/** Returns the election and roll that a seal names, if `cell` is a valid seal of these lines. */
 export function openSeal(lines: readonly SealedLine[], cell: string): SealedFor | undefined {
   const [, uuid = '', weighted, roll = '', proof = ''] = CELL.exec(cell) ?? []
   const sealedFor = { uuid, isWeighted: weighted === '1', roll }

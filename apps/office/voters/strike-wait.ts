@@ -6,8 +6,9 @@ import type { Connection } from '../network.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
 
 /**
- * Waits until `isDone` accepts the record, or until most peers say that no list has a new voter. A list that
- * peers have taken never becomes final if other registrars' lists for the same tickets come first.
+ * Waits until `isDone` accepts the record, or until most peers say that the lists contain no new voter. The
+ * second condition is needed because an accepted list never becomes final if other registrars' lists for the
+ * same tickets come first.
  */
 export async function waitForLists(
   { client }: Pick<Connection, 'client'>,
@@ -30,7 +31,10 @@ export async function waitForLists(
   }
 }
 
-/** Whether no list has a new voter. It sends the lists again, and stops at the first that may have one. */
+/**
+ * Whether none of the lists has a new voter. To find out, resends the lists, and stops at the first list that
+ * peers do not refuse as `already-struck`.
+ */
 async function areNeedless(
   connection: Pick<Connection, 'client'>,
   lists: readonly Transaction[],

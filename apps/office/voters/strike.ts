@@ -2,8 +2,8 @@
  * Strikes off voters who voted on paper. A registrar can repeat this with a longer list or after an
  * interruption, because voters who are already struck off are skipped.
  *
- * If the roll comes from an exchange, registers have tickets, and nobody knows whose credential is whose.
- * Then the trustees open the tickets (`core/ledger/tickets/tickets.ts`).
+ * If the roll comes from an exchange, registers contain only tickets, and nobody knows which credential
+ * belongs to which voter. The trustees then open the tickets (`core/ledger/tickets/tickets.ts`).
  */
 
 import type { CertifiedElection } from '../../../client/index.ts'
@@ -36,7 +36,7 @@ export interface StrikeOptions extends OfficeOptions, VoterOptions {
   readonly register?: readonly string[]
   /** The path of the list of all voters, which reveals namesakes who are in no register. */
   readonly voters?: string
-  /** Whether to accept another register than the one with which this registrar signed the roll. */
+  /** Whether to accept a register other than the one that this registrar used to sign the roll. */
   readonly despiteRegister?: boolean
 }
 
@@ -44,7 +44,7 @@ export interface StrikeOptions extends OfficeOptions, VoterOptions {
 interface Struck {
   readonly lists: number
   readonly record: ElectionRecord
-  /** The voters who are on no roll. The other voters are struck off anyway. */
+  /** The voters who could not be struck off because they are on no roll. All other voters are struck off. */
   readonly leftOut: readonly LeftOut[]
 }
 
@@ -52,10 +52,10 @@ interface LeftOut extends PaperVoter {
   readonly code: 'unknown-credential' | 'unknown-ticket'
 }
 
-/** Maximum lists that are sent before waiting. So many take a few blocks. */
+/** Maximum number of lists sent before waiting until they are final. That many fill a few blocks. */
 const LISTS_AT_ONCE = 16
 
-/** How many voters were named. `struck` is undefined if the person did not agree. */
+/** The number of voters in the file, and the outcome. `struck` is undefined if the user declined. */
 interface Strike {
   readonly voters: number
   readonly struck?: Struck
@@ -98,7 +98,9 @@ export function requireAllStruck(struck: Struck | undefined): void {
   throw new OfficeError(first.code, `${listed(faults)}. You have struck off all other voters of the list`)
 }
 
-/** Asks, and strikes these voters off. `source` names their file in the question. */
+/**
+ * Asks the user, and then strikes off `voters`. `source` is the name of their file, which the question shows.
+ */
 export function strikePaperVoters(
   uuid: string,
   voters: readonly PaperVoter[],
@@ -135,10 +137,7 @@ const RANKINGS =
 const STRIKE_ADVICE =
   'so no voter was struck off. Give that register. If you know why this one differs, add --despite-register'
 
-/**
- * Fails if a register is not the one with which this registrar signed the roll. Returns warnings about checks
- * that were not possible.
- */
+/** Fails if a register differs from the one used to sign the roll. Returns a warning if it cannot check. */
 export async function checkRegisters(
   { client }: Pick<Connection, 'client'>,
   election: CertifiedElection,
@@ -153,7 +152,8 @@ export async function checkRegisters(
   if (files.length === 0) return []
   const { record } = election
   const exchanges = heldExchanges(orFail(await client.exchanges(election)))
-  // If the roll comes from exchanges, any register of the roll itself is forged, even if it was noted.
+  // If the roll comes from exchanges, accept only the exchanges' registers. A register of the election's own
+  // roll must be forged, even if its fingerprint was saved.
   const isExchanged = canBeExchanged(exchanges, record.roll?.voters ?? 0)
   const fixed = await fixedRegisters(key, isExchanged ? exchanges : [record])
   if (fixed.size === 0 || despiteRegister)
@@ -173,7 +173,7 @@ export async function checkRegisters(
 
 const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'
 
-/** Names every voter, because another registrar's workbook can display other cells than it contains. */
+/** Names every voter, because another registrar's workbook can display one name but contain another. */
 function namesText(voters: readonly PaperVoter[]): readonly string[] {
   const nameless = voters.filter(({ isNameless }) => isNameless).length
   return [
@@ -190,7 +190,7 @@ function namesText(voters: readonly PaperVoter[]): readonly string[] {
   ]
 }
 
-/** Gives the weight of each telephone code, because a voter can show the code of a voter with fewer votes. */
+/** Lists the weight of each scanned code, because a voter could show the code of a voter with fewer votes. */
 async function weightsText(
   { client }: Pick<Connection, 'client'>,
   { draft, roll }: ElectionRecord,
@@ -213,8 +213,8 @@ interface Named {
 }
 
 /**
- * Sorts the voters into those on the roll itself and those with tickets, who exist only if the roll is from
- * an exchange. If a voter has several tickets, the ticket of a held exchange counts.
+ * Splits the voters into those with a credential on the election's roll and those with a ticket for an
+ * exchange. If a voter has several tickets, uses the ticket for an exchange that was held.
  */
 async function splitByKind(
   { client }: Pick<Connection, 'client'>,
@@ -232,8 +232,7 @@ async function splitByKind(
   const [credentials, tickets]: [PaperVoter[], PaperVoter[]] = [[], []]
   for (const [i, voter] of voters.entries()) {
     const { name, credential: first, others = [], isCode } = voter
-    // A telephone code always stands for a credential. Do not treat its key as a ticket, which could belong
-    // to another credential.
+    // A scanned code always stands for a credential. As a ticket, its key could mean another voter.
     if (isCode) {
       credentials.push({ name, credential: first })
       continue
@@ -243,10 +242,10 @@ async function splitByKind(
         if (orFail(await client.voter(where, credential)).isOnRoll) return credential
       return undefined
     }
-    // After an exchange, a name can only stand for a ticket.
+    // After an exchange, a register's keys are tickets, so do not look for them on the election's roll.
     const credential = isExchanged && name !== toHex(first) ? undefined : await onRollOf(uuid)
-    // A bare key can be both this voter's ticket and a credential that another voter handed in. Strike it off
-    // as both.
+    // A key without a name can be both this voter's ticket and a credential that another voter handed in.
+    // Strike it off both as a ticket and as a credential.
     let ticket: Uint8Array | undefined
     if (credential !== undefined || others.length > 0)
       for (const { draft } of held) ticket ??= await onRollOf(draft.uuid)
@@ -305,8 +304,8 @@ async function strikeOff(
   let pending: List[] = []
   let record = before
   let doubt: DoubtfulRefusal | undefined
-  // Peers cannot prove which voters one registrar has named, so `already-struck` may be a lie. Note the
-  // doubt, and still send the other lists.
+  // Peers cannot prove which voters a single registrar has named, so `already-struck` may be a lie. Remember
+  // the refusal to throw it at the end, and still send the other lists.
   const noteDoubt = (error: unknown): Awaited<ReturnType<typeof sendKnown>> => {
     if (!(error instanceof DoubtfulRefusal && error.code === 'already-struck')) throw error
     doubt = error
@@ -331,10 +330,7 @@ async function strikeOff(
 
 type List = Unsigned<TransactionOf<'rollStrike'>> | Unsigned<TransactionOf<'ticketStrike'>>
 
-/**
- * Sends a list. If the network refuses it because a voter is on no roll, looks up all its voters and sends
- * the known ones.
- */
+/** Sends a list. If the network refuses it for an unknown voter, resends it with only the known voters. */
 async function sendKnown(
   connection: Pick<Connection, 'client' | 'trust'>,
   list: List,

@@ -1,9 +1,10 @@
 /**
- * Makes the letters for an election with exchanges. A letter has a ticket for one exchange of the voter's
- * number of votes. If there are several such exchanges, one is chosen at random. The ticket's hash must then
- * fit that exchange's group (`groupOf`), as with voters who log in. The same letter is valid for the reserve.
+ * Makes the letters for an election with exchanges. A letter has a ticket for an exchange whose weight is the
+ * voter's number of votes. If there are several such exchanges, one is chosen at random. The ticket's hash
+ * must then fit that exchange's group (`groupOf`), as with voters who log in. The same letter is valid for
+ * the reserve.
  *
- * Each exchange gets a directory named by its id. It has the files of `generateCredentials`, and
+ * Each exchange gets a directory named by its id. The directory has the files of `generateCredentials`, and
  * `exchange.json`, from which letters are printed. A reserve's directory has only the roll; its register is
  * `reserve-register.csv` in the first exchange's directory.
  */
@@ -138,7 +139,7 @@ function randomExchange(exchanges: readonly Listed[], weight: bigint): Listed {
   return own[Number(bigEndian(systemRandom(8)) % BigInt(own.length))]!
 }
 
-/** Describes an exchange under the name of its election, which voters know. */
+/** Returns `exchange.json` for an exchange. It uses the election's name, because voters know that name. */
 function draftText(name: string, election: string, exchange: Listed): string {
   const { uuid, opensAt, closesAt } = exchange
   const questions = [exchangeQuestion({ ...exchange, election })]

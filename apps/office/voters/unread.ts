@@ -1,7 +1,7 @@
-/** Makes sure that a reader of entries or registers has missed no voter of a file. */
+/** Checks that the parser of entries or registers has not missed any voter in a file. */
 import { firstUnread, rawLines } from '../reading/raw-lines.ts'
 
-/** One entry or row as a reader has understood it, in hexadecimal. */
+/** The credential and proof that the parser found in one entry or row, in hexadecimal. */
 export interface ReadEntry {
   readonly credential: string
   readonly proof?: string | undefined
@@ -23,7 +23,8 @@ export function faultOfUnread(bytes: Uint8Array, read: readonly ReadEntry[]): st
   const credentials = read.map(({ credential }) => credential.toLowerCase())
   const known = new Set(credentials)
   const credentialIn = (line: string): readonly string[] => {
-    // A voter's number can look like a credential, so one known credential is enough for a line.
+    // A voter's number can look like a credential. So a line counts as read if any one of its credentials was
+    // read.
     const all = credentialsOf(line)
     return all.length === 0 ? [] : [all.find((one) => known.has(one.toLowerCase())) ?? all[0]!]
   }
@@ -32,7 +33,7 @@ export function faultOfUnread(bytes: Uint8Array, read: readonly ReadEntry[]): st
   return line === undefined ? undefined : unreadText(line)
 }
 
-/** Says that the voter of a line would be lost, and what to do. */
+/** Returns the error message for a line whose voter the parser has missed. */
 export function unreadText(line: number): string {
   return (
     `line ${line}: other text hides a voter on this line. Keep the voter, on a line of its own, ` +

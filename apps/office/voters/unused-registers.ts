@@ -7,7 +7,10 @@ import type { Prompter } from '../prompter.ts'
 import { heldExchanges } from './fixed-registers.ts'
 import { readRegister } from './register.ts'
 
-/** Returns the files without such registers, and warns of each. A single file is always kept. */
+/**
+ * Returns `files` without the registers of exchanges that were not held, and warns about each skipped file.
+ * If there is only one file, it is always kept.
+ */
 export async function withoutUnusedRegisters(
   uuid: string,
   files: readonly string[],

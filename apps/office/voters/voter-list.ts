@@ -1,6 +1,6 @@
 /**
- * Reads the list of voters, as registers, clubs and town halls keep it. The reader records how it understood
- * the list, so that a person can check that before anything is made from it.
+ * Reads the list of voters in the forms that registry offices, clubs and town halls use. The reader records
+ * how it understood the list, so that the user can check this before the list is used.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
@@ -125,7 +125,8 @@ function votersAmong(
       leftOut.push({ line: row.number, text: row.cells.filter((cell) => cell !== '').join(' ') })
     return !isNote
   }
-  // Titles and footers stand alone in their row, at the ends of the list.
+  // A footer is a single cell with a date or page number, in one of the last rows of a table with several
+  // columns.
   const isFooter = (row: Row, i: number): boolean =>
     i >= rows.length - FOOTER_ROWS_MAX &&
     row.cells.filter((cell) => cell !== '').length === 1 &&
@@ -166,7 +167,7 @@ function isSum(row: Row, columns: Columns): boolean {
  */
 function doubtOf(rows: readonly Row[], top: number, { email }: Columns): string | undefined {
   const titles = rows.slice(0, Math.max(top, 0))
-  // A title can have one address, such as that of the office.
+  // One e-mail address above the heading is allowed, because a title can contain the office's address.
   const addressed = titles.filter(
     ({ cells }) => email !== undefined && /^\S[^\s@]*@\S+$/.test(cells[email] ?? ''),
   )
@@ -187,7 +188,7 @@ function labelOf({ cells }: Row): string {
   return cells.find((cell) => cell !== '') ?? ''
 }
 
-/** Maximum rows at the end that can be a footer. */
+/** Maximum number of rows at the end that can be a footer. */
 const FOOTER_ROWS_MAX = 3
 
 /** Joins the halves of a name: the family name comes first in Chinese, Japanese and Korean. */
@@ -291,7 +292,7 @@ function twice(
       )
     }
     seen.set(full, i)
-    // A later line without a number could be any voter of this name.
+    // Also remember the name alone, because a later line without a number could mean any voter of this name.
     if (!seen.has(key)) seen.set(key, i)
   }
   return undefined

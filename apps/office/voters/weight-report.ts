@@ -14,15 +14,18 @@ export interface WeightReport {
   readonly distinctWeights: number
   /** The expected number of voters whose vote the totals reveal with a certainty of at least 95 percent. */
   readonly readableVotes: number
-  /** Rounded weights that hide the votes better, if the original ones reveal too many. */
+  /**
+   * A proposal for rounded weights that hide the votes better. Set if the original weights reveal too many
+   * votes.
+   */
   readonly coarser?: {
     /** Weights are rounded to multiples of this number. */
     readonly step: number
     readonly distinctWeights: number
     readonly readableVotes: number
     /**
-     * How each weight changes, and the percentage of all votes that its voters have together. The largest
-     * changes come first.
+     * For each weight: its rounded value, and its voters' percentage of all votes before and after rounding.
+     * The largest changes come first.
      */
     readonly changes: readonly {
       readonly weight: number

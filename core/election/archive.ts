@@ -38,7 +38,7 @@ export interface ArchiveEntry {
 
 export type HashedEntry = ArchiveEntry & { readonly hash: Uint8Array }
 
-/** A data file that is written in pieces because it may have tens of megabytes: the roll. */
+/** A data file that is written in pieces because it may have tens of megabytes. Used for the roll. */
 export interface LongEntry {
   readonly kind: 'long'
   /** Hash of the whole text, which is ASCII. */
@@ -85,7 +85,8 @@ export async function* archivePieces(
       entry.kind === 'long'
         ? longFile(name, entry, timestamp)
         : encodeTarFile({ name, content: utf8(entry.json) }, timestamp)
-    // Split large files: the shuffle of many ballots takes megabytes, which is more than a message may have.
+    // Split large files, because a shuffle of many ballots takes megabytes, which exceeds the size limit of a
+    // network message.
     for (const part of parts)
       for (let at = 0; at < part.length; at += pieceBytes) {
         const cut = part.subarray(at, at + pieceBytes)
@@ -120,8 +121,8 @@ function* longFile(name: string, { length, texts }: LongEntry, timestamp: number
 export type ArchivePart = { readonly kind: 'header'; readonly timestamp: number } | ArchiveFile
 
 /**
- * Reads the parts of an archive in order, up to the first malformed one. The caller checks contents and looks
- * for duplicates.
+ * Yields the parts of an archive in order, and stops at the first malformed part. The caller must check the
+ * contents and look for duplicates.
  */
 export function* archiveParts(
   source: ByteSource,
@@ -165,8 +166,8 @@ function archivePart({
 }
 
 /**
- * Lists the files of an archive. Refuses duplicate events, but not duplicate data, because the official tool
- * writes two equal decryptions without questions as two files.
+ * Lists the files of an archive. Refuses duplicate events. Allows duplicate data files, because in an
+ * election without questions all decryptions are equal, and the official tool writes a file for each.
  */
 export function archiveDirectory(
   bytes: Uint8Array,
@@ -200,8 +201,8 @@ export function isNamedByItsHash(file: ArchiveFile): boolean {
 }
 
 /**
- * Reads the entries of a `.bel`. Every name must be the hash of its content, every content UTF-8, and every
- * header a plain one.
+ * Reads the entries of a `.bel` archive. Each file must be named by the hash of its content, contain UTF-8,
+ * and have exactly the tar header that `encodeTar` writes.
  */
 export function readArchive(
   bytes: Uint8Array,

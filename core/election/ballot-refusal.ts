@@ -20,7 +20,7 @@ export function refuseBallot(
 
 /**
  * Describes a fault in an answer with lists or numbers, or in the type of an answer. Only `detail` names the
- * question; `place` stays empty, because released verdicts have that form.
+ * question; `place` stays empty, because released versions return such refusals without a place.
  */
 export function answerFault(question: number, code: BallotRefusalCode, detail: string): BallotRefusal {
   return { code, detail: `question ${question + 1}: ${detail}`, place: {} }

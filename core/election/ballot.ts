@@ -6,7 +6,7 @@ import type { EncodedBallot } from './encoded-ballot.ts'
 import { anyBallotJson } from './formats/ballot-json.ts'
 import { type AnyBallot, type AnyElection, isHomomorphic } from './question-types.ts'
 
-/** Cache of ids by ballot, because they are needed often and each one takes a hash of kilobytes. */
+/** A cache of each ballot's id. Ids are needed often, and computing one hashes kilobytes of JSON. */
 const ids = new WeakMap<AnyBallot, Uint8Array>()
 
 /** Whether a ballot is an `EncodedBallot`. Avoids `instanceof`, so that pages need not load the class. */
@@ -30,7 +30,7 @@ export function ballotId(ballot: AnyBallot): Uint8Array {
 
 /**
  * Computes the id of a ballot that was decoded from `encoded`. Writing the JSON from these bytes is three
- * times as fast.
+ * times as fast as writing it from the decoded ballot.
  */
 export function ballotIdOf(election: AnyElection, ballot: AnyBallot, encoded: Uint8Array): Uint8Array {
   if (!isHomomorphic(election)) return ballotId(ballot)

@@ -32,22 +32,26 @@ const SCALAR_BYTES = 32
 
 interface MarkedBallot {
   readonly ballot: Ballot
-  /**
-   * The real values to put in place of the marks for the election and the signed hash, by the mark's text.
-   */
+  /** The real values of the uuid, election hash, fingerprint and signed hash, by the text of their marks. */
   readonly others: ReadonlyMap<string, string | MessagePart>
-  /** The place of each point by its mark's text, including points that are only hashed. */
+  /**
+   * The place of each point, by its mark in hexadecimal. Includes points that are hashed but not written in
+   * the ballot.
+   */
   readonly points: ReadonlyMap<string, number>
   readonly markAt: (place: number) => Uint8Array
 }
 
 type Offsets = ReadonlyMap<string, number>
 
-/** The batch plan of an election's ballots, with the text and the bytes that all of them share. */
+/**
+ * The batch plan of an election's ballots. `text` describes their JSON, and `fixed` lists the bytes that are
+ * the same in all of them.
+ */
 export interface BallotPlan extends BatchPlan {
   readonly text: readonly MessagePart[]
   readonly fixed: readonly { readonly at: number; readonly bytes: Uint8Array }[]
-  /** The place and the offset of alpha of each choice, in order. Beta follows it. */
+  /** The place and the offset of each choice's alpha, in order. Each beta directly follows its alpha. */
   readonly choices: BatchPlan['written']
 }
 
@@ -97,14 +101,15 @@ export function isRecord({ recordBytes, fixed }: BallotPlan, bytes: Uint8Array):
   return bytes.length === recordBytes && fixed.every((part) => isPart(part.bytes, bytes, part.at))
 }
 
-/** Whether `part` stands in `bytes` at `at`. Uses a plain loop, which is faster than `every` or a view. */
+/** Whether `bytes` contains `part` at offset `at`. A plain loop is faster here than `every` or `subarray`. */
 function isPart(part: Uint8Array, bytes: Uint8Array, at: number): boolean {
   for (let i = 0; i < part.length; i++) if (bytes[at + i] !== part[i]) return false
   return true
 }
 
 /**
- * Returns the range of places that holds the counted choices. Alpha is at every second place of from..to-1.
+ * Returns the range of places that holds an answer's ciphertexts, without that of the blank vote. The alphas
+ * are at from, from + 2, ... below `to`.
  */
 function countedOf({ question, choices }: AnswerLayout): readonly [from: number, to: number] {
   return [choices + 2 * firstCounted(question), choices + 2 * choiceCount(question)]
@@ -155,7 +160,10 @@ function scalarsOf({ answers, signature }: Ballot): readonly bigint[] {
   return proofs.flatMap(({ challenge, response }) => [challenge, response])
 }
 
-/** Concatenates all values of a ballot. This is the record of a ballot that was read from its text. */
+/**
+ * Concatenates all values of a ballot. The result serves as the record of a ballot that was read from its
+ * text.
+ */
 export function ballotValues(ballot: Ballot): Uint8Array {
   const choices = ballot.answers.flatMap((answer) =>
     answer.choices.flatMap(({ alpha, beta }) => [alpha, beta]),
@@ -233,8 +241,8 @@ function messagesOf(
 }
 
 /**
- * A mark in a text: 32 bytes in base64, or in hexadecimal or decimal digits. A format's own words are
- * shorter.
+ * Matches a mark in a text: 32 bytes in base64, hexadecimal or decimal. The format's field names and fixed
+ * words are too short to match.
  */
 const MARK = /([0-9A-Za-z+/]{43,})/
 

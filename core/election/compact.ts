@@ -39,8 +39,8 @@ type Fields = Readonly<Record<string, 'point' | 'proof'>>
 type Value<F extends Fields> = { readonly [K in keyof F]: F[K] extends 'point' ? Point : Proof }
 
 /**
- * Builds the compact form of a record of points and proofs. Refusals call the record `what`, and have the
- * code `code`.
+ * Builds the compact form of a record of points and proofs. `what` names the record in the text of a refusal,
+ * and `code` is the refusal's code.
  */
 export function compactForm<const F extends Fields, C extends string>(
   what: string,

@@ -2,7 +2,7 @@
  * Compares two copies of one archive (specification 3.5.1; T25). The later copy must begin with the earlier
  * one. Unlike the official tool's `verify-diff`, this lists every event that is missing, changed, moved or
  * inserted. It recognises an event by its type and payload, because one missing event changes the heights and
- * parents of all later ones.
+ * parents of all later events.
  */
 import { fromUtf8, ok, type Refusal, type Result, refuse, toBase64, toHex } from '../base/index.ts'
 import { type ArchiveFile, archiveParts, isNamedByItsHash } from './archive.ts'
@@ -13,8 +13,8 @@ import { type ByteSource, sourceOf } from './tar.ts'
 type Malformed = Refusal<'archive-malformed'>
 
 /**
- * Lists the parts of `earlier` that `later` lacks, changed or moved, one line each. Empty if `later` extends
- * `earlier`.
+ * Lists the parts of `earlier` that are missing, changed or moved in `later`, one line per part. The list is
+ * empty if `later` only appends to `earlier`.
  */
 export function compareArchives(
   earlier: Uint8Array | ByteSource,
@@ -38,16 +38,18 @@ export function compareArchives(
 
 interface Part {
   readonly kind: 'header' | ArchiveFile['kind']
-  /** Hash and kind; for the header, its timestamp. */
+  /** The file's hash and kind. For the archive's header, the timestamp instead. */
   readonly name: string
   readonly event?: BoardEvent
-  /** For a trustee's shuffle or decryption: who published it, and the hash of the file with its content. */
+  /**
+   * For a shuffle or decryption event, the trustee's number and the hash of the data file with the content.
+   */
   readonly owned?: OwnedPayload
 }
 
 /**
- * Yields the parts of an archive, and compares each content with its name. At a fault, it notes the fault and
- * stops.
+ * Yields the parts of an archive, and checks that each file is named by the hash of its content. Adds the
+ * first fault to `faults` and stops.
  */
 function* partsOf(
   archive: Uint8Array | ByteSource,
@@ -80,7 +82,8 @@ function* partsOf(
 }
 
 /**
- * A part with a key that does not depend on the parts before it, and its index from the first difference on.
+ * A part with a `key` that identifies it regardless of its position. `index` counts from the first part in
+ * which the two archives differ.
  */
 interface Known {
   readonly part: Part
@@ -118,7 +121,7 @@ function differences(earlier: readonly Part[], later: readonly Part[]): readonly
     instead.add(other)
     return `${describe(part)} was replaced by ${describe(other)}`
   })
-  // New parts belong after all parts that the earlier archive had.
+  // New parts are only allowed after all parts of the earlier archive.
   const between = fresh.filter(({ part, index }) => index < end && !instead.has(part))
   const put = withoutPayloads(between, fresh).map(
     ({ part }) => `${describe(part)} was inserted before older files`,
@@ -133,7 +136,10 @@ function differences(earlier: readonly Part[], later: readonly Part[]): readonly
   return lines.length > 0 ? lines : [`${describe(before[0]!.part)} has other content`]
 }
 
-/** Removes the data files that are payloads of these events, because the event's line covers both. */
+/**
+ * Drops the data files that are payloads of these events, because an event's line in the report also covers
+ * its payload.
+ */
 function withoutPayloads(parts: readonly Known[], events: readonly Known[] = parts): readonly Known[] {
   const named = new Set(
     events.flatMap(({ part: { event, owned } }) =>

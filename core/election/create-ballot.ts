@@ -1,10 +1,10 @@
 /**
  * Encrypts and signs ballots with questions of any type (specification 4.11, 4.16, 4.17).
  *
- * All answers to a question take the same steps, random bytes and lengths (T35), except that the time to
- * encode rankings and grades varies slightly (`numbers/points.ts`). Only the signature, which comes last,
- * needs the secret credential. Until then the voter can have the ballot opened instead of cast
- * (`opening.ts`).
+ * All answers to a question take the same steps, use as many random bytes and have the same length (T35),
+ * except that the time to encode rankings and grades varies slightly (`numbers/points.ts`). Only the
+ * signature, which comes last, needs the secret credential. Until then the voter can have the ballot opened
+ * instead of cast (`opening.ts`).
  */
 import { assert, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import {
@@ -55,8 +55,9 @@ export interface EncryptedBallot {
 }
 
 /**
- * A voter's answer to one question: a 0 or 1 for each choice, or a number for each answer. With lists, each
- * list's own 0 or 1 comes before those of its candidates, and each list may have its own row.
+ * A voter's answer to one question: a 0 or 1 for each choice, or a rank or grade for each option. For a
+ * question with lists, each list's own 0 or 1 is followed by those of its candidates, either in one flat row
+ * or in one row per list.
  */
 export type PlainAnswer = readonly number[] | readonly (readonly number[])[]
 
@@ -87,7 +88,7 @@ export function createAcceleratedBallot(
   return encrypted.ok ? ok(signBallot(encrypted.value, secret, random)) : encrypted
 }
 
-/** Encrypts and signs a ballot with questions of any type. The answers must be allowed. */
+/** Encrypts and signs a ballot with questions of any type. Throws if a question does not allow its answer. */
 export function createAnyBallot(
   election: AnyElection,
   secret: bigint,
@@ -166,8 +167,8 @@ function encryptAnswer(
 }
 
 /**
- * Signs an encrypted ballot (Schnorr, 4.16), and completes its accelerator. `secret` must belong to its
- * public credential.
+ * Signs an encrypted ballot (Schnorr, 4.16), and completes its accelerator. `secret` must be the secret of
+ * the ballot's public credential.
  */
 export function signBallot(
   { unsigned, eighths }: EncryptedBallot,

@@ -1,6 +1,7 @@
 /**
- * Credentials (specification 4.8): 22 base58 characters that a voter keeps secret, the exponent derived from
- * them for one election, and the public credential on the roll. Also base58 itself, for identifiers.
+ * Credentials (specification 4.8). A private credential has 22 base58 characters, which the voter keeps
+ * secret. A secret exponent is derived from it for one election, and gives the public credential on the roll.
+ * This file also has the base58 functions for identifiers.
  */
 import {
   assert,
@@ -16,10 +17,13 @@ import { encodePoints, GENERATOR, modOrder, multiplySecrets, type Random, sha256
 
 export const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz'
 const RADIX = BigInt(BASE58.length)
-/** Bytes below this limit give every character with the same probability. Others are drawn again. */
+/**
+ * Random bytes below this limit map to all base58 characters equally often. Larger bytes are discarded and
+ * drawn again.
+ */
 const FAIR_BYTES = 256 - (256 % BASE58.length)
 
-/** Returns the last `length` digits of a number, the highest one first. */
+/** Returns the lowest `length` base58 digits of a number, most significant first. */
 export function base58Digits(number: bigint, length: number): string {
   let text = ''
   for (let rest = number; text.length < length; rest /= RADIX) text = BASE58[Number(rest % RADIX)]! + text
@@ -67,11 +71,15 @@ export function publicCredentials(secrets: readonly bigint[]): Uint8Array {
 }
 
 /**
- * Blanks, hyphens and dashes of any kind, quotation marks, invisible characters, and the character that a
- * Japanese keyboard produces for a hyphen.
+ * Matches the characters that are ignored in a typed credential: spaces, hyphens and dashes of any kind,
+ * other punctuation, symbols, invisible characters, and the character that a Japanese keyboard produces for a
+ * hyphen.
  */
 const IGNORED = /[\p{Z}\p{P}\p{C}\p{S}\u30fc]/gu
-/** For each character that no credential contains: the characters that the voter may have mistaken for it. */
+/**
+ * Maps a character that never occurs in credentials to the similar characters that the voter may have
+ * misread.
+ */
 const LOOKS_LIKE: Readonly<Record<string, string>> = { 0: 'o, D or Q', I: '1 or i', l: '1, i or L' }
 
 /**
@@ -80,7 +88,7 @@ const LOOKS_LIKE: Readonly<Record<string, string>> = { 0: 'o, D or Q', I: '1 or 
  * check digit, and after a wrong guess the voter would seem to be missing from the roll.
  */
 export function parseCredential(text: string): Result<string, Refusal<'credential-mistyped'>> {
-  // Credentials never contain a capital O, so it must be a small one.
+  // Credentials never contain a capital O, so read it as a lower-case o.
   const typed = [...normalised(text, 'NFKC').replace(IGNORED, '').replaceAll('O', 'o')]
   if (typed.length === 0) return mistyped('it is empty')
   const wrong = typed.findIndex((character) => !BASE58.includes(character))

@@ -25,7 +25,7 @@ import { MAX_CHOICES, MAX_DECRYPTION_JSON, MAX_QUESTIONS } from './limits.ts'
 import { proveSamePowers } from './schnorr.ts'
 import type { Election, EncryptedTally, PartialDecryption, Place } from './types.ts'
 
-/** The part of an election to which the proofs of a decryption are bound. */
+/** The field of an election that the proofs of a decryption hash. */
 type Decrypted = Pick<Election, 'fingerprint'>
 
 export type DecryptionRefusal = Refusal<
@@ -65,7 +65,7 @@ export function createPartialDecryption(
   return { factors: inRows(factors.map(encodePoint)), proofs: inRows(proofs) }
 }
 
-/** Returns the text before the commitments in the hash of each proof. */
+/** Returns the prefix of the text that each proof hashes. The proof's commitments follow the prefix. */
 function decryptionText({ fingerprint }: Decrypted, key: Point): string {
   return `decrypt|${fingerprint}|${pointToHex(key)}|`
 }
@@ -85,12 +85,12 @@ export const encodedAlphas: (tally: EncryptedTally) => Uint8Array = remembered((
   encodePoints(tally.ciphertexts.flatMap((row) => row.map(({ alpha }) => alpha))),
 )
 
-/** Number of ciphertexts whose proofs are verified together, because they share an inversion. */
+/** Number of ciphertexts whose proofs are verified together, so that they share one field inversion. */
 const VERIFIED_AT_ONCE = 256
 
 /**
- * Yields every fault of a partial decryption, in order. It verifies lazily, so a caller that stops early
- * saves the rest.
+ * Yields every fault of a partial decryption, in order. Verification is lazy, so a caller that stops early
+ * skips the remaining proofs.
  */
 export function* decryptionProblems(
   election: Decrypted,

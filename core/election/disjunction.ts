@@ -33,7 +33,8 @@ export interface Witness {
 }
 
 /**
- * A proof whose commitments are still to be computed, so that those of many proofs can be computed at once.
+ * A proof whose commitments are not computed yet. This lets the caller compute the commitments of many proofs
+ * in one call.
  */
 export interface DraftedDisjunction {
   /** The eighths of the commitments A and B of each branch. */
@@ -42,7 +43,9 @@ export interface DraftedDisjunction {
   readonly complete: (hashed: string) => readonly Proof[]
 }
 
-/** Prepares the proof that one of the witnesses' statements is true. `truth` is the index of a true one. */
+/**
+ * Prepares the proof that one of the witnesses' statements is true. `truth` is the index of a true statement.
+ */
 export function draftDisjunction(
   key: Point,
   witnesses: readonly Witness[],
@@ -50,8 +53,8 @@ export function draftDisjunction(
   random: Random,
 ): DraftedDisjunction {
   const branches = witnesses.map(({ plaintext, value }, index) => {
-    // The exponent is uniform in both kinds of branch: it is w in the true one, and response + r challenge in
-    // a simulated one.
+    // The exponent is uniformly random in every branch. In the true branch it is the nonce w; in a simulated
+    // branch it is response + r * challenge.
     const exponent = randomScalar(random)
     const drawn = randomScalar(random)
     const challenge = index === truth ? 0n : drawn
@@ -78,8 +81,8 @@ export function draftDisjunction(
 }
 
 /**
- * Whether the challenges add up to the hash of the text and the commitments. `commitments` are encoded
- * points, one after the other.
+ * Whether the challenges add up to the hash of the text and the commitments. `commitments` holds concatenated
+ * encoded points.
  */
 export function isChallenge(text: string, commitments: Uint8Array, proofs: readonly Proof[]): boolean {
   let challenges = 0n
@@ -87,7 +90,7 @@ export function isChallenge(text: string, commitments: Uint8Array, proofs: reado
   return hashToScalar(text + pointsText(commitments)) === modOrder(challenges)
 }
 
-/** Writes `A0,B0,A1,B1,...` for encoded points, one after the other. There must be at least one. */
+/** Writes concatenated encoded points as `A0,B0,A1,B1,...`. There must be at least one point. */
 export function pointsText(encoded: Uint8Array): string {
   let text = toHex(encoded.subarray(0, POINT_BYTES))
   for (let at = POINT_BYTES; at < encoded.length; at += POINT_BYTES)

@@ -1,10 +1,10 @@
 /**
  * A ballot of a known election that stays in its compact form. A node holds thousands of ballots until they
- * are final. Decoded, each would be some thirty objects, and collecting and finding those costs more than
- * verifying the ballot.
+ * are final. A decoded ballot consists of about thirty objects, and managing that many objects costs more
+ * than verifying the ballot.
  *
- * Most properties are getters of the class, so a copy by `...` lacks them. Only a node's own paths use such
- * ballots.
+ * Most properties are getters of the class, so a copy by `...` lacks them. Only a node's internal code uses
+ * this class.
  */
 import { concatAll, equalBytes, fromUtf8, unwrap } from '../base/index.ts'
 import { arithmetic, type BatchProof, COORDINATES_BYTES, ORDER, POINT_BYTES } from '../crypto/index.ts'
@@ -14,12 +14,15 @@ import { type AnyElection, isHomomorphic } from './question-types.ts'
 import type { Ballot, Election } from './types.ts'
 
 /**
- * The highest byte of the order. A scalar with a lower highest byte is reduced, as are all but one in 2^120
- * reduced scalars.
+ * The highest byte of the group order q. A scalar whose highest byte is smaller is certainly below q. This
+ * quick test accepts all but one in 2^120 valid scalars.
  */
 const ORDER_TOP = Number(ORDER >> 248n)
 const TOP_AT = 31
-/** Buffer for the credential in a search. Allocating one for each search would take as long as the search. */
+/**
+ * A reused buffer for the credential that is looked up on a roll. Allocating a new buffer would take as long
+ * as the lookup.
+ */
 const SOUGHT: Uint8Array = new Uint8Array(POINT_BYTES)
 
 export class EncodedBallot implements Ballot {
@@ -38,9 +41,9 @@ export class EncodedBallot implements Ballot {
   }
 
   /**
-   * Wraps the compact form in `bytes` from `at` to the end; the bytes must not change afterwards. Returns
-   * undefined unless they clearly have the form of their election's ballots; the caller then uses
-   * `decodeAnyBallot`. Never throws.
+   * Wraps the compact ballot in `bytes`, from `at` to the end. The bytes must not change afterwards. Returns
+   * undefined if quick checks cannot show that the ballot is well-formed for its election; the caller then
+   * uses `decodeAnyBallot`. Never throws.
    */
   static read(
     bytes: Uint8Array,
@@ -78,13 +81,13 @@ export class EncodedBallot implements Ballot {
     return this.#whole().signature
   }
 
-  /** Computes the hash of the ballot's JSON, which it writes directly from the bytes. */
+  /** Computes the ballot's id, the hash of its JSON, without decoding the ballot. */
   id(): Uint8Array {
     this.#id ??= arithmetic().hashText(ballotPlan(this.#election), this.#bytes.subarray(this.#at))
     return this.#id
   }
 
-  /** Returns alpha and beta of all choices, concatenated. Callers must not change them. */
+  /** Returns alpha and beta of all choices, concatenated. Callers must not change the returned bytes. */
   choicePoints(): Uint8Array {
     const { choices } = ballotPlan(this.#election)
     const first = this.#at + choices[0]!.at
@@ -98,8 +101,8 @@ export class EncodedBallot implements Ballot {
   }
 
   /**
-   * Returns the parts of an accelerator for {@link choicePoints}, unchecked; undefined if it has the wrong
-   * length.
+   * Returns the accelerator's eighths for the points of {@link choicePoints}, without checking them.
+   * Undefined if the accelerator has the wrong length.
    */
   choiceEighths(accelerator: Uint8Array): Uint8Array | undefined {
     const { choices, points } = ballotPlan(this.#election)
@@ -111,7 +114,9 @@ export class EncodedBallot implements Ballot {
       : concatAll(choices.map(({ place }) => eighthsIn(accelerator, place, place)))
   }
 
-  /** Finds the voter's place on a roll with `find`. Caches it, because searching a long roll is slow. */
+  /**
+   * Finds the voter's place on a roll with `find`. Caches the result, because searching a long roll is slow.
+   */
   placeOn<R extends object>(
     roll: R,
     find: (roll: R, credential: Uint8Array) => number | undefined,
@@ -136,8 +141,8 @@ function eighthsIn(accelerator: Uint8Array, from: number, to: number): Uint8Arra
 }
 
 /**
- * The uuid that was read last. Most ballots are for the same election as the one before, and comparing bytes
- * is faster than decoding them.
+ * The most recently read uuid. Most ballots are for the same election as the previous ballot, and comparing
+ * the uuid's bytes is faster than decoding them.
  */
 let last: { readonly bytes: Uint8Array; readonly uuid: string | undefined } | undefined
 

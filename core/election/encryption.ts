@@ -1,6 +1,7 @@
 /**
- * El Gamal encryption of small numbers, as sums for `multiplySecrets`. An accelerator needs the eighth of
- * each point, so the sums give that, and the caller doubles it three times.
+ * El Gamal encryption of small numbers, expressed as sums for `multiplySecrets`. The sums give the eighth of
+ * each point, because accelerators need the eighths. The caller gets the point itself by doubling three
+ * times.
  */
 import { eighthOf, GENERATOR, modOrder, type Point, type SecretSum } from '../crypto/index.ts'
 

@@ -22,7 +22,8 @@ export interface Enrolment {
 }
 
 /**
- * An enrolment as text: the fields of the submitted JSON object, and the columns of a CSV line in this order.
+ * An enrolment with all values as text. These are the fields of the submitted JSON object and, in this order,
+ * the columns of a CSV line.
  */
 export interface EnrolmentTexts {
   readonly name: string
@@ -44,7 +45,7 @@ export function createEnrolment(uuid: string, name: string, credential: string, 
 
 /**
  * Verifies that the author knows the private credential and made the enrolment for this election and name.
- * Accepts any bytes.
+ * Safe for untrusted bytes.
  */
 export function verifyEnrolment(
   uuid: string,
@@ -63,8 +64,8 @@ export function verifyEnrolment(
 const NEUTRAL = /* @__PURE__ */ encodePoint(IDENTITY)
 
 /**
- * Builds the hashed text. It is unambiguous, because only the name may contain any character, and only the
- * commitment, whose length is fixed, follows it.
+ * Builds the text that the proof hashes. The name is the only part that may contain any character, and only
+ * the fixed-length commitment follows it, so the text is unambiguous.
  */
 function enrolmentText(uuid: string, name: string, credential: Uint8Array): (commitment: string) => string {
   const prefix = `psephos/enrolment/1|Ed25519|${uuid}|${toHex(credential)}|${name}|`

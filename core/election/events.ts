@@ -34,8 +34,8 @@ export interface Setup {
   readonly trustees: Uint8Array
   readonly credentials: Uint8Array
   /**
-   * Not in the specification. The official server writes it from release 3.2.0 on if a credential server made
-   * the roll.
+   * The hash of the roll's certificate. This field is not in the specification. From release 3.2.0 on, the
+   * official server writes it if a credential server made the roll.
    */
   readonly credentials_certificate?: Uint8Array
 }
@@ -45,7 +45,7 @@ export interface Setup {
  * decryption's data file.
  */
 export interface OwnedPayload {
-  /** The trustee's number, from 1, counted over all items in order. */
+  /** The trustee's number, from 1. All single trustees and threshold members are numbered in one sequence. */
   readonly owner: number
   readonly payload: Uint8Array
 }
@@ -116,8 +116,8 @@ export function ownedDecryptionJson(owner: number, payload: Uint8Array): string 
 }
 
 /**
- * Creates the next event after `parent`: its JSON and the board's new head. Only the Setup event has no
- * parent.
+ * Creates the event that follows `parent`. Returns its JSON, and its hash and height as the board's new head.
+ * Only the Setup event has no parent.
  */
 export function nextEvent(
   parent: BoardHead | undefined,
@@ -132,7 +132,10 @@ export function nextEvent(
   return { json, head: { hash: sha256(json), height } }
 }
 
-/** Computes the head of a board after one event for each of these ballots. The ids are hexadecimal. */
+/**
+ * Computes the hash and height of a board's last event after appending a Ballot event for each id. The ids
+ * are hexadecimal.
+ */
 export function headAfterBallots(parent: BoardHead, ids: readonly string[]): BoardHead {
   assert(parent.height + ids.length <= MAX_ARCHIVE_FILES, 'a board has its limit')
   let [hash, height] = [toHex(parent.hash), parent.height]
@@ -140,14 +143,20 @@ export function headAfterBallots(parent: BoardHead, ids: readonly string[]): Boa
   return { hash: fromHex(hash)!, height }
 }
 
-/** Writes the same text as `eventShape.write`, but faster, because a board has an event for each ballot. */
+/**
+ * Writes the same text as `eventShape.write`, but faster. Speed matters because a board has an event for each
+ * ballot.
+ */
 function eventText(parent: string | undefined, height: number, type: EventType, payload?: string): string {
   const before = parent === undefined ? '' : `"parent":"${parent}",`
   const after = payload === undefined ? '' : `,"payload":"${payload}"`
   return `{${before}"height":${height},"type":"${type}"${after}}`
 }
 
-/** Parses the event that follows `parent` on a board. Refuses any event that cannot follow it. */
+/**
+ * Parses the event after `parent` on a board. Refuses an event whose parent, height, type or payload does not
+ * fit this position.
+ */
 export function followingEvent(
   parent: BoardHead | undefined,
   json: string,
@@ -170,9 +179,9 @@ const BALLOT_PARTS = ['{"parent":"', '","height":', ',"type":"Ballot","payload":
 const [ZERO, NINE] = [0x30, 0x39]
 
 /**
- * Whether this is the JSON of a ballot's event with this parent, height (from 1) and payload. The hashes are
- * given as hexadecimal digits. This takes a tenth of the time of parsing the event, and an archive has one
- * for each ballot.
+ * Whether `json` is exactly the Ballot event with this parent, height (from 1) and payload. The hashes are
+ * given as hexadecimal digits. Comparing takes a tenth of the time of parsing, which matters because an
+ * archive has an event for each ballot.
  */
 export function isBallotAfter(
   json: Uint8Array,

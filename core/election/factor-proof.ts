@@ -4,9 +4,9 @@
  *
  * The challenge of Belenios' own proof (specification 4.20) does not hash the factor. So a trustee can choose
  * a false factor after the challenge, and that proof still verifies. Here a digest first fixes the key, all
- * alphas and all factors. It gives a weight of 128 bits to each pair, and one proof of Chaum and Pedersen
- * shows that the weighted sum of the factors is the same power of the weighted sum of the alphas as the key
- * is of g (the small exponents test of Bellare, Garay and Rabin 1998).
+ * alphas and all factors. The digest determines a 128-bit weight for each alpha and its factor. Let A be the
+ * weighted sum of the alphas, and F that of the factors. One Chaum-Pedersen proof shows that F = [x]A for the
+ * same x as in key = [x]g (the small exponents test of Bellare, Garay and Rabin 1998).
  *
  * A weighted sum can hide a component of small order, so the subgroup of every factor is checked. The key and
  * the alphas are `Point`s, which are in the subgroup. For an empty tally, the proof only shows knowledge of
@@ -63,7 +63,8 @@ export function proveFactors(
   assert(hasShapeOf(tally, factors), 'there is one factor for each ciphertext')
   const statement = statementOf(election, tally, multiplySecret(GENERATOR, privateKey), factors)
   const base = weightedSum(statement.alphas, weightsOf(statement))
-  // The nonce also depends on the key and the statement, so that repeated randomness does not reveal the key.
+  // The nonce also depends on the key and the statement, so that a random source that repeats itself does not
+  // reveal the key.
   const w = deriveScalar(
     concatAll([random(32), utf8(privateKey.toString(16))]),
     `factor-nonce|${statement.digest}`,
@@ -73,7 +74,7 @@ export function proveFactors(
 }
 
 /**
- * Verifies that every factor is the same power of its alpha as `publicKey` is of g. Accepts untrusted factors
+ * Verifies that each factor equals alpha^x for the same x as in `publicKey` = g^x. Safe for untrusted factors
  * and proofs.
  */
 export function verifyFactors(
@@ -128,7 +129,7 @@ function statementOf(election: Decrypted, tally: EncryptedTally, key: Point, row
   return { alphas, factors, digest: toHex(sha256(concatAll([utf8(head), alphas, factors]))) }
 }
 
-/** Derives one weight for each factor. Each hash gives two. */
+/** Derives a 128-bit weight for each factor. Each SHA-256 hash gives two weights. */
 function weightsOf({ factors, digest }: Statement): readonly bigint[] {
   let hash = ''
   return Array.from({ length: factors.length / POINT_BYTES }, (_, i) => {

@@ -1,14 +1,14 @@
 /**
- * Finds the wrong items among many by halving, with a test that only says whether all items of a group are
- * right. The cost has a limit.
+ * Finds the wrong items in a list by repeated halving, using a test that only says whether a whole group is
+ * right. The total cost of the tests is limited.
  */
 
 /** `unknown`: the search reached its limit before it could decide. */
 export type Found = 'right' | 'wrong' | 'unknown'
 
 /**
- * Searches until the tests have cost `passes` times a test of all items. One wrong item costs up to two
- * passes besides the first.
+ * Classifies each item. The search stops when the tests have covered `passes` times the number of items. The
+ * first test of all items is one pass; finding one wrong item takes up to two more passes.
  */
 export function findWrong<T>(
   items: readonly T[],
@@ -17,7 +17,10 @@ export function findWrong<T>(
 ): readonly Found[] {
   const found: Found[] = items.map(() => 'unknown')
   let left = passes * items.length
-  /** Returns whether all of from..to-1 are right. With `isOneWrong`, it skips the test of the whole group. */
+  /**
+   * Returns whether the items from..to-1 are all right. `isOneWrong` means that the group is known to have a
+   * wrong item, so the test of the whole group is skipped.
+   */
   const search = (from: number, to: number, isOneWrong: boolean): boolean => {
     if (!isOneWrong) {
       left -= to - from

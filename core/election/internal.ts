@@ -1,6 +1,6 @@
 /**
- * Exports for the other folders that are not part of the released library (`index.ts`): exchanges, shuffles,
- * and more functions for questions of any type.
+ * Exports that other folders need but that are not part of the released library (`index.ts`): exchanges,
+ * shuffles, and more functions for questions of any type.
  */
 
 export { createAnyBallot, encryptAnyBallot, type PlainAnswer, signAnyBallot } from './create-ballot.ts'

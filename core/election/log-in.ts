@@ -2,10 +2,10 @@
  * Enrolment with a log-in: one log-in at an identity provider (OpenID Connect) authorises the tickets of one
  * voter.
  *
- * A ticket is a public credential for a named roll: that of the election itself, or of an exchange
- * (`exchange/exchange.ts`). The device sends the provider a nonce, which the provider signs into its token.
- * The nonce is a hash of the tickets and of random bytes. So a token is valid for these tickets only, and the
- * provider learns nothing about them.
+ * A ticket is a public credential on a roll whose voters the registrars know by name: the roll of the
+ * election itself, or of an exchange (`exchange/exchange.ts`). The device sends the provider a nonce, which
+ * the provider signs into its token. The nonce is a hash of the tickets and of random bytes. So a token is
+ * valid for these tickets only, and the provider learns nothing about them.
  */
 import { assert, toHex } from '../base/index.ts'
 import { sha256 } from '../crypto/index.ts'
@@ -18,7 +18,10 @@ export interface Ticket {
 }
 
 export const SALT_BYTES = 32
-/** Maximum tickets of one log-in: for each weight, one for the exchange and one for its reserve. */
+/**
+ * Maximum number of tickets for one log-in. For each weight, a voter needs one ticket for the exchange and
+ * one for its reserve.
+ */
 export const MAX_TICKETS = 64
 
 /** Computes the nonce that binds a log-in to these tickets: 64 hexadecimal digits. */

@@ -1,5 +1,5 @@
 /**
- * Finds the first ciphertext or proof in which a ballot differs from the one that its opening gives
+ * Finds the first ciphertext or proof in which a ballot differs from the ballot recomputed from its opening
  * (`opening.ts`).
  */
 import { equalBytes, toHex } from '../base/index.ts'
@@ -18,7 +18,8 @@ import type { EncodedCiphertext, Proof } from './types.ts'
 type Answers = Pick<AnyBallot, 'answers'>
 
 /**
- * Describes the first difference between two ballots that are known to differ. `again` encrypts `answers`.
+ * Describes the first difference between two ballots that are known to differ. `again` is the ballot
+ * recomputed from the claimed `answers`.
  */
 export function ballotDifference(
   ballot: Answers,

@@ -2,8 +2,8 @@
  * Opened ballots (Benaloh, Simple verifiable elections, 2006; T39), by which a voter detects a device that
  * encrypts other answers than it shows. The device commits to a ballot before it learns whether the voter
  * casts or opens it. To open it, the device reveals all random bytes of the encryption, so that any other
- * device can repeat it. The random bytes of the signature are never kept, because they would reveal the
- * credential.
+ * device can repeat the encryption. The random bytes of the signature are never kept, because they would
+ * reveal the credential.
  */
 import { assert, concatAll, equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import type { Random } from '../crypto/index.ts'
@@ -32,7 +32,7 @@ export interface Opening {
    * A flat row for each question: a 0 or 1 for each choice, list and candidate, or a number for each answer.
    */
   readonly answers: readonly (readonly number[])[]
-  /** Draws of {@link DRAW_BYTES} bytes, one after the other. */
+  /** The random bytes, as concatenated draws of {@link DRAW_BYTES} bytes each. */
   readonly randomness: Uint8Array
 }
 
@@ -113,8 +113,8 @@ function drawsOf(randomness: Uint8Array): ReadonlySet<string> {
 type AnyAnswers = Pick<AnyBallot, 'answers'>
 
 /**
- * Whether two ballots share the randomness of a ciphertext. Then anyone who sees one of them opened can read
- * the other.
+ * Whether two ballots use the same randomness in any ciphertext. If so, opening one ballot lets anyone
+ * decrypt that ciphertext in the other ballot.
  */
 export function shareRandomness(some: AnyAnswers, others: AnyAnswers): boolean {
   const alphas = ({ answers }: AnyAnswers): readonly string[] =>

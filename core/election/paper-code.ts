@@ -3,8 +3,8 @@
  * polling station, and registrars strike the credential off.
  *
  * The code has the public credential and a proof that its maker knows the private one (Schnorr, as in
- * specification 4.5). The proof covers the election and the polling station. So only its owner can give up a
- * credential, and a code that one station has seen is of no use at another one. Belenios has no such codes.
+ * specification 4.5). The proof covers the election and the polling station. So only a credential's owner can
+ * give it up, and a code that one station has seen is of no use at another one. Belenios has no such codes.
  */
 import {
   equalBytes,
@@ -22,7 +22,7 @@ import { credentialSecret, publicCredential } from './credentials.ts'
 import { isUuid } from './election.ts'
 import { proveKnowledge, verifyKnowledge } from './schnorr.ts'
 
-/** A credential that its owner gives up. All of it is public. */
+/** A code by which a voter gives up a credential. All fields are public. */
 export interface PaperCode {
   /** The id (UUID) of the election. */
   readonly election: string
@@ -50,7 +50,10 @@ export function createPaperCode(
   return { election: uuid, credential: point, proof: encodeProof(proof) }
 }
 
-/** Verifies that the owner of the credential made the code, for this polling station. Accepts any bytes. */
+/**
+ * Verifies that the owner of the credential made the code, for this polling station. Safe for untrusted
+ * bytes.
+ */
 export function verifyPaperCode(
   { election, credential, proof }: PaperCode,
   station: string,
@@ -69,8 +72,8 @@ export function verifyPaperCode(
 const NEUTRAL = encodePoint(IDENTITY)
 
 /**
- * Builds the hashed text. It is unambiguous, because only the station may contain any character, and only the
- * commitment, whose length is fixed, follows it.
+ * Builds the text that the proof hashes. The station's name is the only part that may contain any character,
+ * and only the fixed-length commitment follows it, so the text is unambiguous.
  */
 function codeText(uuid: string, station: string, credential: Uint8Array): (commitment: string) => string {
   const prefix = `psephos/paper/1|Ed25519|${uuid}|${toHex(credential)}|${plainStation(station)}|`
@@ -83,21 +86,21 @@ export function plainStation(name: string): string {
 }
 
 /**
- * Writes the code as text, for a QR code: `psephos:paper/1/UUID/CREDENTIAL/PROOF`, the last two in base64url
- * without padding (RFC 4648, section 5).
+ * Writes the code as text, for a QR code: `psephos:paper/1/UUID/CREDENTIAL/PROOF`. Credential and proof are
+ * in base64url without padding (RFC 4648, section 5).
  */
 export function paperCodeText({ election, credential, proof }: PaperCode): string {
   return `${PREFIX}${election}/${toBase64Url(credential)}/${toBase64Url(proof)}`
 }
 
-/** Whether a text is meant to be a code. It may still be malformed. */
+/** Whether a text begins like a code for voting on paper. The rest may still be malformed. */
 export function isPaperCode(text: string): boolean {
   return text.trimStart().startsWith(PREFIX)
 }
 
 /**
- * Parses the text of a code, but does not verify it. Ignores blanks and line ends that were added when it was
- * copied.
+ * Parses the text of a code, but does not verify it. Ignores spaces and line breaks, which copying may have
+ * added.
  */
 export function parsePaperCode(copied: string): Result<PaperCode, Refusal<'paper-code-invalid'>> {
   const text = copied.replace(/\s+/g, '')

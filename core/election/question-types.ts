@@ -30,7 +30,9 @@ export type AnyQuestion = Question | ListsQuestion | NumbersQuestion
 
 export type AnyElection = Omit<Election, 'questions'> & { readonly questions: readonly AnyQuestion[] }
 
-/** The encrypted answer to a question about lists (4.11.2). Its lists have the shape of the question's. */
+/**
+ * The encrypted answer to a question about lists (4.11.2). `choices` has one row per list of the question.
+ */
 export interface ListsAnswer {
   readonly choices: readonly (readonly EncodedCiphertext[])[]
   /** A 0/1 proof (two branches) for each list and candidate. */

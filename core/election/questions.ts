@@ -3,10 +3,10 @@
  * that is allowed.
  *
  * Stricter than the specification: every question must have an answer, and min must not be negative. Drafts
- * must also have at least one question, and min <= max <= number of answers, because voters could not answer
- * any other question. These two rules do not apply to archives of other servers, as in the official tool.
- * `formats/questions-json.ts` also has the two other types of question, `Lists` and `NonHomomorphic` (4.9.2,
- * 4.9.3), which this module refuses by name.
+ * must also have at least one question, and each question must have min <= max <= number of answers, so that
+ * voters can answer it. As in the official tool, these two rules for drafts do not apply to archives of other
+ * servers. `formats/questions-json.ts` also has the two other types of question, `Lists` and `NonHomomorphic`
+ * (4.9.2, 4.9.3), which this module refuses with the type's name.
  */
 import { ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import {
@@ -27,7 +27,8 @@ import type { Question } from './types.ts'
 export type QuestionsRefusal = Refusal<'questions-invalid' | 'question-type-unsupported'>
 
 /**
- * A question with the fields of its JSON. An absent `blank` means false; existing elections have both forms.
+ * A question as its JSON has it. An absent `blank` means false; existing elections use both an absent field
+ * and `"blank":false`.
  */
 export interface WrittenQuestion {
   readonly answers: readonly string[]
@@ -48,8 +49,8 @@ export const questionShape: Shape<WrittenQuestion> = objectShape(QUESTION_FIELDS
 export const questionsShape: Shape<readonly WrittenQuestion[]> = arrayShape(questionShape, MAX_QUESTIONS)
 
 /**
- * Parses questions from JSON values in Belenios' form, with their fields in any order. Refuses `Lists` and
- * `NonHomomorphic` by name.
+ * Parses questions from JSON values in Belenios' form, with their fields in any order. For a `Lists` or
+ * `NonHomomorphic` question, the refusal names the type.
  */
 export function parseQuestions(json: unknown): Result<readonly Question[], QuestionsRefusal> {
   const unsupported = unsupportedQuestion(json)
@@ -87,8 +88,9 @@ export function writtenQuestion(question: Question): WrittenQuestion {
 }
 
 /**
- * Counts the choices whose votes are added up: one for each answer, and one more if blank is allowed; for
- * lists, each list and each candidate. Zero for numbers, which are not added up.
+ * Counts a question's choices whose votes are added up. A homomorphic question has one per answer, plus one
+ * if blank is allowed. A question with lists has one per list and per candidate. Rankings and grades have
+ * none, because they are not added up.
  */
 export function choiceCount(question: AnyQuestion): number {
   if (isNumbers(question)) return 0
@@ -97,8 +99,8 @@ export function choiceCount(question: AnyQuestion): number {
 }
 
 /**
- * Returns the names of the choices whose votes are added up, as in a result: first the blank vote, if it is
- * allowed; for lists, each list followed by its candidates. None for numbers.
+ * Returns the names of a question's choices in the order of a result. The blank vote comes first, if it is
+ * allowed, and each list is followed by its candidates. Empty for rankings and grades.
  */
 export function choiceNames(question: AnyQuestion, blank: string): readonly string[] {
   if (isNumbers(question)) return []
@@ -130,8 +132,8 @@ export function checkQuestions(
 }
 
 /**
- * Checks the questions of an archive: they must be within the limits. There may be none, and any min and max
- * are valid.
+ * Checks the questions of an archive: they must be within the limits. An empty list and any min and max are
+ * accepted.
  */
 export function readQuestions(
   written: readonly WrittenQuestion[],
@@ -144,16 +146,16 @@ export function questionOf({ answers, blank = false, min, max, question }: Writt
 }
 
 /**
- * Returns the size of an answer in choices. A maximum above the number of answers makes the overall proof
- * longer, so it counts like more choices.
+ * Returns how much a question counts towards MAX_CHOICES. If `max` exceeds the number of answers, the overall
+ * proof gets longer, so the excess counts as extra choices.
  */
 export function choiceCost(question: Question): number {
   return choiceCount(question) + Math.max(0, question.max - question.answers.length)
 }
 
 /**
- * Checks that every question has an answer, and that a ballot for all of them is within the limits. `costOf`
- * is the size of an answer in choices.
+ * Checks that every question has at least one answer, and that all questions together stay within
+ * MAX_CHOICES. `costOf` says how much a question counts towards that limit.
  */
 export function withinLimits<Q extends { readonly answers: readonly unknown[] }>(
   questions: readonly Q[],

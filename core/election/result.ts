@@ -3,8 +3,8 @@
  * the logarithm m. For rankings and grades, it reads the numbers in the point instead.
  *
  * For a `Single` item the factor is the trustee's own. For a `Pedersen` item it is interpolated from the
- * factors of the first `threshold` members, in the order of their numbers. Any other members would give the
- * same factor.
+ * factors of the first `threshold` members, in the order of their numbers. Any other set of `threshold`
+ * members would give the same factor.
  */
 import { assert, concatAll, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import { arithmetic, modOrder, ORDER, type Point } from '../crypto/index.ts'
@@ -34,8 +34,8 @@ export function canCombine(trustees: readonly TrusteeKind[], owners: ReadonlySet
 }
 
 /**
- * Describes each item of the trustees for which these owners' decryptions do not suffice, in one sentence
- * each. Empty if all can be combined.
+ * Returns one sentence for each single trustee or threshold group that lacks decryptions, given that the
+ * trustees in `owners` have decrypted. Empty if the tally can be decrypted.
  */
 export function missingDecryptions(
   trustees: readonly TrusteeKind[],
@@ -49,8 +49,8 @@ export function missingDecryptions(
 }
 
 /**
- * Combines VERIFIED partial decryptions (Lagrange inside Pedersen items) and computes the logarithms up to
- * `totalWeight`.
+ * Combines VERIFIED partial decryptions, by Lagrange interpolation within each threshold group, and finds
+ * each choice's votes as a discrete logarithm up to `totalWeight`.
  */
 export function computeResult(
   trustees: readonly TrusteeKind[],
@@ -82,8 +82,9 @@ export function computeAnyResult(
 }
 
 /**
- * Decrypts a tally. A row is counted as votes unless `questions` says that it holds numbers. The ledger
- * stores a refusal's detail in its state, so the two forms of `placeText` must never change.
+ * Decrypts a tally. Each row is decrypted to vote counts, unless its entry in `questions` has rankings or
+ * grades. The ledger stores a refusal's detail in its state, so the texts from both callers' `placeText` must
+ * never change.
  */
 function decrypt(
   questions: readonly AnyQuestion[],
@@ -150,7 +151,7 @@ export function combineDecryptions(
   return ok(tally.ciphertexts.map((row) => row.map(() => points[next++]!)))
 }
 
-/** Computes the Lagrange coefficient at 0 of one number among several (4.21). */
+/** Computes the Lagrange coefficient at 0 for member `own` among the members `numbers` (4.21). */
 function lagrange(numbers: readonly number[], own: number): bigint {
   let [numerator, denominator] = [1n, 1n]
   for (const other of numbers) {
@@ -161,7 +162,10 @@ function lagrange(numbers: readonly number[], own: number): bigint {
   return modOrder(numerator * invert(denominator, ORDER))
 }
 
-/** Inverts a nonzero number modulo a prime. For public numbers only, because its time depends on them. */
+/**
+ * Inverts a nonzero number modulo a prime. For public numbers only, because its running time depends on the
+ * input.
+ */
 export function invert(value: bigint, modulus: bigint): bigint {
   let [a, b, u, v] = [((value % modulus) + modulus) % modulus, modulus, 1n, 0n]
   while (a !== 0n) {
@@ -190,7 +194,7 @@ function items(trustees: readonly TrusteeKind[]): readonly Item[] {
 const present = (members: readonly number[], owners: ReadonlySet<number>): readonly number[] =>
   members.filter((member) => owners.has(member))
 
-/** Adds counts of the same questions. */
+/** Adds two results for the same questions, choice by choice. */
 export function addCounts(some: Counts, more: Counts): Counts {
   return some.map((row, i) => row.map((count, k) => count + (more[i]?.[k] ?? 0n)))
 }

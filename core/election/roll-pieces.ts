@@ -18,8 +18,8 @@ export type RollRefusal = Refusal<
 >
 
 /**
- * A roll, or some lines of it, in flat arrays: 40 bytes a voter. The place of a voter is its line in the
- * list, counted from 0.
+ * A roll, or some of its lines, in flat arrays of 40 bytes per voter. A voter's *place* is the index of the
+ * voter's line.
  */
 export interface FlatRoll {
   readonly voters: number
@@ -41,8 +41,8 @@ const NO_LIST = 'not the canonical JSON of a list'
 const NO_LINE = 'is not "point" or "point,weight"'
 
 /**
- * Yields the pieces in order, and stops after the first refusal. It does not check the credentials:
- * `credentialsRefusal` does that.
+ * Yields the pieces in order, and stops after the first refusal. The credentials are not checked here, but by
+ * `credentialsRefusal`.
  */
 export function* rollPieces(
   json: ByteSource,
@@ -66,7 +66,10 @@ export function* rollPieces(
   }
 }
 
-/** Reads the lines of one piece, or fewer if the list ends. `before` is the number of earlier lines. */
+/**
+ * Reads up to PIECE_VOTERS lines, or fewer if the roll ends. `before` is the number of lines in earlier
+ * pieces.
+ */
 function readLines(
   text: Uint8Array,
   before: number,

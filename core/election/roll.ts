@@ -33,7 +33,8 @@ export function parsePublicCredentials(
   json: string,
   leastWeight: 0n | 1n = 1n,
 ): Result<{ readonly entries: readonly RollEntry[]; readonly weighted: boolean }, RollRefusal> {
-  // One character more than the limit is enough for a refusal.
+  // Encode at most one character past the limit, which is enough for `parseRoll` to refuse a text that is too
+  // long.
   const roll = parseRoll(utf8(json.slice(0, MAX_ROLL_JSON + 1)), leastWeight)
   if (!roll.ok) return roll
   const { voters, isWeighted, weights } = roll.value
@@ -44,8 +45,8 @@ export function parsePublicCredentials(
 }
 
 /**
- * Like {@link parsePublicCredentials}, but for UTF-8 bytes and a roll of any size: it makes no text, object
- * or bigint for a voter.
+ * Like {@link parsePublicCredentials}, but takes UTF-8 bytes and suits very large rolls, because it keeps no
+ * string, object or bigint per voter.
  */
 export function parseRoll(json: Uint8Array, leastWeight: 0n | 1n = 1n): Result<FlatRoll, RollRefusal> {
   const roll = scanRoll(json, Number(leastWeight))
@@ -69,7 +70,7 @@ export function weightRefusal(totalWeight: bigint): Result<never, RollRefusal> |
     : undefined
 }
 
-/** Finds the place of a credential on the roll, or undefined if it is not there. Accepts any bytes. */
+/** Finds the place of a credential on the roll, or undefined if it is not there. Safe for untrusted bytes. */
 export function placeOnRoll({ voters, credentials }: FlatRoll, credential: Uint8Array): number | undefined {
   if (credential.length !== POINT_BYTES) return undefined
   let [low, high] = [0, voters]
@@ -87,7 +88,7 @@ function credentialAt({ credentials }: FlatRoll, place: number): Uint8Array {
   return credentials.subarray(place * POINT_BYTES, (place + 1) * POINT_BYTES)
 }
 
-/** Reads a roll without checking its credentials and its weight. */
+/** Reads a roll without checking its credentials or its total weight. */
 function scanRoll(json: Uint8Array, leastWeight: number): Result<FlatRoll, RollRefusal> {
   const room = Math.min(Math.floor(json.length / (2 * POINT_BYTES + 3)), MAX_ROLL_ENTRIES)
   const credentials = new Uint8Array(room * POINT_BYTES)
@@ -111,9 +112,9 @@ function scanRoll(json: Uint8Array, leastWeight: number): Result<FlatRoll, RollR
 }
 
 /**
- * Refuses the first credential that is not a point of the subgroup, or neutral, or not after the one before
- * it. This takes much longer than reading a roll. `line` is the number of lines before these credentials, and
- * `last` the credential of the last one.
+ * Returns a refusal for the first credential that is outside the subgroup, is the neutral element, or does
+ * not sort after the previous credential. This check takes much longer than parsing the roll. `line` is the
+ * number of lines before these credentials, and `last` is the credential on the last of those lines.
  */
 export function credentialsRefusal(
   credentials: Uint8Array,

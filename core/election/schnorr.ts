@@ -36,8 +36,8 @@ export function verifyKnowledge(key: Point, proof: Proof, text: (commitment: str
 }
 
 /**
- * Proves that two points are the same power of g and `base` (Chaum, Pedersen 1992). `text` builds the hashed
- * text.
+ * Proves that g^x and `base`^x have the same exponent x = `secret` (Chaum, Pedersen 1992). `text` builds the
+ * hashed text from the commitments.
  */
 export function proveSamePower(
   secret: bigint,
@@ -65,7 +65,7 @@ export function proveSamePowers(
   })
 }
 
-/** Verifies that `key` is the same power of g as `power` is of `base`. */
+/** Verifies that `key` = g^x and `power` = `base`^x for the same x. */
 export function verifySamePower(
   { key, base, power }: { readonly key: Point; readonly base: Point; readonly power: Point },
   { challenge, response }: Proof,

@@ -1,9 +1,11 @@
 /**
- * The seal of a register: one proof that its author knows the secrets of all its credentials. The proof also
- * binds each credential to its owner. docs/protocol.md defines its bytes.
+ * The seal of a register, which is a list of public credentials with their owners. The seal is one proof that
+ * the register's author knows the secrets of all these credentials. The proof also binds each credential to
+ * its owner. docs/protocol.md defines its bytes.
  *
- * A digest of all lines gives a weight to each credential, and a Schnorr proof shows the secret of the
- * weighted sum. Without weights, one chosen credential could cancel all others.
+ * A digest of all lines gives a weight to each credential, and a Schnorr proof shows knowledge of the
+ * weighted sum's secret. Without weights, a forger could choose one credential that cancels all the others in
+ * the sum.
  */
 import { concatAll, toHex } from '../base/index.ts'
 import { arithmetic, combination, IDENTITY, modOrder, type Random, sha256Hex } from '../crypto/index.ts'
@@ -28,7 +30,7 @@ export interface SealedRegister {
 const WEIGHT_DIGITS = 32
 const POINTS_AT_ONCE = 8192
 
-/** Returns a digest of the credentials of a roll, in any order, and of the votes that each one has. */
+/** Hashes a roll's credentials and their weights. The order of the entries does not matter. */
 export function rollDigest(entries: readonly { credential: Uint8Array; weight: bigint }[]): string {
   const hashes = entries.map(({ credential, weight }) =>
     sha256Hex(`seal-entry|${toHex(credential)}|${weight}`),
@@ -49,7 +51,7 @@ export function createSeal(
   return encodeProof(proveKnowledge(modOrder(sum), sealText(digest), random))
 }
 
-/** Verifies the seal of a register, whose lines may be in any order. Accepts any bytes as the seal. */
+/** Verifies the seal of a register, whose lines may be in any order. Safe for an untrusted seal. */
 export function verifySeal(register: SealedRegister, seal: Uint8Array): boolean {
   const proof = decodeProof(seal)
   if (proof === undefined) return false

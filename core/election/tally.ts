@@ -1,8 +1,9 @@
 /**
  * The encrypted tally (specification 4.18): for each question and choice, the product of the ballots'
- * ciphertexts, each raised to the weight of its voter. The row of a question for numbers is empty, because
- * its ciphertexts are shuffled instead of added up. A replaced ballot is added again with the negated weight.
- * Without ballots, every ciphertext is a pair of neutral elements, as in the official tool (tried).
+ * ciphertexts, each raised to the weight of its voter. The row of a question with rankings or grades is
+ * empty, because its ciphertexts are shuffled instead of added up. A replaced ballot is removed by adding it
+ * with the negated weight. Without ballots, every ciphertext is a pair of neutral elements, as in the
+ * official tool (found by running it).
  */
 import { assert, concatAll, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import {
@@ -52,13 +53,13 @@ export function emptyTally(questions: readonly AnyQuestion[]): EncryptedTally {
 export interface WeightedBallot {
   readonly ballot: AnyBallot
   readonly weight: bigint
-  /** The ballot's accelerator. A right one speeds up the addition, and a wrong one has no effect. */
+  /** The ballot's accelerator. A correct accelerator speeds up the addition, and a wrong one is ignored. */
   readonly accelerator?: Uint8Array | undefined
 }
 
 /**
- * Adds VERIFIED ballots, whose points are decoded without the subgroup check. One call with many ballots
- * costs less than many calls.
+ * Adds ballots to a tally. They must be VERIFIED, because their points are decoded without the subgroup
+ * check. One call with many ballots is faster than one call per ballot.
  */
 export function addBallots(tally: EncryptedTally, ballots: readonly WeightedBallot[]): EncryptedTally {
   if (ballots.length === 0 || tally.ciphertexts.flat().length === 0) return tally
@@ -97,7 +98,10 @@ function choicePoints({ answers }: AnyBallot, counts: readonly number[]): Uint8A
   return concatAll(rows.flatMap((row) => row.flatMap(({ alpha, beta }) => [alpha, beta])))
 }
 
-/** Finds the places where two tallies differ. A question or choice in only one of them is a difference. */
+/**
+ * Finds the ciphertexts in which two tallies differ. A question or choice that only one tally has counts as a
+ * difference.
+ */
 export function differingCiphertexts(
   { ciphertexts: a }: EncryptedTally,
   { ciphertexts: b }: EncryptedTally,
@@ -119,7 +123,8 @@ export function tallyJson(tally: EncryptedTally): string {
 }
 
 /**
- * Parses a tally from canonical JSON and checks its points. Does not compare its shape with any questions.
+ * Parses a tally from canonical JSON and checks its points. Does not check that its rows match an election's
+ * questions.
  */
 export function parseTally(json: string): Result<EncryptedTally, Refusal<'tally-malformed'>> {
   const ciphertexts = decodeJson(tallyShape(), json, MAX_TALLY_JSON, 'tally-malformed')

@@ -22,7 +22,7 @@ import {
 import { MAX_ARCHIVE_FILE_BYTES, MAX_ARCHIVE_FILES } from './limits.ts'
 
 const BLOCK = 512
-/** Headers and contents start at multiples of this. */
+/** Size of a tar block. Headers and contents start at multiples of this size. */
 export const TAR_BLOCK_BYTES: number = BLOCK
 const NOTHING = new Uint8Array(BLOCK)
 const NAME_BYTES = 100
@@ -46,7 +46,7 @@ export function encodeTar(files: Iterable<TarFile>, time: number): Uint8Array {
   return concatAll(parts)
 }
 
-/** Writes one file of a tar: header, content, padding. A tar consists only of such files. */
+/** Writes one file of a tar: header, content, padding. A whole tar is just a concatenation of these parts. */
 export function encodeTarFile({ name, content }: TarFile, time: number): readonly Uint8Array[] {
   const { header, end } = tarFrame(name, content.length, time)
   return [header, content, end]
@@ -85,9 +85,9 @@ export function sourceOf(bytes: Uint8Array): ByteSource {
 }
 
 /**
- * Makes a source that reads at least `aheadBytes` at once, because most readers read sequentially. `read`
- * reads exactly the bytes that it is asked for. The caller may keep the returned bytes, because they are
- * never overwritten.
+ * Creates a source that reads at least `aheadBytes` at once, because most callers read sequentially. The
+ * argument `read` must return exactly the requested bytes. Callers may keep the bytes that the source
+ * returns, because they are never overwritten.
  */
 export function readingAhead(
   length: number,
@@ -141,7 +141,10 @@ export async function* arrivingTarFiles(
 ): AsyncGenerator<Result<DatedFile, Refused>, void> {
   const next = createReader(limits)
   let waiting: Uint8Array[] = []
-  /** Offset of the waiting bytes in the tar, their number, and how many the next file needs. */
+  /**
+   * The offset of the buffered bytes in the tar, the number of buffered bytes, and the number that the next
+   * file needs.
+   */
   let [start, length, needed] = [0, 0, BLOCK]
   for await (const piece of pieces) {
     waiting.push(piece)
@@ -167,8 +170,8 @@ export async function* arrivingTarFiles(
 const EMPTY: Result<never, Refused> = refuse('archive-malformed', 'empty')
 
 /**
- * Returns how many bytes are needed to read or refuse the first file. A bad header is refused without its
- * content.
+ * Returns how many bytes must be buffered to read or refuse the first file in `bytes`. If the header is
+ * invalid, the header alone is enough.
  */
 function neededBytes(bytes: Uint8Array, limits: TarLimits): number {
   const size = (bytes.length < BLOCK ? undefined : readHeader(bytes.subarray(0, BLOCK)))?.size ?? 0
@@ -237,7 +240,7 @@ put(BLANK, 116, '0000000\0')
 put(BLANK, CHECKSUM_AT, '        ')
 put(BLANK, TYPE_AT, '0')
 const BLANK_SUM: number = BLANK.reduce((sum, byte) => sum + byte, 0)
-/** Reused buffer for the expected header, because every file that is read needs one. */
+/** A reused buffer for the expected header. It saves an allocation for every file that is read. */
 const EXPECTED: Uint8Array = new Uint8Array(BLOCK)
 
 function writeHeader(block: Uint8Array, name: string, size: number, time: number): Uint8Array {

@@ -5,7 +5,7 @@
  *
  * Releases before 2.5.1 made no signatures over certificates and no contexts. Such parameters can be read but
  * are invalid, as in the official tool (3.0): without these signatures, members cannot know that all of them
- * saw the same certificates. If they were optional, an attacker could remove them unnoticed.
+ * saw the same certificates. If the signatures were optional, an attacker could remove them unnoticed.
  */
 import { type Refusal, type Result, refuse } from '../base/index.ts'
 import { IDENTITY, type Point, pointToHex } from '../crypto/index.ts'
@@ -17,8 +17,8 @@ import { knowledgeText, verifyKnowledge, verifyMessage } from './schnorr.ts'
 import type { ThresholdParameters } from './types.ts'
 
 /**
- * Computes the sub-key of a Pedersen item: the product of all constant coefficients. Refused if a commitment
- * cannot be read.
+ * Computes the joint public key of a threshold group: the product of the commitments to all members' constant
+ * coefficients. Refused if a commitment cannot be parsed.
  */
 export function thresholdKey(parameters: ThresholdParameters): Result<Point, Refusal<'trustees-invalid'>> {
   let key = IDENTITY

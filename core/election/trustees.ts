@@ -1,8 +1,8 @@
 /**
- * The trustees of an election (specification 4.5 and 4.7). Each trustee of a `Single` item must decrypt; of a
- * `Pedersen` item, as many as its threshold. The product of the sub-keys of all items is the election's key.
- * Each key share has a proof that the trustee knows its private part, so no trustee can choose a share that
- * cancels out the others.
+ * The trustees of an election (specification 4.5 and 4.7). The list of trustees has two kinds of items. A
+ * `Single` item is one trustee, who must decrypt. A `Pedersen` item is a group, of which `threshold` members
+ * must decrypt. The election's key is the product of the public keys of all items. Each key share has a proof
+ * that the trustee knows its private part, so no trustee can choose a share that cancels out the others.
  *
  * The official server adds `name`, which is not in the specification. Stricter than the specification: no key
  * is the neutral element; a `Single` key has no signature, because nothing could verify it; and no two
@@ -153,7 +153,10 @@ function copiedKeys(trustees: readonly TrusteeKind[]): readonly string[] {
   return problems
 }
 
-/** Computes the election key y: the product of the sub-keys. The trustees must be valid. */
+/**
+ * Computes the election key y: the product of the public keys of all single trustees and threshold groups.
+ * The trustees must be valid.
+ */
 export function electionKey(trustees: readonly TrusteeKind[]): Point {
   return trustees
     .map((item) => (item.kind === 'single' ? item.key.publicKey : unwrap(thresholdKey(item.parameters))))

@@ -61,7 +61,10 @@ export interface EncryptedAnswer {
   readonly choices: readonly EncodedCiphertext[]
   /** A 0/1 proof (two branches) for each choice. */
   readonly individualProofs: readonly (readonly Proof[])[]
-  /** One branch for each value in min..max, after one more branch if blank is allowed. */
+  /**
+   * One branch for each value in min..max. If blank is allowed, an extra branch for the blank vote comes
+   * first.
+   */
   readonly overallProof: readonly Proof[]
   /** Two branches; present only if blank is allowed. */
   readonly blankProof?: readonly Proof[]
@@ -75,8 +78,8 @@ export interface Ballot {
   readonly credential: Uint8Array
   readonly answers: readonly EncryptedAnswer[]
   /**
-   * Schnorr signature over the rest (4.16). The signed `hash` is not stored, because it follows from the
-   * rest.
+   * A Schnorr signature over the ballot's other fields (4.16). The signed `hash` is not stored, because it
+   * can be computed from those fields.
    */
   readonly signature: Proof
 }
@@ -126,7 +129,10 @@ export interface TrusteePublicKey {
   readonly publicKey: Point
   readonly proof: Proof
   readonly signature?: Proof
-  /** Written by the official server, never by psephos. No proof or signature covers it. */
+  /**
+   * The trustee's name, which the official server writes but psephos never does. No proof or signature covers
+   * it.
+   */
   readonly name?: string
 }
 
@@ -159,7 +165,7 @@ export interface PartialDecryption {
   readonly proofs: readonly (readonly Proof[])[]
 }
 
-/** Votes for each question and choice. If blank is allowed, the first count is that of blank votes. */
+/** Votes for each question and choice. If a question allows blank votes, its row begins with their number. */
 export type Counts = readonly (readonly bigint[])[]
 
 export type EventType =

@@ -1,6 +1,6 @@
 /**
- * Verifies many ballots at once with their accelerators, also those of different elections. Two sums with
- * random weights cover all equations of all proofs (the small exponents test of Bellare, Garay and Rabin
+ * Verifies many ballots at once with their accelerators, even if they belong to different elections. Two sums
+ * with random weights cover all equations of all proofs (the small exponents test of Bellare, Garay and Rabin
  * 1998, with the sparse exponents of Cheon and Lee 2006). docs/accelerators.md has the argument.
  *
  * If a ballot passes, `verifyBallot` would accept it. A ballot that fails may still be valid: only
@@ -24,7 +24,10 @@ import { MAX_BATCH_BALLOTS, MAX_SEARCH_PASSES } from './limits.ts'
 import type { Ballot, BallotRefusal, Election } from './types.ts'
 import { verifyBallots } from './verify-ballot.ts'
 
-/** A ballot's compact form, which must have been decoded before, with the accelerator that came with it. */
+/**
+ * A ballot in its compact form, with the accelerator that came with it. `encoded` must already be known to
+ * decode without error.
+ */
 export interface SentBallot {
   readonly election: Election
   readonly encoded: Uint8Array
@@ -36,11 +39,14 @@ export interface SentBallot {
 export interface BallotOutcome {
   readonly verdict: Result<void, BallotRefusal>
   /**
-   * A wrong accelerator costs this node time, so its sender should lose priority. The accelerator of an
-   * invalid ballot is always wrong.
+   * Whether an accelerator came with the ballot, and was correct. A wrong accelerator costs this node time,
+   * so its sender should lose priority. An invalid ballot's accelerator always counts as wrong.
    */
   readonly accelerator: 'none' | 'right' | 'wrong'
-  /** The right accelerator of a valid ballot, if none came with it and one was wanted. */
+  /**
+   * The accelerator that this node computed. Present only if the ballot is valid, came without one, and
+   * `wantsAccelerator` was set.
+   */
   readonly made?: Uint8Array
 }
 
@@ -51,7 +57,8 @@ export interface BatchTools {
 }
 
 /**
- * Returns the verdicts of `verifyBallot` on many ballots. This is faster for ballots with right accelerators.
+ * Verifies many ballots, with the same results as `verifyBallot`. Ballots with a correct accelerator are
+ * verified faster.
  */
 export function verifySentBallots(all: readonly SentBallot[], tools: BatchTools): readonly BallotOutcome[] {
   const sent = all.map(withAccelerator)
@@ -61,8 +68,8 @@ export function verifySentBallots(all: readonly SentBallot[], tools: BatchTools)
   return sent.map(({ accelerator }, index): BallotOutcome => {
     const isMade = all[index]!.accelerator === undefined && accelerator !== undefined
     const verdict = found[index] === 'right' ? ok(undefined) : exact[next++]!
-    // If the search stopped before it decided, the accelerator's points are right for this ballot. So the
-    // accelerator is right if the ballot is valid.
+    // `unknown` means that the accelerator passed all checks except the equations, which the search did not
+    // reach. So the accelerator is right if the ballot is valid.
     const isRight = found[index] === 'right' || (verdict.ok && found[index] === 'unknown')
     if (isMade) return { verdict, accelerator: 'none', ...(isRight ? { made: accelerator } : {}) }
     if (accelerator === undefined) return { verdict, accelerator: 'none' }
@@ -71,8 +78,8 @@ export function verifySentBallots(all: readonly SentBallot[], tools: BatchTools)
 }
 
 /**
- * Creates the accelerator of a ballot that wants one. The ballot is then verified with it like any other,
- * which shows whether the accelerator is right.
+ * Computes an accelerator if the ballot has none and `wantsAccelerator` is set. The batch then checks the
+ * computed accelerator in the same way as a received one.
  */
 function withAccelerator(sent: SentBallot): SentBallot {
   if (sent.accelerator !== undefined || sent.wantsAccelerator !== true) return sent
@@ -86,7 +93,10 @@ function decoded({ encoded }: SentBallot): Ballot {
   return ballot.value
 }
 
-/** Verifies ballots exactly. Consecutive ballots of the same election are verified together. */
+/**
+ * Verifies ballots without accelerators, by recomputing every commitment. Consecutive ballots of the same
+ * election are verified together.
+ */
 function verifyExactly(sent: readonly SentBallot[]): readonly BallotOutcome['verdict'][] {
   const verdicts: BallotOutcome['verdict'][] = []
   for (let from = 0; from < sent.length; ) {
@@ -100,8 +110,8 @@ function verifyExactly(sent: readonly SentBallot[]): readonly BallotOutcome['ver
 }
 
 /**
- * Verifies ballots by their accelerators alone. `wrong`: the accelerator is missing or not that of a valid
- * ballot. `unknown`: the search for wrong ballots reached its limit.
+ * Verifies ballots using only their accelerators. `wrong` means that the accelerator is missing or wrong, or
+ * the ballot is invalid. `unknown` means that the search for invalid ballots reached its limit first.
  */
 export function verifyAccelerated(
   sent: readonly SentBallot[],
@@ -120,17 +130,20 @@ export function verifyAccelerated(
   return found
 }
 
-/** A ballot of the right shape with an accelerator of the right length, and its index in `sent`. */
+/**
+ * A ballot that can join a batch, because it has the right shape and an accelerator of the right length.
+ * `index` is its position in `sent`.
+ */
 type Candidate = BatchRecord & { readonly index: number }
 
-/** The candidates of an election. */
+/** The ballots of one election that can join a batch. */
 interface Candidates extends BatchGroup {
   readonly records: Candidate[]
 }
 
 /**
- * Divides the candidates into batches of limited ballots and points. Elections share batches, because a
- * ballot alone costs several times as much.
+ * Divides the ballots into batches within MAX_BATCH_BALLOTS and MAX_BATCH_POINTS. Different elections share
+ * batches, because a ballot that is verified alone costs several times as much as one in a large batch.
  */
 function batchesOf(sent: readonly SentBallot[]): readonly (readonly Candidates[])[] {
   const batches: Candidates[][] = []

@@ -5,7 +5,8 @@
  * Cheap checks come first (T10): election and shape, then credential and signature, which only the owner of a
  * credential can make, and last the ciphertexts and their proofs. Each point must be canonical, on the curve
  * and in the subgroup before any result that depends on it is used (T05, T06). Many ballots are verified
- * together, because they share arithmetic. Each gets the same verdict as it would alone.
+ * together, so that they can share computations. Each ballot gets the same result as if it were verified
+ * alone.
  */
 import { ok, type Result, toHex } from '../base/index.ts'
 import { type Arithmetic, arithmetic, GOOD_POINT, hashToScalar } from '../crypto/index.ts'
@@ -22,17 +23,20 @@ import type { Ballot, BallotRefusal, Election, Place, Question } from './types.t
 type Verdict = Result<void, BallotRefusal>
 const GOOD: Verdict = ok(undefined)
 
-/** The faults of each of some ballots or answers. */
+/** One list of faults for each ballot, or for each answer. */
 type Faults = readonly (readonly BallotRefusal[])[]
 
-/** Verifies a ballot except for the roll: election, shape, points, every proof, signature. */
+/**
+ * Verifies a ballot's election, shape, points, proofs and signature. Does not check that its credential is on
+ * the roll.
+ */
 export function verifyBallot(election: Election, ballot: Ballot): Verdict {
   return verifyBallots(election, [ballot])[0]!
 }
 
 /**
- * Verifies many ballots and returns the verdicts in their order. Tests and benchmarks can choose another
- * arithmetic than the fastest one.
+ * Verifies many ballots and returns one result per ballot, in order. Tests and benchmarks use `by` to choose
+ * another arithmetic than the fastest one.
  */
 export function verifyBallots(
   election: Election,
@@ -42,7 +46,7 @@ export function verifyBallots(
   return verdicts(election, ballots, by)
 }
 
-/** Verifies ballots of any election, and returns the verdicts in their order. */
+/** Verifies ballots with questions of any type, and returns one result per ballot, in order. */
 export function verifyAnyBallots(
   election: AnyElection,
   ballots: readonly AnyBallot[],
@@ -63,7 +67,8 @@ function verdicts(election: AnyElection, ballots: readonly AnyBallot[], by: Arit
 
 /**
  * Finds each ballot's faults in this order: shape, signature, homomorphic answers, lists, numbers. The first
- * one is the verdict. Unless `isEveryFault`, it skips the costly proofs of ballots with a bad signature.
+ * fault becomes the ballot's refusal. Unless `isEveryFault` is set, the costly proofs of a ballot with a bad
+ * signature are skipped.
  */
 function faults(
   election: AnyElection,

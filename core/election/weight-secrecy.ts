@@ -5,13 +5,13 @@
  * for example, a total of 5 can only consist of the votes of the first and the third voter. The measure is
  * the number of voters whose vote an observer can name with a certainty of 95 percent or more, if every voter
  * chose one of two equally likely answers.
- * - For small electorates the count is exact: it goes through all ways of voting, by the total that each
- *   gives.
- * - For larger ones, the votes of each weight, from the smallest up, add uncertainty (bits) and widen the
- *   range of totals (bits, as in a normal distribution). Votes stay readable if the range grows faster. If a
- *   total has 2^D explanations, a vote is the same in all of them with a probability of about exp(-2^(D-1)).
- *   The vote of a voter who is weighted far above the standard deviation of all lighter voters' total is
- *   readable.
+ * - For small electorates the count is exact: it enumerates all combinations of votes, and groups them by
+ *   their total.
+ * - For larger electorates it is an estimate that takes the weights from the smallest up. Each weight's votes
+ *   add uncertainty and widen the range of totals (both in bits, as in a normal distribution). Votes stay
+ *   readable if the range grows faster than the uncertainty. If 2^D combinations of votes give the same
+ *   total, a vote is the same in all of them with a probability of about exp(-2^(D-1)). A vote is also
+ *   readable if its weight is far above the standard deviation of all lighter voters' total.
  *
  * Limits: observers can learn more if the result is lopsided (a unanimous one reveals every vote), if many
  * voters do not vote, if there are more answers or questions, or if they know some votes. The estimate can be
@@ -25,7 +25,7 @@ export interface WeightGroup {
 }
 
 export interface CoarserWeights {
-  /** Weights are rounded to multiples of this step, and at least to the step itself. */
+  /** Weights are rounded to multiples of this step, but never to 0. */
   readonly step: number
   readonly distinct: number
   /** Number of voters whose vote the totals still reveal. */
@@ -42,11 +42,14 @@ export interface CoarserWeights {
 
 /** A vote counts as revealed if it is known with this certainty. */
 const CERTAINTY = 0.95
-/** Maximum ways of voting for the exact count: 18 voters of different weights, in 50 ms. */
+/**
+ * Maximum number of vote combinations that the exact count enumerates. This covers 18 voters with different
+ * weights, and takes 50 ms.
+ */
 const MAX_COUNTED = 2 ** 18
 /**
- * The average number of readable votes from which a warning is due. Below it, at least every second election
- * reveals no vote.
+ * Minimum average number of revealed votes that causes a warning. With a lower average, at least half of all
+ * outcomes reveal no vote.
  */
 const FEW_VOTES = 0.5
 
@@ -63,8 +66,8 @@ export function weightGroups(weights: readonly bigint[]): readonly WeightGroup[]
 }
 
 /**
- * Returns the number of voters whose votes the totals reveal, averaged over all ways of voting. `groups` must
- * have the form of {@link weightGroups}.
+ * Returns the number of voters whose votes the totals reveal, averaged over all combinations of votes.
+ * `groups` must have the form of {@link weightGroups}.
  */
 export function readableVotes(groups: readonly WeightGroup[], maxCounted: number = MAX_COUNTED): number {
   if (groups.length === 0) return 0
@@ -75,8 +78,8 @@ export function readableVotes(groups: readonly WeightGroup[], maxCounted: number
 // ---- small electorates ------------------------------------------------------------------------------------
 
 /**
- * Goes through all ways of voting. A way says how many voters of each weight chose the first answer; these
- * are the mixed-radix digits of its number.
+ * Computes the exact average by enumerating all ways of voting. A *way* says how many voters of each weight
+ * chose the first answer. These numbers are the mixed-radix digits of the way's index.
  */
 function countedVotes(groups: readonly WeightGroup[], ways: number): number {
   const totals = new Float64Array(ways)
@@ -102,7 +105,10 @@ function countedVotes(groups: readonly WeightGroup[], ways: number): number {
   return readable
 }
 
-/** Computes the contribution to the average from these ways of voting, which all lead to the same total. */
+/**
+ * Computes how much these ways of voting, which all give the same total, add to the average number of
+ * revealed votes.
+ */
 function readableOf(groups: readonly WeightGroup[], ways: Uint32Array, chances: Float64Array): number {
   const chance = ways.reduce((sum, way) => sum + chances[way]!, 0)
   let [readable, stride] = [0, 1]
@@ -117,7 +123,10 @@ function readableOf(groups: readonly WeightGroup[], ways: Uint32Array, chances: 
 
 const isKnown = (share: number): boolean => Math.max(share, 1 - share) >= CERTAINTY - 1e-9
 
-/** Computes the probability of each number of votes. It uses logarithms, because 2^-1075 is rounded to 0. */
+/**
+ * Computes the probability that exactly k of these voters choose the first answer, for each k. Uses
+ * logarithms, because 2^-voters underflows to 0 from 1,075 voters on.
+ */
 function binomials(voters: number): readonly number[] {
   const logarithms = [-voters]
   for (let chosen = 1; chosen <= voters; chosen++)
@@ -135,8 +144,8 @@ function estimatedVotes(groups: readonly WeightGroup[]): number {
   const weights = groups.map(({ weight }) => weight / unit)
   const bits = groups.map(({ voters }) => (voters === 1 ? 1 : rangeBits(voters / 4)))
   /**
-   * For the groups up to each one: the variance of the totals, and the sum of the bits minus the bits of the
-   * range.
+   * Running values for groups 0..i: `variances` has the variance of their total, and `surplus` the entropy of
+   * their votes minus the entropy of their total, in bits.
    */
   const variances: number[] = []
   const surplus: number[] = []
@@ -167,8 +176,9 @@ function gcd(a: number, b: number): number {
 }
 
 /**
- * Computes the probability that a vote with a weight of this many standard deviations is recognised in a
- * normal distribution with the required certainty.
+ * Computes the probability that the total reveals a heavy voter's vote with at least CERTAINTY. `deviations`
+ * is the voter's weight in standard deviations of the lighter voters' total, which is taken to be normally
+ * distributed.
  */
 function outweighing(deviations: number): number {
   const odds = Math.log(CERTAINTY / (1 - CERTAINTY))
@@ -178,7 +188,10 @@ function outweighing(deviations: number): number {
 /** The normal distribution function, approximated by the logistic one (error at most 0.01). */
 const normal = (x: number): number => 1 / (1 + Math.exp(-1.702 * x))
 
-/** Computes the probability that so many of these voters vote alike that their count reveals each vote. */
+/**
+ * Computes the probability that a group votes so nearly unanimously that its number of votes for an answer
+ * reveals each member's vote.
+ */
 function nearlyUnanimous(voters: number): number {
   if (voters === 1) return 1
   if (voters > 1000) return 0
@@ -193,8 +206,8 @@ export function isTooReadable(readable: number): boolean {
 }
 
 /**
- * Finds the finest rounding (1, 2 or 5 times a power of ten) that leaves few readable votes. Undefined if
- * none is needed or helps.
+ * Finds the smallest rounding step (1, 2 or 5 times a power of ten) with which the totals reveal few votes.
+ * Undefined if no rounding is needed, or no step helps.
  */
 export function coarserWeights(
   groups: readonly WeightGroup[],
@@ -215,7 +228,10 @@ export function coarserWeights(
   return undefined
 }
 
-/** Rounds halves up, and never below one step, so that no voter loses the vote. */
+/**
+ * Rounds a weight to the nearest multiple of `step`, with halves going up. The result is at least `step`, so
+ * that no voter's weight becomes 0.
+ */
 function roundTo(weight: number, step: number): number {
   return Math.max(1, Math.round(weight / step)) * step
 }

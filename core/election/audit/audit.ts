@@ -2,7 +2,7 @@
  * The audit of an archive (specification 3.5): verifies everything that can be verified without a secret, and
  * reports each failing check with its place.
  *
- * It is stricter than the official tool. That tool's `election verify` (releases 3.0 to 3.3.0) accepts
+ * The audit is stricter than the official tool. That tool's `election verify` (releases 3.0 to 3.3.0) accepts
  * archives with forged, copied, dropped and late ballots, and does not count these ballots. The audit accepts
  * a growing archive and notes its missing parts.
  *
@@ -16,8 +16,8 @@
  * - another credential or weight of a voter who did not vote;
  * - before the first ballot, any change of the election and its roll;
  * - another trustee as the author of a shuffle, if that trustee did not shuffle.
- * All of them change the head of the board. Therefore validators certify its heads as it grows, and
- * `compareArchives` compares two copies.
+ * Each of these changes, except the timestamp, alters the hash of the board's last event. Therefore
+ * validators certify that hash as the board grows, and `compareArchives` compares two copies.
  */
 import { weightRefusal } from '../roll.ts'
 import { type ByteSource, sourceOf } from '../tar.ts'
@@ -37,11 +37,11 @@ export type Progress = (ballotsVerified: number, ballots: number) => void
 
 /** An audit whose ballots are still to be examined. */
 export interface Audit extends Omit<BallotAudit, 'counted' | 'dropRoll'> {
-  /** The end of the board, if the archive has events. */
+  /** The board's last event; undefined if the archive has no events. */
   readonly head: BoardEnd | undefined
-  /** The position of the roll in the archive, if it is usable. */
+  /** The position of the roll in the archive; undefined if the roll is missing or unreadable. */
   readonly roll: FilePlace | undefined
-  /** Receives the result of `findBadCredential` for the roll. Call this only with `rollElsewhere`. */
+  /** Receives the result of `findBadCredential` for the roll. Call this only if `rollElsewhere` was set. */
   judgeRoll(bad: BadCredential | undefined): void
   /**
    * Makes the report once every ballot has been examined. `proofs` is the content of the file of factor
@@ -51,7 +51,7 @@ export interface Audit extends Omit<BallotAudit, 'counted' | 'dropRoll'> {
 }
 
 export interface AuditHelp {
-  /** Called with the work on the ballots as soon as it is known. */
+  /** Called with the list of ballots to examine, as soon as that list is known. */
   readonly onWork?: (work: BallotWork) => void
   /** Whether the caller checks the roll's credentials itself. It must then call `judgeRoll` before `take`. */
   readonly rollElsewhere?: boolean
@@ -59,8 +59,8 @@ export interface AuditHelp {
 
 /**
  * Verifies an archive, complete or still growing. `verify` can replace the verification of ballots, and must
- * behave like `verifyBallots`. `proofs` is the content of the file of factor proofs; without it, the report
- * names `unproven` trustees.
+ * behave like `verifyBallots`. `proofs` is the content of the file of factor proofs; without that file, the
+ * report lists the decrypting trustees as `unproven`.
  */
 export function auditArchive(
   archive: Uint8Array | ByteSource,
@@ -78,7 +78,7 @@ export function auditArchive(
   return audit.report(proofs)
 }
 
-/** Begins an audit, and leaves the ballots to the caller, which can examine them on any number of cores. */
+/** Begins an audit without examining the ballots. The caller examines them, on any number of cores. */
 export function openAudit(
   archive: Uint8Array | ByteSource,
   { onWork, rollElsewhere = false }: AuditHelp = {},
@@ -102,9 +102,10 @@ export function openAudit(
     failRoll(refused.error, findings)
     ballots.dropRoll()
   }
-  // Other threads can examine ballots while this one checks the roll.
+  // Other threads can examine ballots while this thread checks the roll.
   if (roll !== undefined && !rollElsewhere) judgeRoll(findBadCredential(rollAt(source, roll.place)))
-  // Skip the run of ballots, whose file names are checked when the ballots are examined.
+  // Check only the names of the files before the ballots. The ballots' file names are checked when the
+  // ballots are examined.
   const { count, run } = board.files
   board.checkNames(0, run.from)
   return {

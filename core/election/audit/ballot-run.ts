@@ -11,34 +11,40 @@ import { hashOf, type PlainFile } from './plain-files.ts'
 /** Consecutive ballots whose events form a chain from the Setup event. Their heights begin with 1. */
 export interface BallotRun {
   /**
-   * The number of the first data file. The event of the first ballot comes next, then the data file of the
-   * second one.
+   * The index of the first ballot's data file among the archive's files. From there on, each ballot's data
+   * file is followed by its event.
    */
   readonly from: number
-  /** For each ballot, the block of the archive with the header of its data file. */
+  /** For each ballot, the number of the tar block that holds the header of its data file. */
   readonly headers: Uint32Array
 }
 
 export interface RunFinder {
   /**
    * Takes the next file of the archive. Returns false if the file is not part of the run; the caller must
-   * then also collect `left()`.
+   * then also call `left()`.
    */
   take(file: PlainFile): boolean
-  /** Returns the last data file if its event has not come, and forgets it. */
+  /** Returns and forgets the pending data file, whose event has not been seen; undefined if there is none. */
   left(): PlainFile | undefined
   found(): BallotRun
 }
 
-/** Minimum tar blocks of a ballot: the headers of its two files, and one block for its event. */
+/**
+ * Minimum number of tar blocks per ballot: the headers of its two files, and one block for the event's
+ * content.
+ */
 const LEAST_BLOCKS = 3
 
 export function createRunFinder(source: ByteSource): RunFinder {
-  /** Allocates for the worst case. Memory that is never written costs nothing. */
+  /**
+   * Sized for the most ballots that the archive could hold. Pages that are never written use no physical
+   * memory.
+   */
   const headers = new Uint32Array(source.length / TAR_BLOCK_BYTES / LEAST_BLOCKS)
   let [files, count] = [0, 0]
   let from = 0
-  /** The name of the last event; undefined before the run begins and after it ends. */
+  /** The hash of the last event, as hexadecimal digits; undefined before the run begins and after it ends. */
   let parent: Uint8Array | undefined
   let waiting: PlainFile | undefined
   const begin = ({ digits, at, length }: PlainFile): void => {

@@ -1,7 +1,7 @@
 /**
  * A11 to A14: the ballots, including those that a later ballot of the same credential replaced. First, each
- * ballot's credential is read, to know which ballots will count. Then the caller examines them (`examine.ts`)
- * in any order.
+ * ballot's credential is read, to know which ballots will count. Then the caller examines the ballots
+ * (`examine.ts`) in any order.
  *
  * Every proof covers the credential, so a copied ballot is invalid (T03, T04). Equal ciphertexts alone are
  * valid, because a voter with two credentials can use the same randomness for both.
@@ -22,9 +22,12 @@ import type { SetupParts } from './setup.ts'
 import { findVoters, NONE } from './voters.ts'
 import { type BallotWork, ballotBytes, ballotWeight, ballotWork } from './work.ts'
 
-/** The last good ballot of each credential. */
+/** The ballots that count: the last ballot of each credential, if it is valid. */
 export interface CountedBallots {
-  /** The sum of these ballots. The row of a question for numbers has their individual ciphertexts. */
+  /**
+   * The encrypted sum of the counted ballots. For a question with rankings or grades, the row lists each
+   * ballot's ciphertext instead.
+   */
   readonly tally: EncryptedTally
   readonly count: number
   readonly totalWeight: bigint
@@ -34,13 +37,13 @@ export interface CountedBallots {
 
 export interface BallotAudit {
   readonly work: BallotWork
-  /** Number of ballots, from the first one on, whose findings are complete. */
+  /** Number of consecutive ballots, starting with the first, whose findings have been recorded. */
   readonly done: number
-  /** Takes the findings about some ballots. Each ballot comes once, in any order. */
+  /** Records the findings for a range of ballots. Ranges may come in any order, but each ballot only once. */
   take(seen: BallotsSeen): void
   /** Continues without the roll, because it is invalid. Call this only before `take`. */
   dropRoll(): void
-  /** Adds up the counting ballots; undefined if the election or the roll is unknown. */
+  /** Adds up the ballots that count; undefined if the election or the roll is unknown. */
   counted(): CountedBallots | undefined
 }
 
@@ -144,7 +147,8 @@ function count(
     totalWeight += weight
     if (weight !== 1n) heavy += 1
     if (hasNumbers) numbered.push(read(index))
-    // This ballot is not in the tally yet, because a later unreadable one has the same credential.
+    // This ballot is not in the tally yet. A later ballot with the same credential was expected to replace
+    // it, but turned out to be unreadable.
     if (weight > 0n && ballotWeight(work, index) === 0n) late.push({ ballot: read(index), weight })
   }
   const sums = addBallots(tally, late)
@@ -153,18 +157,21 @@ function count(
   return { tally: all, count: counted, totalWeight, heavy }
 }
 
-/** Checks A13, and notes the places of ballots that are not in the run. */
+/**
+ * Checks that no ballot is cast twice (A13), and records the positions of ballots outside the run
+ * (`ballot-run.ts`).
+ */
 function placeBallots(
   { ballotCount, files, eventAt, eventOf, takeBallot, takeFile }: Board,
   { headers }: BallotWork,
   findings: Findings,
 ): void {
-  /** For each file, the first event with this ballot. */
+  /** For each data file, the first Ballot event that refers to it. */
   const firsts = createOwners(files)
   const missing = new Map<string, string>()
   for (let ballot = 0; ballot < ballotCount; ballot++) {
     if (takeBallot(ballot)) {
-      // No other event has taken this file, so no ballot before this one has the same content.
+      // No other event refers to this data file, so no earlier ballot has the same content.
       firsts.ownBallots(ballot + 1)
       continue
     }

@@ -3,8 +3,8 @@
  *
  * Stricter than the official tool: heights increase by one from 0, the types of events have one order,
  * nothing follows the Result, and exactly one event refers to each data file and comes after it. A file that
- * no event needs is as wrong as a missing one, because someone could claim that it is part of the board. If
- * two events have equal data, the archive has a file for each.
+ * no event needs is a fault, like a missing file, because someone could claim that the extra file is part of
+ * the board. If two events have equal data, the archive has a file for each.
  */
 import { assert, fromUtf8, sha256Hex, sha256HexOf, toHex } from '../../base/index.ts'
 import { type ArchiveFile, nameOf } from '../archive.ts'
@@ -18,13 +18,13 @@ import { NOT_YET } from './report.ts'
 
 export interface PlacedEvent {
   readonly event: BoardEvent
-  /** "event 3 (Ballot)", for findings. */
+  /** The event's name in findings, such as "event 3 (Ballot)". */
   readonly place: string
   /** The event's index among the archive's files. */
   readonly index: number
 }
 
-/** The last event: its number, from 0, and its hash in hexadecimal. */
+/** The board's last event: its height, from 0, and its hash in hexadecimal. */
 export interface BoardEnd {
   readonly height: number
   readonly hash: string
@@ -33,22 +33,22 @@ export interface BoardEnd {
 export interface Board {
   readonly archive: ByteSource
   readonly files: FileTable
-  /** All events except ballots, of which there may be millions. */
+  /** All events except Ballot events, which are left out because there may be millions. */
   readonly events: readonly PlacedEvent[]
   readonly ballotCount: number
   readonly head: BoardEnd | undefined
-  /** Reads an event again, by its number among the files. */
+  /** Reads the event with this index among the archive's files. */
   eventAt(index: number): PlacedEvent
-  /** Reads an event again, by the number of its ballot. */
+  /** Reads the event of the ballot with this index among the ballots. */
   eventOf(ballot: number): PlacedEvent
   /**
-   * Marks a ballot's data file as used. Returns false if the ballot is not in the run or its file is used
-   * already; the caller must then call {@link takeFile}.
+   * Marks a ballot's data file as used. Returns false if the ballot is not in the run (`ballot-run.ts`) or
+   * its file is used already; the caller must then call {@link takeFile}.
    */
   takeBallot(ballot: number): boolean
   /**
    * Marks the data file that an event refers to as used, and returns its number. A06 fails if the file is
-   * missing, comes later, or belongs to another event.
+   * missing, comes after the event, or belongs to another event.
    */
   takeFile(hash: Uint8Array, by: PlacedEvent, what: string): number | undefined
   takeText(hash: Uint8Array, by: PlacedEvent, what: string): string | undefined
@@ -71,7 +71,7 @@ export function openBoard(archive: ByteSource, findings: Findings): Board | unde
   const inRun = files.run.headers.length
   const runEnd = files.run.from + 2 * inRun
   const events: PlacedEvent[] = []
-  /** The events of the ballots that are not in the run. Valid archives have none. */
+  /** The file indexes of the Ballot events outside the run (`ballot-run.ts`). Valid archives have none. */
   const others: number[] = []
   const chain = checkChain(findings)
   const order = checkOrder(findings)
@@ -144,7 +144,7 @@ export function textOf(file: ArchiveFile, findings: Findings): string | undefine
 /** Checks the heights and parents of events. `hash` is an event's own hash, in hexadecimal. */
 interface Chain {
   next(placed: PlacedEvent, hash: string): void
-  /** Skips a number of events that are already checked. `hash` is the last one's. */
+  /** Skips `events` events that are already checked. `hash` is the hash of the last skipped event. */
   follow(hash: string, events: number): void
 }
 
@@ -168,7 +168,7 @@ function checkChain(findings: Findings): Chain {
 
 const NO_PARENT = new Uint8Array()
 
-/** The order of types. Ballots and partial decryptions may repeat; the others come once. */
+/** The required order of the event types. Only the types in `REPEATABLE` may occur more than once. */
 const RANKS: Readonly<Record<EventType, number>> = {
   Setup: 0,
   Ballot: 1,
@@ -231,8 +231,8 @@ function dataFiles(
   const id: CheckId = 'A06'
   const { from, headers } = files.run
   /**
-   * The event that refers to each data file. Among files with the same hash, the first one records the latest
-   * event.
+   * The event that refers to each data file. If several files have the same hash, the first file's entry
+   * holds the latest event that referred to that hash.
    */
   const owners = createOwners(files)
   const more = new Map(files.more)
@@ -268,7 +268,7 @@ function dataFiles(
     },
     reportUnused: () => {
       for (let index = 0; index < files.count; index++) {
-        // Skip the run, because all its data files are used.
+        // Skip the run of ballots, because an event refers to each of its data files.
         if (index === from) index += 2 * headers.length
         if (index === files.count || !files.isData(index) || owners.get(index) !== undefined) continue
         const hash = files.hash(index)

@@ -24,15 +24,15 @@ export interface BallotsSeen {
   readonly faults: readonly BallotFault[]
   /** The names of these ballots' files that do not match the hashes of their contents. */
   readonly misnamed: readonly string[]
-  /** The sums of the good ballots that count, for {@link addSums}. */
+  /** The encrypted sums of the valid ballots that count, as input for {@link addSums}. */
   readonly sums: readonly Uint8Array[]
 }
 
 export type Verify = typeof verifyBallots
 
 /**
- * Returns a function that examines the ballots from..to-1. Without `verify`, it proves good ballots together
- * from their texts, and faster with hints.
+ * Returns a function that examines the ballots from..to-1. Unless the caller passes its own `verify`, ballots
+ * are first verified together, directly from their texts (`prove.ts`). `hints` makes that faster.
  */
 export function createExaminer(
   work: BallotWork,
@@ -117,7 +117,10 @@ function homomorphicFaults(election: Election, ballot: Ballot, verify: Verify): 
   return faults.length === 0 ? [verdict.error] : faults
 }
 
-/** Adds up ballots. The result is in coordinates, because they can be read without a square root. */
+/**
+ * Adds up ballots. Returns the sums as affine coordinates, because those can be decoded without a square
+ * root.
+ */
 function sumOf(
   { questions }: AnyElection,
   counting: readonly { readonly ballot: AnyBallot; readonly weight: bigint }[],

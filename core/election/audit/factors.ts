@@ -1,6 +1,7 @@
 /**
- * The part of A16 that an archive cannot prove alone: that the factors of each decryption are the right ones
- * (`factor-proof.ts`). Their proofs come in a file beside the archive. A decryption without one gets a note.
+ * Checks that the factors of each decryption are correct (`factor-proof.ts`). This is the part of A16 that an
+ * archive alone cannot prove, so the proofs come in a separate file. A decryption without such a proof gets a
+ * note in the report.
  */
 import { equalBytes, listText, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { encodePoints, POINT_BYTES, type Point } from '../../crypto/index.ts'
@@ -16,10 +17,13 @@ import { decodeProofsFile, type OwnedFactorProof } from './proofs-file.ts'
 import type { AuditReport } from './report.ts'
 import type { SetupParts } from './setup.ts'
 
-/** The usable parts of an archive's decryption. */
+/**
+ * The parts of an archive that the check of the factors needs. A part is undefined if it is missing or
+ * invalid.
+ */
 export interface Decrypting extends Omit<SetupParts, 'roll'> {
   readonly tally: EncryptedTally | undefined
-  /** The decryptions whose own proofs are good. */
+  /** The partial decryptions whose Belenios proofs (specification 4.20) are valid. */
   readonly decryptions: readonly OwnedDecryption[]
   /** The decrypted tally, if the archive has a result and enough decryptions. */
   readonly points: readonly (readonly Point[])[] | undefined
@@ -49,8 +53,8 @@ export function auditFactors(
       )
     proofs.delete(owner)
   }
-  // Extra proofs are a fault only once there is a result, because the file may be newer than a growing
-  // archive.
+  // A proof without a matching decryption is a fault only if the archive has a result. Before that, the file
+  // of proofs may simply be newer than the archive.
   for (const owner of points === undefined ? [] : proofs.keys())
     findings.fail(
       'A16',

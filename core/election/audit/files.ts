@@ -1,6 +1,6 @@
 /**
- * Lists the files of an archive without their contents, which are read again when needed. The ballots of a
- * valid archive take four bytes each (`ballot-run.ts`), and any other file about 50.
+ * Lists the files of an archive without keeping their contents, which are read again when needed. The list
+ * takes four bytes of memory per ballot of a valid archive (`ballot-run.ts`), and about 50 per other file.
  */
 import { equalBytes, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { type ArchiveFile, archiveParts, nameOf } from '../archive.ts'
@@ -19,7 +19,10 @@ export interface FileTable {
   place(index: number): FilePlace
   /** Finds the first data file with this hash in its name. */
   dataOf(hash: Uint8Array): number | undefined
-  /** Other data files with the same hash (in hexadecimal), which are rare. */
+  /**
+   * For each hexadecimal hash that names several data files, the indexes of all but the first file. This is
+   * rare.
+   */
   readonly more: ReadonlyMap<string, readonly number[]>
 }
 
@@ -31,8 +34,8 @@ export interface FilePlace {
 const HASH_BYTES = 32
 const FIRST_FILES = 1024
 /**
- * Maximum slots searched for one name, which stops names that were made to collide. Real hashes need less
- * than a quarter of this.
+ * Maximum number of hash table slots probed for one file name. The limit stops names that were crafted to
+ * collide; real hashes need less than a quarter of it.
  */
 const MAX_STEPS = 1024
 const NO_RUN: BallotRun = { from: 0, headers: new Uint32Array() }
@@ -41,7 +44,7 @@ const NO_RUN: BallotRun = { from: 0, headers: new Uint32Array() }
 export function readFiles(source: ByteSource): Result<FileTable, Refusal<'archive-malformed'>> {
   const files = readWithRun(source) ?? readPlain(source)
   if (files !== undefined) return ok(files)
-  // The fast readers gave up. The slow one reads any archive, and explains its faults.
+  // The fast readers gave up. The slow reader accepts any archive, and explains what is wrong with it.
   const slow = createTable()
   for (const part of archiveParts(source)) {
     if (!part.ok) return part
@@ -71,13 +74,16 @@ function readPlain(source: ByteSource): FileTable | undefined {
 }
 
 /**
- * Lists the files with a run of ballots. Undefined if there is no run, the archive is not plain, or two files
- * may have the same name.
+ * Lists the files of an archive that has a run of ballots (`ballot-run.ts`). Returns undefined if there is no
+ * run, a tar header is unusual, or two files may have the same name.
  */
 function readWithRun(source: ByteSource): FileTable | undefined {
   const finder = createRunFinder(source)
   const others = createTable()
-  /** The first bits of all names, to find duplicates. Memory that is never written costs nothing. */
+  /**
+   * The first 53 bits of each file name, to find duplicates. Pages that are never written use no physical
+   * memory.
+   */
   const names = new Float64Array(Math.min(source.length / TAR_BLOCK_BYTES, MAX_ARCHIVE_FILES))
   let count = 0
   const keep = (file: PlainFile | undefined): boolean => file === undefined || others.add(file) === 'new'
@@ -102,7 +108,10 @@ function withRun(source: ByteSource, others: FileTable, run: BallotRun): FileTab
     const data = fileWithHeader(source, headers[(index - from) >> 1]! * TAR_BLOCK_BYTES)
     return (index - from) % 2 === 0 ? data : fileWithHeader(source, data.end)
   }
-  /** A table of all files, built only to look up a ballot's name. Valid archives never need it. */
+  /**
+   * A table of all files. It is built only if a hash must be looked up among the ballots, which never happens
+   * for a valid archive.
+   */
   let all: FileTable | undefined
   return {
     count: others.count + files,
@@ -123,8 +132,8 @@ function withRun(source: ByteSource, others: FileTable, run: BallotRun): FileTab
 interface GrowingTable {
   readonly files: FileTable
   /**
-   * Adds the next file. `twice`: there is an event with this name. `crowded`: the search for a slot takes too
-   * long.
+   * Adds the next file. Returns `twice` if an event with this name exists already, and `crowded` if no free
+   * slot is found within MAX_STEPS.
    */
   add(file: Pick<PlainFile, 'hash' | 'kind' | 'at' | 'length'>): 'new' | 'twice' | 'crowded'
 }
@@ -136,7 +145,10 @@ function createTable(): GrowingTable {
   let blocks = new Uint32Array(FIRST_FILES)
   let lengths = new Uint32Array(FIRST_FILES)
   let kinds = new Uint8Array(FIRST_FILES)
-  /** A hash table: 1 + the number of a file, or 0. At least half of it is free. */
+  /**
+   * A hash table whose slots hold a file's index plus 1, or 0 if they are free. At least half of the slots
+   * are free.
+   */
   let slots = new Uint32Array(2 * FIRST_FILES)
   const more = new Map<string, readonly number[]>()
   const hash = (index: number): Uint8Array => hashes.subarray(HASH_BYTES * index, HASH_BYTES * (index + 1))
@@ -159,7 +171,7 @@ function createTable(): GrowingTable {
     for (let index = 0; index < count; index++) {
       const slot = slotOf(hash(index), kinds[index]!)
       if (slot === undefined) return false
-      // Keep the first of equal files.
+      // If several files have the same name, the slot keeps the first file.
       if (slots[slot] === 0) slots[slot] = index + 1
     }
     return true
@@ -205,7 +217,7 @@ function beginOf(hash: Uint8Array): number {
   return ((hash[0]! << 24) | (hash[1]! << 16) | (hash[2]! << 8) | hash[3]!) >>> 0
 }
 
-/** Returns the first 53 bits of a hash, which is all that a number holds exactly. */
+/** Returns the first 53 bits of a hash, the most that a JavaScript number holds exactly. */
 function startOf(hash: Uint8Array): number {
   return beginOf(hash) * 2 ** 21 + ((hash[4]! << 13) | (hash[5]! << 5) | (hash[6]! >> 3))
 }

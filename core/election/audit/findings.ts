@@ -1,5 +1,6 @@
 /**
- * The numbers and names of an audit's checks, and the findings for each. A number never changes its meaning.
+ * The numbers and names of an audit's checks, and the findings for each check. A check's number never changes
+ * its meaning.
  */
 import { MAX_AUDIT_PLACES } from '../limits.ts'
 import type { AuditCheck } from './report.ts'
@@ -44,7 +45,10 @@ export interface Findings {
   note(id: CheckId, detail: string): void
   /** Adds the checks of shuffles to the report. */
   withShuffles(): void
-  /** Returns every check in order. A failing check appears once for each place, up to a limit. */
+  /**
+   * Returns every check in order. A failing check appears once for each place where it fails, up to
+   * MAX_AUDIT_PLACES times.
+   */
   checks(): readonly AuditCheck[]
 }
 

@@ -1,6 +1,6 @@
 /**
- * Chooses an audit's parsers for tallies, decryptions and results. If all questions are homomorphic, these
- * are the ledger's own parsers.
+ * Chooses an audit's parsers for tallies, decryptions and results. If all questions are homomorphic, the
+ * audit uses the same parsers as the ledger.
  */
 import type { Result } from '../../base/index.ts'
 import { parsePartialDecryption } from '../decryption.ts'
@@ -18,7 +18,10 @@ export interface TallyForms {
   readonly result: Parse<AnyResult>
 }
 
-/** Returns the parsers for an election; those for homomorphic questions if the election is unknown. */
+/**
+ * Returns the parsers for an election. If the election is unknown, returns the parsers for homomorphic
+ * questions.
+ */
 export function formsOf(election: AnyElection | undefined): TallyForms {
   if (election === undefined || isHomomorphic(election))
     return { tally: parseTally, decryption: parsePartialDecryption, result: parseResult }

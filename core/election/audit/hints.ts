@@ -4,7 +4,8 @@
  * is verified like one without hints.
  *
  * The file begins with 16 bytes of text and the hash of the election's JSON. The accelerators follow in the
- * order of the ballots. All have the same length. An invalid ballot has zeros instead.
+ * order of the ballots. All accelerators have the same length. An invalid ballot's accelerator is filled with
+ * zeros.
  */
 import { concat, equalBytes, fromUtf8, utf8 } from '../../base/index.ts'
 import { accelerateBallot, acceleratorBytes } from '../accelerator.ts'
@@ -22,7 +23,7 @@ export function hintsHead({ hash }: AnyElection): Uint8Array {
   return concat(FORMAT, hash)
 }
 
-/** Whether a file begins like the hints of this election. */
+/** Whether a file's header marks it as a file of hints for this election. */
 export function areHintsOf(source: ByteSource, election: AnyElection): boolean {
   return (
     source.length >= HINTS_HEAD_BYTES && equalBytes(source.read(0, HINTS_HEAD_BYTES), hintsHead(election))
@@ -36,8 +37,8 @@ export interface HintMaker {
 }
 
 /**
- * Prepares to make an archive's hints. Undefined if the election is unreadable, or has lists, rankings or
- * grades, whose ballots have no accelerators.
+ * Prepares to compute an archive's hints. Returns undefined if the election is unreadable. Also returns
+ * undefined if it has lists, rankings or grades, because such ballots have no accelerators.
  */
 export function createHintMaker(work: BallotWork): HintMaker | undefined {
   const parsed = parseAnyElection(work.election ?? '')

@@ -1,4 +1,7 @@
-/** The audit and its report. A separate entry, so that a process that only audits loads one small file. */
+/**
+ * The audit and its report. This is a separate entry point, so that a process that only audits loads one
+ * small file.
+ */
 export { isLists } from '../question-types.ts'
 export { choiceNames } from '../questions.ts'
 export { addCounts } from '../result.ts'

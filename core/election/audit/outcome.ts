@@ -3,12 +3,13 @@
  * goes.
  *
  * The audit checks each logarithm by [m]G = P instead of computing it, so it needs no table. It verifies
- * decryptions against the tally in the archive, so that the checks are independent. A15 checks that this
- * tally is the right one.
+ * decryptions against the tally in the archive, not against its own, so that a wrong tally fails only one
+ * check. A15 checks that this tally is the right one.
  *
  * From release 3.3.0 on, the official server keeps threshold trustees' decryptions even if their proofs are
- * wrong. They do no harm if enough others are right, so the audit notes them and leaves them out of the
- * result. Wrong decryptions of other trustees fail, and so do those of the wrong shape.
+ * wrong. Such decryptions do no harm if enough other decryptions are right, so the audit notes them and
+ * leaves them out of the result. A wrong decryption fails the audit if the result needs it, or if it has the
+ * wrong shape.
  */
 import { combination, GENERATOR, type Point } from '../../crypto/index.ts'
 import { type DecryptionRefusal, decryptionProblems } from '../decryption.ts'
@@ -212,7 +213,8 @@ function auditResult(
 }
 
 /**
- * Finds the places at which a row of a result differs from the decrypted points. Ignores missing elements.
+ * Finds the indexes at which a row of the claimed result differs from the decrypted points. Ignores indexes
+ * that are missing from the row.
  */
 function wrongPlaces(
   question: AnyQuestion | undefined,

@@ -1,21 +1,26 @@
 /**
  * Maps each data file of an archive to the event that refers to it, both by file number. Ballots in the run
- * take no memory, because each one's event is the next file.
+ * take no memory, because each ballot's event is the file right after it.
  */
 import type { FileTable } from './files.ts'
 
 export interface Owners {
   get(file: number): number | undefined
   set(file: number, event: number): void
-  /** Assigns each of the run's first `ballots` ballots to its own event, unless it is assigned already. */
+  /**
+   * Records that each of the run's first `ballots` data files belongs to the event right after it, unless
+   * `set` assigned another event.
+   */
   ownBallots(ballots: number): void
 }
 
 export function createOwners({ count, run: { from, headers } }: Pick<FileTable, 'count' | 'run'>): Owners {
   const inRun = 2 * headers.length
-  /** For each file outside the run: its event's number plus 1, or 0 for none. */
+  /**
+   * For each file outside the run of ballots, the index of its event plus 1, or 0 if no event refers to it.
+   */
   const others = new Uint32Array(count - inRun)
-  /** Ballots in the run that another event refers to. Only damaged archives have these. */
+  /** Data files in the run that were assigned to an event by `set`. Only damaged archives have such files. */
   const strange = new Map<number, number>()
   let owned = 0
   const isInRun = (file: number): boolean => file >= from && file < from + inRun

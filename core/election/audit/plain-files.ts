@@ -1,7 +1,7 @@
 /**
- * Lists the files of an archive from the bytes of their headers, without decoding any name to a string. That
- * takes a fifth of the time of `archiveParts`. The audit falls back on `archiveParts` for an archive that is
- * not plain.
+ * Lists the files of an archive from the raw bytes of their tar headers, without decoding any name to a
+ * string. This takes a fifth of the time of `archiveParts`. It only works for a *plain* archive, in which
+ * every header is exactly as expected; otherwise the audit falls back on `archiveParts`.
  */
 import { equalBytes, fromHex, fromUtf8, hexDigit } from '../../base/index.ts'
 import { archiveParts, nameOf } from '../archive.ts'
@@ -10,8 +10,8 @@ import { MAX_ARCHIVE_FILE_BYTES, MAX_ARCHIVE_FILES } from '../limits.ts'
 import { type ByteSource, TAR_BLOCK_BYTES, tarFrame } from '../tar.ts'
 
 /**
- * Offsets in a header: the end of the hash in the name, the first letter of the kind, the digits of the size
- * and those of the checksum.
+ * Offsets in a tar header: the end of the hash in the file name, the first character of "data" or "event",
+ * and the start and end of the size field and of the checksum field.
  */
 const [HASH_END, KIND_AT, SIZE_AT, SIZE_END, SUM_AT, SUM_END] = [64, 65, 124, 135, 148, 154]
 const ZERO = 0x30
@@ -31,8 +31,8 @@ export interface PlainFile {
 }
 
 /**
- * Calls `take` with each file of an archive, in order. Returns false at the first one that is not plain, or
- * for which `take` returns false.
+ * Calls `take` with each file of an archive, in order. Stops and returns false if a file's header or padding
+ * is unusual, or if `take` returns false.
  */
 export function readPlainFiles(source: ByteSource, take: (file: PlainFile) => boolean): boolean {
   const first = archiveParts(source).next().value
@@ -58,8 +58,8 @@ export function readPlainFiles(source: ByteSource, take: (file: PlainFile) => bo
 }
 
 /**
- * Reads the header at this offset of an archive that was found to be plain. `end` is where the next header
- * is.
+ * Reads the tar header at this offset, without checks: `readPlainFiles` must have accepted the archive. `end`
+ * is the offset of the next header.
  */
 export function fileWithHeader(
   source: ByteSource,
@@ -113,7 +113,7 @@ function createHeaderReader(
   }
 }
 
-/** Parses octal digits; returns -1 if a byte is not one. */
+/** Parses octal digits; returns -1 if a byte is not an octal digit. */
 function octalAt(block: Uint8Array, from: number, to: number): number {
   let value = 0
   for (let i = from; i < to; i++) {

@@ -1,7 +1,8 @@
 /**
- * The file of factor proofs (`factor-proof.ts`), which lies beside an archive because Belenios' format has no
- * place for them. docs/protocol.md defines it. It needs no signature, because each proof is verified against
- * the archive. Its checksum only keeps accidental damage from looking like the fault of a trustee.
+ * The file of factor proofs (`factor-proof.ts`), as defined in docs/protocol.md. It is stored beside an
+ * archive, because Belenios' format has no place for these proofs. The file needs no signature, because each
+ * proof is verified against the archive. Its checksum only keeps accidental damage from looking like a
+ * trustee's fault.
  */
 import {
   fromHex,
@@ -22,7 +23,10 @@ const FORMAT = 'psephos-factor-proofs'
 const VERSION = 1
 const HASH_BYTES = 32
 
-/** Maximum length of the file. The proofs of `MAX_TRUSTEES` take 40 kB; the rest is room for white space. */
+/**
+ * Maximum length of the file. The proofs of `MAX_TRUSTEES` trustees take 40 kB; the rest is room for white
+ * space.
+ */
 export const MAX_PROOFS_FILE_BYTES: number = 128 * 1024
 
 export interface OwnedFactorProof {
@@ -77,7 +81,7 @@ export function decodeProofsFile(bytes: Uint8Array): Result<FactorProofs, Refusa
   return fault('is damaged; export the election again')
 }
 
-/** Reads the list of proofs, whose owners must ascend. */
+/** Parses the list of proofs. The trustees' numbers must be in ascending order. */
 function proofsIn(list: unknown): readonly OwnedFactorProof[] | undefined {
   if (!Array.isArray(list)) return undefined
   const proofs: OwnedFactorProof[] = []

@@ -1,8 +1,8 @@
 /**
- * Verifies many ballots at once, directly from their texts. It only says which ballots are valid, not what is
- * wrong with the others. With hints (`hints.ts`), random sums cover all equations of a group
- * (`verify-accelerated.ts`). Without them, or if they are wrong, each commitment is computed and hashed. Both
- * ways only prove ballots that `verifyBallot` accepts.
+ * Verifies many ballots at once, directly from their texts. The result says which ballots are valid, but not
+ * what is wrong with the rest. With hints (`hints.ts`), two randomly weighted sums check all equations of a
+ * group of ballots (`verify-accelerated.ts`). If hints are missing or wrong, each commitment is computed and
+ * hashed. Both methods accept only ballots that `verifyBallot` accepts.
  */
 import {
   arithmetic,
@@ -30,15 +30,15 @@ export interface Hints {
 }
 
 export interface Proven {
-  /** 1 for each ballot that is proven to be good. 0 means that nothing is known. */
+  /** 1 for each ballot that is proven valid. 0 does not mean that the ballot is invalid. */
   readonly isProven: Uint8Array
   /** The weighted sums of the proven ballots, for `addSums`. */
   readonly sums: readonly Uint8Array[]
 }
 
 /**
- * Returns a function that finds the valid ballots among consecutive texts; `from` is the first one's index.
- * Ignores hints for another election.
+ * Returns a function that finds the valid ballots among consecutive texts; `from` is the index of the first
+ * ballot. Ignores hints for another election.
  */
 export function createProver(
   work: BallotWork,
@@ -70,8 +70,8 @@ export function createProver(
 }
 
 /**
- * Divides the unproven ballots into groups of at most `most`, or fewer if the arithmetic's memory requires
- * it.
+ * Divides the unproven ballots into groups of at most `most`. Groups are smaller if that many ballots would
+ * exceed MAX_BATCH_POINTS.
  */
 function groupsOf(
   plan: BallotPlan,

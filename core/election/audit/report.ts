@@ -4,7 +4,7 @@ import type { Counts, Question } from '../types.ts'
 
 /** One check of an audit. If it fails, `detail` names the place. */
 export interface AuditCheck {
-  /** Stable and numbered, such as `A07`. */
+  /** The check's number, such as `A07`. It never changes its meaning. */
   readonly id: string
   readonly name: string
   readonly ok: boolean
@@ -25,7 +25,7 @@ export function isNotYet(detail: string): boolean {
 export type QuestionOutcome =
   /** Votes for each choice. If blank is allowed, the first count is that of blank votes. */
   | { readonly type: 'Homomorphic'; readonly question: Question; readonly votes?: readonly bigint[] }
-  /** For each list, its votes, followed by those of its candidates. */
+  /** For each list, the list's votes, followed by the votes of its candidates. */
   | {
       readonly type: 'Lists'
       readonly question: ListsQuestion
@@ -33,7 +33,7 @@ export type QuestionOutcome =
     }
   /**
    * The numbers that each voter gave, in an order that says nothing about the voters. Only the counting
-   * method knows which are valid.
+   * method knows which ballots are valid.
    */
   | {
       readonly type: 'NonHomomorphic'
@@ -44,26 +44,27 @@ export type QuestionOutcome =
 /** The report of `psephos audit`. The command adds the time that the audit took. */
 export interface AuditReport {
   readonly ok: boolean
-  /** Uuid; empty if the archive is too damaged to read it. */
+  /** The election's uuid; empty if the archive is too damaged to read it. */
   readonly election: string
   readonly name: string
   readonly ballots: number
   readonly counted: number
   /** The result that the archive claims, if it has one: the votes for `questions`. */
   readonly result?: Counts
-  /** The homomorphic questions. `outcomes` has all. */
+  /** Only the homomorphic questions. `outcomes` has the questions of all types. */
   readonly questions: readonly Question[]
   /** Every question in order, of any type. */
   readonly outcomes: readonly QuestionOutcome[]
   /** The decrypted credentials, sorted like a roll. Present only for the archive of a tallied exchange. */
   readonly credentials?: readonly Uint8Array[]
   /**
-   * The trustees, by their numbers, whose decryptions came without a factor proof. Absent if there are none.
+   * The numbers of the trustees whose decryptions came without a factor proof. Absent if there are no such
+   * trustees.
    */
   readonly unproven?: readonly number[]
   /**
-   * Number of decrypted rankings and grades that no honest device writes. Present only if a decryption is
-   * unproven.
+   * Number of decrypted rankings and grades with an encoding that an honest device never produces. Present
+   * only if a decryption lacks its factor proof.
    */
   readonly irregular?: number
   /**

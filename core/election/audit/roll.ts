@@ -26,7 +26,8 @@ export function readRoll(archive: ByteSource, place: FilePlace): Result<Archived
   for (const piece of rollPieces(rollAt(archive, place), 0)) {
     if (!piece.ok) return piece
     const { isWeighted } = piece.value
-    // This is an upper bound on the voters, because each line is longer than a credential's digits.
+    // Each line is longer than a credential's 64 digits, so this size is an upper bound on the number of
+    // voters.
     if (isWeighted) weights ??= new Float64Array(place.length / (2 * POINT_BYTES))
     weights?.set(piece.value.weights, voters)
     voters += piece.value.voters
@@ -40,15 +41,15 @@ export function rollAt(archive: ByteSource, { at, length }: FilePlace): ByteSour
   return { length, read: (from, bytes) => archive.read(at + from, bytes) }
 }
 
-/** The refusal of a credential, and the number of its piece of the roll. */
+/** Why a credential was refused, and the index of the roll's piece (`roll-pieces.ts`) that contains it. */
 export interface BadCredential {
   readonly piece: number
   readonly refused: Result<never, RollRefusal>
 }
 
 /**
- * Finds the first bad credential of a roll. Thread `share` of `of` threads checks only its own pieces; the
- * caller takes the answer with the lowest piece.
+ * Finds the first invalid credential of a roll. The work can be split among `of` threads: thread number
+ * `share` checks only its own pieces, and the caller takes the result with the lowest `piece`.
  */
 export function findBadCredential(roll: ByteSource, share = 0, of = 1): BadCredential | undefined {
   let [number, line] = [0, 0]
@@ -66,14 +67,14 @@ export function findBadCredential(roll: ByteSource, share = 0, of = 1): BadCrede
 }
 
 /**
- * Maximum data files before the first event: the election, the trustees, the roll with or without its
- * certificate, and their hashes.
+ * Maximum number of data files before the first event: the election, the trustees, the roll, the roll's
+ * optional certificate, and the file with their hashes.
  */
 const FIRST_FILES = 5
 
 /**
- * Finds the roll by the first files of an archive, so that other threads can check it while this one lists
- * the rest. Undefined if these files are unusual.
+ * Locates the roll by reading only the first files of an archive, so that other threads can check the roll
+ * while this thread lists the remaining files. Returns undefined if the first files are unusual.
  */
 export function findRoll(archive: ByteSource): FilePlace | undefined {
   const places = new Map<string, FilePlace>()

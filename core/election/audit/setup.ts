@@ -16,7 +16,7 @@ import { type ArchivedRoll, readRoll } from './roll.ts'
 
 export interface SetupParts {
   readonly election: AnyElection | undefined
-  /** The roll, whose credentials are not checked yet because that takes long (`findBadCredential`). */
+  /** The roll. Its credentials are not checked yet, because that is slow; `findBadCredential` checks them. */
   readonly roll: ArchivedRoll | undefined
   readonly trustees: readonly TrusteeKind[] | undefined
 }

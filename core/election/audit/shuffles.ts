@@ -6,9 +6,9 @@
  * one trustee, and a decryption before the end of the shuffles. No proof names the author of a shuffle, so an
  * archive stays valid if it credits a shuffle to another trustee.
  *
- * Together, the trustees that shuffled can link votes to voters. That adds no risk if they are also enough to
- * decrypt. Elections of the official tool often have fewer shuffles. Their result is still correct, so the
- * audit only notes this.
+ * Together, the trustees that shuffled can link votes to voters. That adds no risk if these trustees could
+ * also decrypt together. In elections of the official tool, often fewer trustees shuffle than are needed to
+ * decrypt. The result is still correct, so the audit only notes this.
  */
 import { listText } from '../../base/index.ts'
 import { parseOwned } from '../events.ts'
@@ -27,8 +27,8 @@ import type { SetupParts } from './setup.ts'
 type Rows = readonly (readonly EncodedCiphertext[])[]
 
 /**
- * Verifies the shuffles, and returns the tally that the trustees decrypt: with the ciphertexts of the last
- * shuffle.
+ * Verifies the shuffles. Returns the tally that the trustees decrypt, in which the last shuffle's ciphertexts
+ * replace the unshuffled ones.
  */
 export function auditShuffles(
   board: Board,
@@ -67,7 +67,7 @@ export function auditShuffles(
   return tally && rows && withRows(election, tally, rows)
 }
 
-/** Returns the ciphertexts to shuffle, with a row for each question for numbers. */
+/** Returns the ciphertexts to shuffle: one row for each question with rankings or grades. */
 function rowsOf({ questions }: AnyElection, { ciphertexts }: EncryptedTally): Rows {
   return ciphertexts.filter((_, i) => isNumbers(questions[i]!)).map(encodeRow)
 }

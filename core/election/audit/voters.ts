@@ -1,7 +1,7 @@
 /**
- * Finds the voter of each ballot by the credentials on the roll. Neither list of credentials is kept in
- * memory: the ballots' credentials are sorted in groups, and each group is merged with the roll, which has
- * the same order.
+ * Matches each ballot to its voter by looking up its credential on the roll. To save memory, the ballots'
+ * credentials are sorted in groups, and each group is merged with the sorted roll. So neither the roll nor
+ * all ballots' credentials are ever in memory at once.
  */
 import { assert } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
@@ -17,12 +17,13 @@ import { type BallotWork, ballotBytes, ballotCount } from './work.ts'
 export const NONE = -1
 
 /**
- * Maximum ballots whose credentials are in memory at once: 12 MB. The roll is read once for each such group.
+ * Maximum number of ballots whose credentials are in memory at once (12 MB). The roll is read once for each
+ * group of this size.
  */
 const BALLOTS_AT_ONCE: number = 2 ** 18
 
 /**
- * Returns the line of each ballot's credential on the roll, or NONE. The roll must be sorted, or the answer
+ * Returns the line of each ballot's credential on the roll, or NONE. The roll must be sorted, or the result
  * is wrong.
  */
 export function findVoters(work: BallotWork, roll: ByteSource, atOnce: number = BALLOTS_AT_ONCE): Int32Array {

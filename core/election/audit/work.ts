@@ -13,29 +13,29 @@ export interface BallotWork {
   /** The election's JSON. If it is undefined, only the form of ballots is checked. */
   readonly election: string | undefined
   /**
-   * For each ballot in order, the block of the archive with the header of its data file. 0: the ballot is
-   * missing.
+   * For each ballot in order, the number of the tar block that holds the header of its data file; 0 if the
+   * file is missing.
    */
   readonly headers: Uint32Array
-  /** The weight of each ballot that counts, and 0 for the others. */
+  /** The weight of each ballot. It is 0 for a ballot that does not count. */
   readonly weights: Uint8Array | Float64Array
   /**
-   * Number of ballots in the run (`ballot-run.ts`), which come first. Their file names are checked with the
-   * ballots.
+   * Number of ballots in the run (`ballot-run.ts`). These ballots come first in `headers`, and their file
+   * names are checked when they are examined.
    */
   readonly inRun: number
 }
 
 /**
- * Number of ballots that are verified together, because they share arithmetic. Progress is reported after
- * each group. With hints, larger groups are faster.
+ * Number of ballots that are verified together, so that they can share computations. Progress is reported
+ * after each group. With hints, a larger group (`BALLOTS_WITH_HINTS`) is faster.
  */
 export const BALLOTS_AT_ONCE = 16
 export const BALLOTS_WITH_HINTS = 256
 
 /**
- * Creates the work for `count` ballots; `run` has the headers of the first ones. Threads share the arrays if
- * the platform allows it.
+ * Creates the work for `count` ballots. `run` holds the header positions of the first ballots. The arrays are
+ * in shared memory if the platform allows it.
  */
 export function ballotWork(
   archive: ByteSource,
@@ -59,8 +59,8 @@ export function ballotCount({ headers }: Pick<BallotWork, 'headers'>): number {
 }
 
 /**
- * The JSON of a ballot, and the names of its files that do not match their contents (checked only in the
- * run).
+ * A ballot's JSON, and the names of its files that are not the hash of their content. Names are only checked
+ * for ballots in the run (`ballot-run.ts`).
  */
 export interface ReadBallot {
   readonly json: Uint8Array | undefined

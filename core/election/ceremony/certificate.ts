@@ -1,11 +1,11 @@
 /**
  * Certificates (specification 4.6.2): a member's two public keys, signed together with their context. So a
- * certificate from another ceremony, size, threshold or place is invalid here. Stricter than the
+ * certificate from another ceremony, size, threshold or member index is invalid here. Stricter than the
  * specification: no key may be the neutral element.
  *
- * A certificate does not prove that the member knows its decryption key. A member that publishes another's
- * encryption key as its own can neither read its shares nor complain about them. It gains nothing, because
- * every share is signed and fits only one index.
+ * A certificate does not prove that the member knows its decryption key. A member that publishes another
+ * member's encryption key as its own can neither read its shares nor complain about them. It gains nothing,
+ * because every share is signed and fits only one index.
  */
 import { assert, bigEndian } from '../../base/index.ts'
 import { GENERATOR, modOrder, multiplySecrets, type Point, type Random, sha256 } from '../../crypto/index.ts'
@@ -26,8 +26,8 @@ const SEED_CHARACTERS = 22
 const SEED_SOURCE_BYTES = 64
 
 /**
- * Derives a seed of 22 base58 characters from 64 uniform secret bytes. They are the last digits of a 512-bit
- * number, the lowest one first, so their bias is below 2^-380.
+ * Derives a seed of 22 base58 characters from 64 uniformly random secret bytes. The characters are the lowest
+ * 22 digits of that 512-bit number, lowest first, so their bias is below 2^-380.
  */
 export function trusteeSeedOf(bytes: Uint8Array): string {
   assert(bytes.length === SEED_SOURCE_BYTES, 'a seed is made of 64 bytes')
@@ -35,8 +35,8 @@ export function trusteeSeedOf(bytes: Uint8Array): string {
 }
 
 /**
- * Derives a member's private keys from its seed (4.6.1). A seed must serve only one attempt at one
- * ceremony, because complaints publish messages that its decryption key opens.
+ * Derives a member's private keys from its seed (4.6.1). Use a seed for only one attempt at one ceremony,
+ * because a complaint reveals messages that were encrypted to the seed's key.
  */
 export function ceremonyKeys(seed: string): CeremonyKeys {
   const derived = (purpose: 'sk' | 'dk'): bigint => modOrder(bigEndian(sha256(`${purpose}|${seed}`)))
@@ -73,8 +73,8 @@ const isIntegerUpTo = (value: number, max: number): boolean =>
   Number.isSafeInteger(value) && value >= 1 && value <= max
 
 /**
- * Verifies that context and index are possible, that no key is neutral, and that the member signed. Never
- * throws.
+ * Verifies that the context and index are in range, that neither key is the neutral element, and that the
+ * member's signature is valid. Never throws.
  */
 export function verifyCertificate(
   context: CeremonyContext,

@@ -1,7 +1,7 @@
 /**
  * Polynomials over Z_q and the commitments to their coefficients (specification 4.6.4 to 4.6.6): a_0, a_1,
  * ... and A_k = g^(a_k), the constant one first. Dealers evaluate the polynomial with {@link polynomialAt};
- * all others evaluate the commitments with {@link commitmentAt}.
+ * all other parties evaluate the commitments with {@link commitmentAt}.
  */
 import { assert, concat } from '../../base/index.ts'
 import {
@@ -37,8 +37,8 @@ export function commitmentAt(coefficients: readonly Point[], index: number): Poi
 }
 
 /**
- * Multiplies the dealers' commitments for each k. The products commit to the sum of all polynomials. The
- * first point is the sub-key.
+ * Multiplies the k-th commitments of all dealers, for each k. The products commit to the sum of all
+ * polynomials. The first product is the members' joint public key.
  */
 export function combinedCoefficients(all: readonly (readonly Point[])[]): readonly Point[] {
   const [first = [], ...others] = all

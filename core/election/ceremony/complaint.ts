@@ -1,13 +1,13 @@
 /**
  * Complaints about bad shares. In Belenios, a member whose check fails can only stop (specification 4.6.5,
- * step 5), and the others cannot tell whether the dealer or the member is at fault. Here the member publishes
- * the shared secret alpha^dk of that one share, with a proof that it belongs to the member's encryption key.
- * Then anyone can open the share and check it.
+ * step 5), and the other members cannot tell whether the dealer or the member is at fault. Here the member
+ * publishes the shared secret alpha^dk of that one share, with a proof that this secret belongs to the
+ * member's encryption key. Then anyone can open the share and check it.
  *
  * Assumption: a complaint ends the attempt, and every member takes new keys and a new polynomial for the next
- * one. The reason is an attack: a dealer can derive its alpha from another dealer's (the same one, or one
- * times a known power of g) and send a bad share on purpose. The victim's complaint then opens the other
- * dealer's share, too. Comparing alphas cannot prevent that.
+ * attempt. The reason is an attack: a dealer can derive its alpha from another dealer's alpha (by copying it,
+ * or multiplying it by a known power of g) and send a bad share on purpose. The victim's complaint then opens
+ * the other dealer's share, too. Comparing alphas cannot prevent that.
  */
 import { toHex } from '../../base/index.ts'
 import {

@@ -1,6 +1,6 @@
 /**
- * Members' keys (specification 4.6.6). Member j decrypts with S_j, the sum of its shares. It publishes
- * g^(S_j) with a proof of knowledge, which shows that it has opened its shares, and its signature. Difference
+ * Members' keys (specification 4.6.6). Member j decrypts with S_j, the sum of its shares. The member
+ * publishes g^(S_j), signed, with a proof of knowledge that shows that it has opened its shares. Difference
  * from the specification: members do not publish `private_key` (S_j, encrypted to the member itself), because
  * the ledger keeps the shares.
  */
@@ -20,7 +20,7 @@ const FORM = compactForm('member key', 'member-key-malformed', {
 })
 
 /**
- * The data to verify a member's key: its verified certificate, its index from 1, and
+ * The data needed to verify a member's key: the member's verified certificate, its index from 1, and the
  * {@link combinedCoefficients} of all dealers.
  */
 export interface MemberKeyPlace {

@@ -102,7 +102,8 @@ export interface CeremonyMember {
 }
 
 /**
- * Assembles the threshold parameters from all members, in order. They are valid if every part was verified.
+ * Assembles the threshold parameters from all members, in order. The parameters are valid if each member's
+ * certificate, polynomial and key were verified.
  */
 export function thresholdParameters(
   context: CeremonyContext,

@@ -1,11 +1,11 @@
 /**
  * The public part of a dealer's polynomial (specification 4.6.4): the signed commitments to its coefficients,
- * and a signature over all certificates and these commitments, by which members know that all of them saw the
- * same certificates.
+ * and a signature over all certificates and these commitments. This signature shows the members that they all
+ * saw the same certificates.
  *
  * Difference from the specification: dealers do not publish the field `polynomial` (the polynomial, encrypted
- * to its own dealer), because a trustee derives it again from its seed. Stricter than the specification: no
- * commitment may be the neutral element.
+ * to its own dealer), because a trustee derives the polynomial again from its seed. Stricter than the
+ * specification: no commitment may be the neutral element.
  */
 import { assert, concat, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { decodePoint, POINT_BYTES, type Point, type Random } from '../../crypto/index.ts'
@@ -23,7 +23,7 @@ const SIGNATURES = compactForm('pair of signatures', 'polynomial-malformed', {
 
 /**
  * Creates the public part of a polynomial. `polynomial` has `threshold` coefficients in 1..q-1, the constant
- * one first.
+ * coefficient first.
  */
 export function createPublicPolynomial(
   { context, certificates, index }: PolynomialPlace,

@@ -1,15 +1,15 @@
 /**
  * Shares (specification 4.6.4, 4.6.5). Dealer i sends s_ij = f_i(j) to member j, who checks that g^(s_ij) is
- * the product of A_ik^(j^k). The member that opens a share and the judges of its complaint call the same
- * function with the same inputs ({@link shareWithin}), so they cannot disagree. The compact form is alpha,
- * beta (32 bytes each) and the encrypted data.
+ * the product of A_ik^(j^k). The member that opens a share and the validators that judge a complaint about it
+ * call the same function with the same inputs ({@link shareWithin}), so they cannot disagree. The compact
+ * form is alpha, beta (32 bytes each) and the encrypted data.
  *
  * Messages between members (4.6.1, 4.6.3): `send(sk, recipient, message)` names the recipient, signs, and
  * encrypts with El Gamal and AES-256-CCM. The key is SHA256("key|" + g^s), the nonce the first 13 bytes of
- * SHA256("iv|" + g^r), and the tag has 8 bytes. The specification does not say the last two; they were found
- * by opening messages of the official tool. To open a message, the shared secret alpha^dk suffices. So a
- * recipient can show it to a judge without revealing dk. The content must be canonical JSON, and is
- * untrusted.
+ * SHA256("iv|" + g^r), and the tag has 8 bytes. The specification does not define the nonce and the tag's
+ * length; both were found by opening messages of the official tool. To open a message, the shared secret
+ * alpha^dk suffices. So a recipient can show the message to a judge without revealing dk. The content must be
+ * canonical JSON, and is untrusted.
  */
 import { assert, concat, fromUtf8, ok, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
 import {
@@ -78,7 +78,8 @@ export function openShare(
 }
 
 /**
- * Opens an encrypted share with alpha^dk and checks it. Refused if it is not the right share. Never throws.
+ * Decrypts a share with the shared secret alpha^dk, and checks it against the dealer's coefficients. Never
+ * throws.
  */
 export function shareWithin(
   { dealer, recipient, index, coefficients }: SharePlace,
@@ -122,8 +123,8 @@ const channelShape: Shape<{ readonly recipient: Point; readonly message: string 
 })
 
 /**
- * Signs a message and encrypts it with the recipient's encryption key (`send`, 4.6.3). At most about 60,000
- * characters.
+ * Signs a message and encrypts it with the recipient's encryption key (`send`, 4.6.3). The message may have
+ * about 60,000 characters at most.
  */
 export function sendMessage(
   signing: bigint,

@@ -22,8 +22,8 @@ export interface TrusteeCertificate {
 }
 
 /**
- * The data to create or verify a polynomial: the context, the verified certificates of all members, and the
- * dealer's index from 1.
+ * The data needed to create or verify a polynomial: the context, the verified certificates of all members,
+ * and the dealer's index from 1.
  */
 export interface PolynomialPlace {
   readonly context: CeremonyContext
@@ -31,10 +31,7 @@ export interface PolynomialPlace {
   readonly index: number
 }
 
-/**
- * A dealer's commitments to its coefficients, from A_0 on, as many as the threshold, and its two signatures
- * (4.6.4).
- */
+/** A dealer's commitments A_0, A_1, ... to its `threshold` coefficients, and its two signatures (4.6.4). */
 export interface PublicPolynomial {
   readonly coefficients: readonly Point[]
   readonly signature: Proof
@@ -56,8 +53,8 @@ export interface EncryptedMessage {
 export type EncryptedShare = EncryptedMessage
 
 /**
- * The data to verify a share: both verified certificates, the recipient's index from 1, and the dealer's
- * verified coefficients.
+ * The data needed to verify a share: the verified certificates of dealer and recipient, the recipient's index
+ * from 1, and the dealer's verified coefficients.
  */
 export interface SharePlace {
   readonly dealer: TrusteeCertificate
@@ -68,7 +65,7 @@ export interface SharePlace {
 
 /** A recipient's claim that a share is bad, with the secret that opens the share. */
 export interface Complaint {
-  /** alpha^dk. */
+  /** The share's alpha to the power of the recipient's decryption key dk. */
   readonly sharedSecret: Point
   /** Proof of log_g(ek) = log_alpha(sharedSecret). */
   readonly proof: Proof

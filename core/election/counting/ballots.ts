@@ -1,11 +1,11 @@
 /**
- * Sorts ballots into valid, blank and invalid ones, and groups equal ballots, because the methods only need
- * their number.
+ * Sorts ballots into valid, blank and invalid ones. Equal ballots are grouped, because the counting methods
+ * only need to know how many there are.
  */
 import { assert } from '../../base/index.ts'
 import type { Ballot, Outcome, Settings } from './types.ts'
 
-/** A group of equal ballots: their content as the method reads it, and their number. */
+/** A group of equal ballots: their content, as converted by the counting method, and how many there are. */
 export interface Group<T> {
   readonly content: T
   readonly count: number
@@ -48,8 +48,8 @@ export function sortBallots<T>(
 }
 
 /**
- * Returns the answers from the first to the last place; undefined unless the ballot has the places 1, 2, 3
- * and so on, each once.
+ * Returns the answers from best to worst rank. Undefined unless the ballot uses the ranks 1, 2, 3 and so on,
+ * each once and without gaps.
  */
 export function strictRanking(ballot: Ballot): readonly number[] | undefined {
   const ranking = clearRanking(ballot)
@@ -57,8 +57,8 @@ export function strictRanking(ballot: Ballot): readonly number[] | undefined {
 }
 
 /**
- * Returns the answers in ranked order, up to the first place that is missing or given twice; undefined if
- * that is place 1.
+ * Returns the answers from best to worst rank, stopping before the first rank that is missing or used twice.
+ * Undefined if rank 1 is missing or used twice.
  */
 export function clearRanking(ballot: Ballot): readonly number[] | undefined {
   const ranking: number[] = []

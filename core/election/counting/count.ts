@@ -7,7 +7,7 @@ import { countScottishStv } from './scottish-stv.ts'
 import { countStv, type StvSettings } from './stv.ts'
 import type { Ballot } from './types.ts'
 
-/** The names of the methods, in the order in which lists show them. */
+/** The names of the methods, in the order in which they are shown to users. */
 export const METHODS = [
   'instant-runoff',
   'stv',
@@ -28,14 +28,17 @@ export interface CountSettings extends StvSettings {
   readonly most?: number
 }
 
-/** The outcome of a method, by the kind of its tables. */
+/**
+ * The outcome of a counting method. `kind` says which table explains it: rounds, pairwise comparisons, grades
+ * or points.
+ */
 export type MethodOutcome =
   | ({ readonly kind: 'rounds' } & RoundsOutcome)
   | ({ readonly kind: 'pairs' } & PairsOutcome)
   | ({ readonly kind: 'grades' } & GradesOutcome)
   | ({ readonly kind: 'points' } & PointsOutcome)
 
-/** Maximum number in a Belenios ballot. */
+/** Maximum value that a Belenios ballot can give to an answer. */
 const NUMBER_MAX = 255
 
 /** Counts ballots by a method. Settings of other methods have no effect. */

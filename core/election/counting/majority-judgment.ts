@@ -3,7 +3,7 @@
  * and the answer with the best middle grade wins.
  *
  * To break a tie, one middle grade is removed from each tied answer, repeatedly, until their middle grades
- * differ. With an even number of ballots there are two middle grades: the authors take the worse one.
+ * differ. With an even number of ballots there are two middle grades: Balinski and Laraki take the worse one.
  * Belenios takes the better one, which can give another winner.
  */
 import { sortBallots } from './ballots.ts'
@@ -14,7 +14,7 @@ export interface GradeSettings extends Settings {
   /** Number of grades. Grade 1 is the best. */
   readonly grades: number
   /**
-   * Which of two middle grades counts: the worse one, by the authors' rule, or the better one, as in
+   * Which of two middle grades counts: the worse one, as Balinski and Laraki define, or the better one, as in
    * Belenios.
    */
   readonly middle: 'worse' | 'better'
@@ -23,7 +23,7 @@ export interface GradeSettings extends Settings {
 export interface GradesOutcome extends RankedOutcome {
   /** How many ballots give each answer the grades 1, 2, 3 and so on. */
   readonly grades: readonly (readonly number[])[]
-  /** The middle grade of each answer, from 1; 0 without valid ballots. */
+  /** The median grade of each answer, where 1 is the best. It is 0 if there are no valid ballots. */
   readonly middles: readonly number[]
 }
 

@@ -9,7 +9,10 @@ export interface Transfer {
   readonly value: Fraction
   /** The votes that each answer received. */
   readonly votes: readonly Fraction[]
-  /** Exhausted votes: their ballots rank no other answer that is still in the count. */
+  /**
+   * Exhausted votes, which cannot be transferred because their ballots rank no answer that is still in the
+   * count.
+   */
   readonly ended: Fraction
 }
 
@@ -18,9 +21,12 @@ export interface Round {
    * The votes of each answer when the round began; undefined for answers that were no longer in the count.
    */
   readonly votes: readonly (Fraction | undefined)[]
-  /** Answers that have the quota. */
+  /** The answers that reach the quota in this round. */
   readonly elected: readonly number[]
-  /** Answers that are elected without the quota, because no more answers than seats are left. */
+  /**
+   * The answers that are elected without the quota, because there are enough seats for all answers that are
+   * left.
+   */
   readonly remaining: readonly number[]
   /** The answer that drops out. */
   readonly excluded?: number
@@ -42,8 +48,8 @@ interface Pile {
 }
 
 /**
- * Maximum unit for exact weights, whose digits double with each surplus. Above it, {@link Papers.scale}
- * rounds the weights down to {@link KEPT_BITS} binary places.
+ * Maximum denominator of the exact ballot weights. Its number of digits doubles with each surplus transfer.
+ * Above this limit, {@link Papers.scale} rounds the weights down to {@link KEPT_BITS} binary places.
  */
 const UNIT_MAX: bigint = 1n << 4096n
 const KEPT_BITS = 1024n
@@ -71,8 +77,8 @@ export class Papers {
   }
 
   /**
-   * Moves the ballots of an answer on to the next one that is still in the count. `weigh` gives the new
-   * weight of a ballot.
+   * Transfers the ballots of answer `from`, each to its next preference that is still in the count. `weigh`
+   * gives a ballot's new weight.
    */
   move(
     from: number,
@@ -93,7 +99,7 @@ export class Papers {
     return { from, votes: votes.map((vote) => this.fraction(vote)), ended: this.fraction(ended) }
   }
 
-  /** Divides a whole vote into `factor` times as many parts. */
+  /** Multiplies the unit and all weights by `factor`, so that a later division by `factor` is exact. */
   scale(factor: bigint): void {
     this.unit *= factor
     for (const pile of this.#piles) pile.weight *= factor

@@ -14,8 +14,8 @@ export interface PointsOutcome extends RankedOutcome {
 
 /**
  * Counts rankings by Borda's method: on each ballot, an answer gets a point for each answer ranked below it,
- * and half a point for each answer with the same place. Answers without a place share the last one. So each
- * ballot gives the same number of points, however many answers it ranks.
+ * and half a point for each answer with the same rank. Unranked answers share the last rank. So each ballot
+ * gives the same number of points, however many answers it ranks.
  */
 export function countBorda(ballots: readonly Ballot[], settings: Settings): PointsOutcome {
   return countPoints(ballots, settings, 2, (ballot) => {

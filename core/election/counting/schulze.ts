@@ -3,17 +3,17 @@
  * reversal symmetric, and Condorcet-consistent single-winner election method", 2011), by winning votes, as
  * Belenios and Debian count.
  *
- * An answer that beats every other one wins. Otherwise, answers beat each other in a circle, and chains
- * decide: a chain of defeats from one answer to another is as strong as its weakest defeat, and an answer is
- * better if its strongest chain to the other one is stronger than the strongest chain back.
+ * An answer that beats every other one wins. Otherwise, chains of defeats decide. A chain is as strong as its
+ * weakest defeat. Answer A is better than answer B if the strongest chain from A to B is stronger than the
+ * strongest chain from B to A.
  */
 import { sortBallots } from './ballots.ts'
 import { fillSeats } from './ties.ts'
 import type { Ballot, RankedOutcome, Settings } from './types.ts'
 
 /**
- * The strength of a defeat: votes for the winner, then for the loser. With equal votes for the winner, fewer
- * for the loser is stronger.
+ * The strength of a pairwise defeat: the winner's votes, then the loser's votes. If the winners of two
+ * defeats have equal votes, the defeat with fewer votes for the loser is stronger.
  */
 export type Strength = readonly [won: number, lost: number]
 
@@ -26,7 +26,10 @@ export interface PairsOutcome extends RankedOutcome {
   readonly chains: readonly (readonly Strength[])[]
 }
 
-/** Counts rankings. Equal and missing places are allowed. Answers without a place come after all others. */
+/**
+ * Counts rankings by Schulze's method. Equal ranks and gaps are allowed. Unranked answers come after all
+ * ranked answers.
+ */
 export function countSchulze(ballots: readonly Ballot[], settings: Settings): PairsOutcome {
   const { answers } = settings
   const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
@@ -56,7 +59,10 @@ function strongestChains(pairs: readonly (readonly number[])[]): readonly (reado
   return chains
 }
 
-/** Ranks the answers: takes all that no remaining answer beats as the next group, and repeats. */
+/**
+ * Ranks the answers in groups. The next group consists of all remaining answers that no other remaining
+ * answer beats.
+ */
 function rankingOf(chains: readonly (readonly Strength[])[]): readonly (readonly number[])[] {
   const ranking: (readonly number[])[] = []
   let left = chains.map((_, answer) => answer)

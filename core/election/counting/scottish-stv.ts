@@ -3,9 +3,9 @@
  * 2007, schedule 1, rules 45 to 52).
  *
  * All answers with the quota are elected at once and receive no more votes. Then each round transfers the
- * votes of one answer: the one with the greatest surplus, or, if there is none, the one with the fewest
- * votes, which drops out. Moved votes have five decimal places. A tie is decided by the latest round in which
- * the tied answers had different votes, or else by lot (here: `tieOrder`).
+ * votes of one answer: the one with the greatest surplus, or, if no answer has a surplus, the one with the
+ * fewest votes, which drops out. Moved votes have five decimal places. A tie is decided by the latest round
+ * in which the tied answers had different votes, or else by lot (here: `tieOrder`).
  */
 import { clearRanking, sortBallots } from './ballots.ts'
 import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
@@ -16,8 +16,8 @@ import type { Ballot, Settings, Tie } from './types.ts'
 const UNIT = 100_000n
 
 /**
- * Counts rankings as far as they are clear: up to a place that is missing or given twice. Blank ballots do
- * not raise the quota.
+ * Counts rankings by Scottish STV. Each ballot counts up to the first rank that is missing or used twice.
+ * Blank ballots do not raise the quota.
  */
 export function countScottishStv(ballots: readonly Ballot[], settings: Settings): RoundsOutcome {
   const { answers, seats = 1 } = settings

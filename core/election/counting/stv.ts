@@ -3,12 +3,12 @@
  *
  * Each ballot counts for its first answer that is still in the count. Each round elects at most one answer
  * that has the Droop quota, and transfers its surplus: all its ballots move on, each with the same share of
- * its weight. If no answer has the quota, the one with the fewest votes drops out. If no more answers than
- * seats are left, they are elected.
+ * its weight. If no answer has the quota, the one with the fewest votes drops out. If there are enough seats
+ * for all remaining answers, all of them are elected.
  *
  * Deviation: Belenios counts with floating-point numbers. It can mistake a total that is exactly the quota
- * for a smaller one, and overlooks ties. Here all weights are exact. Only after about eight surpluses are
- * they rounded down, to 1,024 binary places.
+ * for a smaller one, and overlooks ties. Here all weights are exact. Only after about eight surpluses are the
+ * weights rounded down, to 1,024 binary places.
  */
 import { sortBallots, strictRanking } from './ballots.ts'
 import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
@@ -17,13 +17,15 @@ import type { Ballot, Settings, Tie } from './types.ts'
 
 export interface StvSettings extends Settings {
   /**
-   * Whether earlier rounds decide ties before the order of the answers does. Belenios does not look at them.
+   * Whether ties are first broken by the votes in earlier rounds, and only then by `tieOrder`. Belenios
+   * ignores earlier rounds.
    */
   readonly looksBack?: boolean
 }
 
 /**
- * Counts rankings. Valid ones have the places 1, 2, 3 and so on, each once. Blank ballots raise the quota.
+ * Counts rankings by Belenios' STV. A valid ballot uses the ranks 1, 2, 3 and so on, each once. Blank ballots
+ * raise the quota.
  */
 export function countStv(ballots: readonly Ballot[], settings: StvSettings): RoundsOutcome {
   const { answers, seats = 1, looksBack = false } = settings

@@ -16,8 +16,8 @@ export function tieOrderOf({ answers, tieOrder }: Settings): readonly number[] {
 }
 
 /**
- * Fills the seats from groups of equal answers, best first. A tie needs breaking only if a group is larger
- * than the number of seats left.
+ * Fills the seats from groups of equally ranked answers, best first. A tie needs breaking only if a group is
+ * larger than the number of seats left.
  */
 export function fillSeats(
   ranking: RankedOutcome['ranking'],
@@ -38,8 +38,8 @@ export function fillSeats(
 }
 
 /**
- * Sorts answers into groups of equal ones, best first. `compare` is negative if the first of two answers is
- * better.
+ * Sorts answers into groups of equal rank, best first. `compare` is negative if its first argument is the
+ * better answer.
  */
 export function groupsOf(
   answers: number,

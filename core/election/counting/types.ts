@@ -3,13 +3,13 @@
  */
 
 /**
- * A ballot: a number for each answer, as in the result of a Belenios `NonHomomorphic` question.
- * The method says what the number means: a place (1 is the first), a grade (1 is the best) or points. 0 means
- * that the voter gave this answer no place, grade or point.
+ * A ballot: a number for each answer, as in the result of a Belenios `NonHomomorphic` question. The method
+ * says what the number means: a rank (1 is the first), a grade (1 is the best) or points. 0 means that the
+ * voter gave this answer no rank, grade or point.
  */
 export type Ballot = readonly number[]
 
-/** An exact number of votes or points. It need not be reduced. */
+/** An exact number of votes or points. The fraction need not be in lowest terms. */
 export interface Fraction {
   readonly numerator: bigint
   readonly denominator: bigint
@@ -21,17 +21,19 @@ export interface Settings {
   /** Number of answers that can win. Default: 1. */
   readonly seats?: number
   /**
-   * All answers in the order in which they win ties, such as one drawn by lot. Default: the order of the
-   * question.
+   * All answers, in the order in which they win ties; for example an order drawn by lot. Default: the
+   * answers' order in the question.
    */
   readonly tieOrder?: readonly number[]
 }
 
-/** A tie that had to be broken: the tied answers, and those that were chosen. */
+/** A tie that had to be broken. `answers` were tied, and the rule chose `chosen` from them. */
 export interface Tie {
   readonly answers: readonly number[]
   readonly chosen: readonly number[]
-  /** The subject of the tie: the last seats, the order of transfers, or an exclusion. */
+  /**
+   * What the tie decided: who gets the last seats, whose surplus is transferred first, or who is excluded.
+   */
   readonly about: 'seat' | 'turn' | 'exclusion'
   /** The rule that broke the tie: the votes in an earlier round (from 1), or {@link Settings.tieOrder}. */
   readonly by: 'order' | { readonly round: number }
@@ -43,7 +45,7 @@ export interface Outcome {
   readonly valid: number
   /** Number of ballots with only zeros. */
   readonly blank: number
-  /** The places of invalid ballots in the list of all ballots, from 0. */
+  /** The indexes of the invalid ballots in the list of all ballots. */
   readonly invalid: readonly number[]
   /**
    * The answers that win the seats, in the order of winning. Seats stay empty if voters ranked too few
@@ -55,6 +57,6 @@ export interface Outcome {
 
 /** The outcome of a method that puts all answers in an order. */
 export interface RankedOutcome extends Outcome {
-  /** Groups of equal answers, best first. */
+  /** Groups of equally ranked answers, best first. */
   readonly ranking: readonly (readonly number[])[]
 }

@@ -1,6 +1,6 @@
 /**
- * An exchange of tickets for credentials that cannot be linked to the voters' names. It is an election of its
- * own, held before the election whose roll it makes.
+ * An exchange of tickets for credentials that cannot be linked to the voters' names. An exchange is itself an
+ * election. It is held first, and produces the roll of the main election.
  *
  * The roll of the exchange has tickets, whose owners the registrars know. Its only question is "your public
  * credential?". Each ballot is signed with a ticket and encrypts a credential that only the voter's device
@@ -9,8 +9,9 @@
  * verify the archive. The numbers mean nothing.
  *
  * All voters of an exchange get the same weight. A large roll has several exchanges, and the ticket decides
- * to which one it belongs. An exchange in reserve has ballots of the same voters, and counts only if the
- * first one is abandoned. If its roll is signed, it is held in any case.
+ * which exchange a voter takes part in. A reserve exchange has ballots of the same voters as a regular
+ * exchange, and counts only if the regular exchange is abandoned. Once a reserve's roll is signed, the
+ * reserve is held even if it is not needed.
  */
 import { bigEndian, equalBytes } from '../../base/index.ts'
 import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point, sha256 } from '../../crypto/index.ts'
@@ -23,21 +24,26 @@ import { compareCredentials } from '../roll.ts'
 
 /** The terms of an exchange, as its question states them. */
 export interface Exchange {
-  /** The uuid of the election whose roll this exchange makes. */
+  /** The uuid of the election for which this exchange produces the roll. */
   readonly election: string
-  /** The weight of each of its voters. */
+  /** The weight that every voter of this exchange gets. */
   readonly weight: bigint
   /**
-   * The exchange's number, from 0, among those for the same weight. {@link groupOf} assigns each ticket to
-   * one.
+   * The index of this exchange among the exchanges for the same weight. {@link groupOf} assigns each ticket
+   * to one index.
    */
   readonly group: number
   readonly groups: number
-  /** Whether it counts only if the exchange with the same weight and group is abandoned. */
+  /**
+   * Whether this is a reserve exchange, which counts only if the regular exchange with the same weight and
+   * group is abandoned.
+   */
   readonly isReserve: boolean
 }
 
-/** Whether one exchange is the reserve of another: it has the same voters. */
+/**
+ * Whether the first exchange is the reserve of the second, which means that it has the same weight and group.
+ */
 export function isReserveOf(
   one: Exchange,
   { isReserve, weight, group }: Pick<Exchange, 'isReserve' | 'weight' | 'group'>,
@@ -45,10 +51,10 @@ export function isReserveOf(
   return one.isReserve && !isReserve && one.weight === weight && one.group === group
 }
 
-/** Maximum exchanges for one weight. 64 are enough for a million voters. */
+/** Maximum number of exchanges for one weight. 64 exchanges are enough for a million voters. */
 export const MAX_EXCHANGE_GROUPS = 128
 
-/** Maximum exchanges of one election, as in `core/ledger/limits.ts`. */
+/** Maximum number of exchanges of one election, as in `core/ledger/limits.ts`. */
 const MAX_EXCHANGES = 256
 
 const TYPE = 'CredentialExchange'
@@ -88,14 +94,16 @@ function isWithin(value: unknown, from: number, to: number): value is number {
 const UUID_LENGTH = 22
 
 /**
- * Derives the uuid of an election's exchange from its number, from 0. So anyone who knows the election can
- * find all its exchanges, and prove that there are no more.
+ * Derives the uuid of an election's exchange from the election's uuid and the exchange's index. So anyone who
+ * knows the election can find all its exchanges, and prove that there are no more.
  */
 export function exchangeUuid(election: string, number: number): string {
   return base58Digits(bigEndian(sha256(`psephos/exchange/1|${election}|${number}`)), UUID_LENGTH)
 }
 
-/** Yields the uuids of an election's exchanges in order, up to the first that is not taken. */
+/**
+ * Yields the uuids of an election's exchanges in order. Stops at the first uuid for which `isTaken` is false.
+ */
 export function* exchangeUuidsWhile(election: string, isTaken: (uuid: string) => boolean): Generator<string> {
   for (let number = 0; number < MAX_EXCHANGES; number++) {
     const uuid = exchangeUuid(election, number)
@@ -105,10 +113,11 @@ export function* exchangeUuidsWhile(election: string, isTaken: (uuid: string) =>
 }
 
 /**
- * Finds the exchanges in a list of elections, each with the uuid of its election. The list must be in the
- * order of the drafts. An exchange comes before its election, and has the same administrator. From protocol
- * version 4 on, the ledger ensures that each such draft has the question of an exchange for that election.
- * Only the records show which exchanges count.
+ * Finds the exchanges in a list of elections, and maps each exchange's uuid to its main election's uuid. The
+ * list must be in the order in which the elections were drafted. An exchange is drafted before its main
+ * election, by the same administrator. From protocol version 4 on, the ledger ensures that such a draft has
+ * the exchange question for that election. The list does not show which exchanges count; only the election's
+ * records do.
  */
 export function exchangesAmong(
   uuids: readonly string[],
@@ -130,14 +139,15 @@ interface ListOfElections {
   readonly hasSafeguards: boolean
 }
 
-/** Maximum records that are read at the same time. */
+/** Maximum number of elections whose questions are fetched at the same time. */
 const READS_AT_ONCE = 4
 
 /**
- * Like {@link exchangesAmong}, but also safe before protocol version 4, when an administrator could hide an
- * election from the lists with a second draft. For such a network, it reads the questions of each frozen or
- * open exchange. If `questionsOf` returns undefined, it stops reading and trusts the remaining uuids, so that
- * a silent network delays a list only once.
+ * Like {@link exchangesAmong}, but also safe before protocol version 4. In those versions, an administrator
+ * could hide an ordinary election from the lists by drafting a second election that makes the first look like
+ * its exchange. So on such a network, this function fetches the questions of each frozen or open exchange. If
+ * `questionsOf` returns undefined, the remaining uuids are trusted unchecked, so that an unresponsive network
+ * causes only one timeout.
  */
 export async function checkedExchangesAmong(
   { elections, administrators, hasSafeguards }: ListOfElections,

@@ -9,7 +9,10 @@ import { type AnyBallot, isHomomorphicBallot } from '../question-types.ts'
 import { anyBallotJson, parseAnyBallot } from './ballot-json.ts'
 import { decodeBallot, encodeBallot } from './ballot-ssz.ts'
 
-/** The first byte of a JSON object. The other form begins with the length of its fixed part. */
+/**
+ * The first byte of a JSON object, "{". The SSZ form never begins with this byte, because it begins with the
+ * length of its fixed part.
+ */
 const BRACE = 0x7b
 
 export function encodeAnyBallot(ballot: AnyBallot): Uint8Array {
@@ -22,8 +25,8 @@ export function isJsonBallot(bytes: Uint8Array): boolean {
 }
 
 /**
- * Decodes a ballot from its only compact form. Its points and proofs are not verified. Never throws. The
- * bytes must not change afterwards.
+ * Decodes a ballot, and refuses any encoding except the one that `encodeAnyBallot` writes. Points and proofs
+ * are not verified. Never throws. The bytes must not change afterwards.
  */
 export function decodeAnyBallot(bytes: Uint8Array): Result<AnyBallot, Refusal<'ballot-malformed'>> {
   if (!isJsonBallot(bytes)) return decodeBallot(bytes)

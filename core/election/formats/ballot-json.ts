@@ -2,8 +2,8 @@
  * The JSON of ballots (specification 4.11, 4.17), whose hash is the tracker. Only the canonical JSON is
  * accepted (T05).
  *
- * A decoded ballot does not keep the `hash` inside the signature, because it follows from the rest (4.16).
- * The writer computes it again. A text with any other hash is not canonical.
+ * A decoded ballot does not keep the `hash` inside the signature, because that hash can be computed from the
+ * other fields (4.16). The writer recomputes it. A text with any other hash is not canonical.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toBase64, utf8 } from '../../base/index.ts'
 import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
@@ -108,7 +108,9 @@ function ballotForm<A>(answer: Shape<A>): BallotForm<A> {
 const listsOf = <T>(element: Shape<T>): Shape<readonly (readonly T[])[]> =>
   arrayShape(arrayShape(element, MAX_CHOICES, 1), MAX_CHOICES, 1)
 
-/** Builds the shape of an answer of any type. The form of `choices` tells the type. */
+/**
+ * Builds the shape of an answer of any type. The JSON structure of `choices` shows which type an answer has.
+ */
 function answerShapes(): Shape<AnyAnswer> {
   const lists: Shape<ListsAnswer> = objectShape({
     choices: listsOf(ciphertextShape),
@@ -140,7 +142,7 @@ function answerShapes(): Shape<AnyAnswer> {
 
 let form: BallotForm<AnyAnswer> | undefined
 
-/** Creates the form for answers of any type on first use. */
+/** Returns the writer and parser for ballots with answers of any type, creating them on first use. */
 function formOfAny(): BallotForm<AnyAnswer> {
   form ??= ballotForm(answerShapes())
   return form
@@ -166,14 +168,14 @@ export function parseUnsignedAnyBallot(json: string): Result<UnsignedAnyBallot, 
 }
 
 /**
- * Computes the 32 bytes that commit to a ballot before it is signed. The signature contains them as `hash`
- * (4.16).
+ * Computes the SHA-256 of a ballot's JSON without the signature, which commits to the ballot before it is
+ * signed. The signature contains this value as `hash` (4.16).
  */
 export function anyBallotCommitment(ballot: UnsignedAnyBallot): Uint8Array {
   return sha256(unsignedAnyBallotJson(ballot))
 }
 
-/** The form of the parsers that accept only homomorphic answers. */
+/** The writer and parser for ballots that have only homomorphic answers. */
 const FORM = ballotForm(answerShape)
 
 export function ballotJson(ballot: Ballot): string {
@@ -195,7 +197,9 @@ export function ballotCommitment(ballot: UnsignedBallot): Uint8Array {
   return anyBallotCommitment(ballot)
 }
 
-/** Returns the text before the commitment in the hash of a ballot's signature (4.16). */
+/**
+ * Returns the prefix of the text that a ballot's signature hashes (4.16). The commitment follows the prefix.
+ */
 export function signatureText(ballot: UnsignedAnyBallot): string {
   return `sig|${signedHashes.get(ballot) ?? toBase64(anyBallotCommitment(ballot))}|`
 }
@@ -214,14 +218,14 @@ export function parseBallot(
 const BEFORE_CREDENTIAL = /* @__PURE__ */ utf8('","credential":"')
 const CREDENTIAL_DIGITS = 2 * POINT_BYTES
 /**
- * Maximum offset of the credential in a ballot's JSON. It follows the uuid (up to six bytes a character), a
- * hash and their field names.
+ * Maximum offset of the credential in a ballot's JSON. Only the uuid (up to six bytes per escaped character),
+ * the election's hash and field names come before the credential.
  */
 const CREDENTIAL_WITHIN = 6 * MAX_UUID_LENGTH + 256
 
 /**
- * Reads only the credential of a ballot, as the bytes of its hexadecimal digits. No earlier value can contain
- * the field name with its quotes, because texts escape them. The caller checks the digits.
+ * Extracts the hexadecimal digits of a ballot's credential without parsing the JSON. Searching for the quoted
+ * field name is safe, because quotes inside earlier strings are escaped. The caller checks the digits.
  */
 export function writtenCredential(json: Uint8Array): Uint8Array | undefined {
   const { length } = BEFORE_CREDENTIAL

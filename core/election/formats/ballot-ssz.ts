@@ -8,7 +8,7 @@
  *     Choice  alpha: Bytes32, beta: Bytes32, proofs: Vector[Proof, 2]
  *     Proof   challenge: uint256, response: uint256
  *
- * So the length depends only on the election, and the choices of all voters have the same length (T35). Each
+ * So a ballot's length depends only on the election, not on how the voter voted (T35). Each
  * value has only one encoding (T05), because the decoder checks every offset and requires scalars below q.
  */
 import {
@@ -29,14 +29,20 @@ const SCALAR_BYTES = 32
 const PROOF_BYTES: number = 2 * SCALAR_BYTES
 const CHOICE_BYTES: number = 2 * POINT_BYTES + 2 * PROOF_BYTES
 const ORDER_TOP = Number(ORDER >> 248n)
-/** Sizes of the first part of a ballot and of an answer: values of fixed size, and offsets of the others. */
+/**
+ * Sizes of the fixed part of a ballot and of an answer. In SSZ, the fixed part holds the fixed-size values
+ * and the offsets of the variable-size values.
+ */
 const FIXED_BYTES = 136
 const FIXED_ANSWER_BYTES = 12
-/** Place of the answers' offset: after the uuid's offset, the election's hash and the credential. */
+/**
+ * Position of the field that holds the offset of the answers. It follows the uuid's offset, the election's
+ * hash and the credential.
+ */
 const ANSWERS_OFFSET_AT = 68
 export const CREDENTIAL_AT: number = 4 + POINT_BYTES
 
-/** Encodes a ballot of the right shape: two branches in each individual or blank proof. */
+/** Encodes a ballot. Each individual proof and blank proof must have exactly two branches. */
 export function encodeBallot({ uuid, electionHash, credential, answers, signature }: Ballot): Uint8Array {
   const name = utf8(uuid)
   const parts = answers.map(encodeAnswer)
@@ -86,7 +92,8 @@ function writeProofs(view: DataView, from: number, proofs: readonly Proof[]): vo
 /**
  * Decodes a ballot from its compact form. Its points and proofs are not verified. Never throws. The bytes
  * must not change afterwards, because proofs are converted to numbers only when they are first read. The SSZ
- * library's decoder takes longer than all other work on a ballot except its proofs.
+ * library is not used, because its decoder took longer than all other work on a ballot apart from verifying
+ * the proofs.
  */
 export function decodeBallot(bytes: Uint8Array): Result<Ballot, Refusal<'ballot-malformed'>> {
   if (bytes.length > MAX_BALLOT_BYTES)
@@ -115,7 +122,7 @@ export function decodeBallot(bytes: Uint8Array): Result<Ballot, Refusal<'ballot-
  * ballot.
  */
 export function uuidBytesOf(bytes: Uint8Array): Uint8Array | undefined {
-  // One byte is enough, because even the offset after the longest uuid is below 256.
+  // Reading the offset's lowest byte is enough, because the offset is below 256 even with the longest uuid.
   const end = bytes[ANSWERS_OFFSET_AT] ?? 0
   return end > FIXED_BYTES && end <= bytes.length ? bytes.subarray(FIXED_BYTES, end) : undefined
 }
@@ -134,7 +141,9 @@ interface Source {
   readonly view: DataView
 }
 
-/** Reads a list of parts with variable lengths: their offsets, then the parts without gaps. */
+/**
+ * Reads the SSZ list of answers, which consists of the answers' offsets followed by the answers without gaps.
+ */
 function readAnswers(source: Source, from: number, to: number): readonly EncryptedAnswer[] | Fault {
   if (from === to) return []
   if (to - from < 4) return MISSHAPEN
@@ -183,8 +192,8 @@ function readAnswer({ bytes, view }: Source, from: number, to: number): Encrypte
 }
 
 /**
- * Counts the parts of `size` bytes between two offsets; undefined unless that is a whole number from 0 to the
- * limit.
+ * Counts the parts of `size` bytes between two offsets. Undefined unless the count is a whole number from 0
+ * to `limit`.
  */
 function countOf(from: number, to: number, size: number, limit: number): number | undefined {
   const count = (to - from) / size
@@ -200,8 +209,8 @@ function readProof(view: DataView, at: number): Proof {
 }
 
 /**
- * Whether the scalars of this many proofs are below q, which has 253 bits. The highest byte nearly always
- * decides.
+ * Whether all scalars of `proofs` consecutive proofs are below q. Comparing a scalar's highest byte is nearly
+ * always enough.
  */
 function areReduced(view: DataView, from: number, proofs: number): boolean {
   for (let at = from; at < from + proofs * PROOF_BYTES; at += SCALAR_BYTES)

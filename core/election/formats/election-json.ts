@@ -5,7 +5,10 @@ import type { AnyElection, AnyQuestion } from '../question-types.ts'
 import type { ElectionParameters } from '../types.ts'
 import { anyQuestionsShape, readAnyQuestions } from './questions-json.ts'
 
-/** Parses an election from its canonical JSON. Only the `extra` of a question may have any form. */
+/**
+ * Parses an election from its canonical JSON. A question's `extra` may be any JSON, and is the only part that
+ * need not be canonical.
+ */
 export function parseAnyElection(
   json: string,
 ): Result<AnyElection, Refusal<'election-malformed' | 'questions-invalid'>> {

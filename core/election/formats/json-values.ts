@@ -1,6 +1,6 @@
 /**
- * The values of the group, hashes and large numbers in Belenios' JSON (specification 4.1 to 4.3). Each value
- * has only one form.
+ * The JSON forms of points, scalars, hashes and large numbers in Belenios (specification 4.1 to 4.3). Each
+ * value has exactly one valid form.
  */
 import { fromBase64, hexAt, toBase64, toHex } from '../../base/index.ts'
 import { decodePoint, encodePoint, ORDER, POINT_BYTES, type Point } from '../../crypto/index.ts'
@@ -84,7 +84,7 @@ export const proofShape: Shape<Proof> = objectShape({ challenge: scalarShape, re
 
 /**
  * The smallest number that the official tool prints as a string (releases 2.5 to 3.3, found by running it).
- * It is the limit of integers on its smallest platform.
+ * Larger numbers than 2^30 - 1 do not fit into an integer on the tool's 32-bit platforms.
  */
 const FIRST_AS_STRING = 2n ** 30n
 

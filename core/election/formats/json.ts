@@ -28,7 +28,8 @@ export interface Shape<T> {
   scan(cursor: Cursor): T | undefined
   write(value: T): string
   /**
-   * Reads a value of parsed JSON, with the fields of objects in any order. `path` is its name in refusals.
+   * Reads a value from already parsed JSON, in which object fields may have any order. `path` names the value
+   * in a refusal.
    */
   read(json: unknown, path: string): Result<T, Refusal<'json-malformed'>>
   /** Puts the fields of parsed JSON into the order of the specification. */
@@ -65,7 +66,7 @@ export interface Field<T, IsOptional extends boolean> {
   readonly key: string | undefined
 }
 
-/** Another way to declare a field that may be absent. */
+/** A shorter way to declare an optional field: `{ optional: shape }`. */
 interface OptionalField<T> {
   readonly optional: Shape<T>
 }
@@ -104,8 +105,8 @@ export function decodeJson<T, C extends string = 'json-malformed'>(
 }
 
 /**
- * Parses any JSON text within the limit, canonical or not; undefined if it is not JSON. Callers must not
- * treat the text as canonical.
+ * Parses any JSON text within the limit, canonical or not; undefined if it is not JSON. Success does not mean
+ * that the text is canonical.
  */
 export function parseJson(text: string, maxLength: number): unknown {
   if (text.length > maxLength) return undefined
@@ -117,7 +118,7 @@ export function parseJson(text: string, maxLength: number): unknown {
 }
 
 /**
- * Writes any JSON value, such as a string, with Belenios' escapes. Its texts must not contain lone
+ * Writes any JSON value, such as a string, with Belenios' escapes. Strings in the value must not contain lone
  * surrogates.
  */
 export function jsonString(value: unknown): string {
@@ -133,7 +134,7 @@ export function noteFault(cursor: Cursor, expected: string): undefined {
   cursor.fault ??= { path: '', expected }
 }
 
-/** Reads a part of a value, and adds the part's name to the path of a fault. */
+/** Scans one field or element of a value. On failure, prepends `name` to the fault's path. */
 export function scanPart<T>(shape: Shape<T>, cursor: Cursor, name: string | number): T | undefined {
   const value = shape.scan(cursor)
   if (value === undefined && cursor.fault !== undefined)
@@ -141,7 +142,7 @@ export function scanPart<T>(shape: Shape<T>, cursor: Cursor, name: string | numb
   return value
 }
 
-/** Moves the cursor past a text, if it is there. */
+/** Moves the cursor past `expected` if that text comes next. Returns whether it did. */
 export function skip(cursor: Cursor, expected: string): boolean {
   if (!cursor.text.startsWith(expected, cursor.at)) return false
   cursor.at += expected.length
@@ -149,8 +150,8 @@ export function skip(cursor: Cursor, expected: string): boolean {
 }
 
 /**
- * Builds the shape of a string, number or boolean. `read` returns undefined for a wrong value, and `expected`
- * describes a right one.
+ * Builds the shape of a string, number or boolean. `read` returns undefined for an invalid value, and
+ * `expected` describes the valid values in a refusal.
  */
 export function leafShape<T>(
   expected: string,
@@ -182,7 +183,8 @@ export function endOfLeaf({ text, at }: Cursor): number {
 }
 
 /**
- * Builds the shape of a string of at most `maxLength` UTF-16 units that matches the pattern, if there is one.
+ * Builds the shape of a string of at most `maxLength` UTF-16 units. If `pattern` is given, the string must
+ * match it.
  */
 export function textShape(maxLength: number, pattern?: RegExp): Shape<string> {
   const isRight = (text: string): boolean =>
@@ -311,14 +313,14 @@ export function objectShape<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
   })
 }
 
-/** Returns the unknown fields of an object. They are put last, so that `scan` refuses them. */
+/** Returns the unknown fields of an object. `arrange` puts them last, so that `scan` refuses them. */
 function unknownIn(given: object, known: readonly { readonly key: string }[]): object {
   return Object.fromEntries(Object.entries(given).filter(([name]) => !known.some(({ key }) => key === name)))
 }
 
 /**
- * Builds a shape whose values have another form in the program. `to` returns undefined for a wrong value, and
- * `expected` describes a right one.
+ * Builds a shape that converts between a JSON value and the program's own type. `to` returns undefined for an
+ * invalid value, and `expected` describes the valid values in a refusal.
  */
 export function mappedShape<J, T>(
   shape: Shape<J>,

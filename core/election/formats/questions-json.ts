@@ -1,9 +1,10 @@
 /**
- * The JSON of questions of any type (specification 4.9). The two types that are not homomorphic name their
- * type first.
+ * The JSON of questions of any type (specification 4.9). `Lists` and `NonHomomorphic` questions begin with a
+ * `type` field.
  *
- * Drafts have stricter limits than archives, because voters must be able to answer their questions.
- * In a question about lists, voters choose a list and at least one candidate of it, so each list needs one.
+ * Drafts have stricter limits than archives, because voters must be able to answer their questions. In a
+ * question about lists, voters choose a list and at least one of its candidates, so each list needs a
+ * candidate.
  */
 import { type Refusal, type Result, refuse } from '../../base/index.ts'
 import { MAX_CHOICES, MAX_EXTRA_LENGTH, MAX_NUMBERS, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../limits.ts'

@@ -12,8 +12,8 @@ import { tupleShape } from './tuples.ts'
 type Rows<T> = readonly (readonly T[])[]
 
 /**
- * Builds the shape of a table for these questions. A row has at most MAX_CHOICES elements, or one for each
- * voter if its question asks for numbers.
+ * Builds the shape of a table for these questions. A row has at most MAX_CHOICES elements. For a question
+ * with rankings or grades, a row has one element per ballot instead.
  */
 export function rowsShape<T>(
   questions: readonly AnyQuestion[],

@@ -16,8 +16,8 @@ type Rows<T> = readonly (readonly T[])[]
 export type Decrypted = bigint | readonly number[]
 
 /**
- * A result, with a row for each question. Numbers are in the order of the last shuffle, which hides their
- * voters.
+ * A result, with a row for each question. Rankings and grades are in the order of the last shuffle, so they
+ * cannot be linked to voters.
  */
 export type AnyResult = Rows<Decrypted>
 

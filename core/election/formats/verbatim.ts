@@ -5,8 +5,8 @@ const OPENING = '[{'
 const CLOSING = ']}'
 
 /**
- * Builds the shape of any JSON value of at most `maxLength` UTF-16 units. The value is its exact text, so
- * that writing it gives the same bytes.
+ * Builds the shape of any JSON value of at most `maxLength` UTF-16 units. The program keeps the value as its
+ * exact text, so that writing it gives the same bytes.
  */
 export function verbatimShape(maxLength: number): Shape<string> {
   return shapeOf({

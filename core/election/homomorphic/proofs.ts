@@ -1,14 +1,15 @@
 /**
- * The statements behind the proofs of one homomorphic answer (specification 4.11.1, 4.12, 4.13), and the
- * texts that are hashed with them, for the prover and all verifiers. The proofs of an answer always have the
- * same order: a 0/1 proof for each choice, the overall proof, and the blank proof if blank is allowed.
+ * The statements that the proofs of one homomorphic answer prove (specification 4.11.1, 4.12, 4.13), and the
+ * texts that these proofs hash. The prover and all verifiers share this code. The proofs of an answer always
+ * have the same order: a 0/1 proof for each choice, the overall proof, and the blank proof if blank is
+ * allowed.
  */
 import { choiceCount } from '../questions.ts'
 import type { EncodedCiphertext, EncryptedAnswer, Proof, Question } from '../types.ts'
 
 /**
- * One branch: a ciphertext (the index of a choice, or the sum of the counted choices) and the value that it
- * is said to encrypt.
+ * One branch of a proof: the claim that a ciphertext encrypts `value`. `of` is the index of a choice, or
+ * "sum" for the sum of all choices except the blank vote.
  */
 export interface Branch {
   readonly of: number | 'sum'
@@ -35,8 +36,8 @@ export function answerStatements(question: Question): readonly AnswerStatement[]
 }
 
 /**
- * Returns the texts hashed before the commitments of each proof, in order. `sum` returns the text of the
- * counted choices' product.
+ * Returns the prefix of each proof's hashed text, in order. `sum` returns the text of the combined ciphertext
+ * of all choices except the blank vote.
  */
 export function statementTexts(
   question: Question,
@@ -73,17 +74,20 @@ export function answerText(s0: string, ciphertexts: readonly string[]): string {
   return `${s0}|${ciphertexts.join(',')}`
 }
 
-/** Returns the text before the commitments in a proof that `ciphertext` (`alpha,beta`) is in an interval. */
+/**
+ * Returns the prefix of the hashed text for a proof that `ciphertext` (`alpha,beta`) encrypts a value in an
+ * interval.
+ */
 export function intervalText(s: string, ciphertext: string): string {
   return `prove|${s}|${ciphertext}|`
 }
 
-/** Returns the text before the commitments in the proof of "not blank, or nothing chosen". */
+/** Returns the prefix of the hashed text for the proof of "not blank, or nothing chosen". */
 export function blankText(s: string): string {
   return `bproof0|${s}|`
 }
 
-/** Returns the text before the commitments in the proof of "blank, or an allowed number chosen". */
+/** Returns the prefix of the hashed text for the proof of "blank, or an allowed number chosen". */
 export function blankOverallText(s: string): string {
   return `bproof1|${s}|`
 }
@@ -96,7 +100,8 @@ export function individualBranches(choice: number): readonly Branch[] {
 }
 
 /**
- * Returns the branches of the overall proof: the sum is in min..max or, if blank is allowed, choice 0 is 1.
+ * Returns the branches of the overall proof. They state that the number of chosen options is in min..max or,
+ * if blank is allowed, that the vote is blank.
  */
 export function overallBranches(question: Question): readonly Branch[] {
   const interval = Array.from({ length: question.max - question.min + 1 }, (_, index): Branch => {
@@ -105,7 +110,10 @@ export function overallBranches(question: Question): readonly Branch[] {
   return question.blank ? [{ of: 0, value: 1 }, ...interval] : interval
 }
 
-/** Branches of the statement that choice 0 (blank) is 0, or the sum of the others is 0. */
+/**
+ * The branches of the blank proof: either the vote is not blank (choice 0 is 0), or all other choices add up
+ * to 0.
+ */
 export const BLANK_BRANCHES: readonly Branch[] = [
   { of: 0, value: 0 },
   { of: 'sum', value: 0 },

@@ -14,8 +14,8 @@ import type { BallotRefusal, EncryptedAnswer, Question } from '../types.ts'
 import { answerStatements, firstCounted, proofsOfAnswer, statementTexts } from './proofs.ts'
 
 /**
- * An answer of the right shape. `at` is its question's index, and `s0` the text to which its proofs are
- * bound.
+ * An answer that passed the shape check. `at` is its question's index, and `s0` is the `ballotText` that its
+ * proofs hash.
  */
 interface StatedAnswer {
   readonly question: Question
@@ -24,7 +24,7 @@ interface StatedAnswer {
   readonly answer: EncryptedAnswer
 }
 
-/** Verifies answers together, which is faster than one by one. Returns the faults of each. */
+/** Verifies answers together, which is faster than one by one. Returns the faults of each answer. */
 export function choicesFaults(
   key: Point,
   answers: readonly StatedAnswer[],

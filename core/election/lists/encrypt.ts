@@ -84,15 +84,15 @@ export function encryptLists(
   }
 }
 
-/** Reads `alpha,beta`. */
+/** Parses a ciphertext from its text `alpha,beta`. */
 function encodedCiphertext(text: string): EncodedCiphertext {
   const [alpha, beta] = text.split(',').map((half) => fromHex(half)!)
   return { alpha: alpha!, beta: beta! }
 }
 
 /**
- * Returns the text of the sum of the ciphertexts that say which list is chosen. `points` begins with the
- * ciphertexts of all lists and candidates.
+ * Adds up the lists' own ciphertexts, which say whether each list is chosen, and returns the sum as text.
+ * `points` begins with the ciphertexts of all lists and candidates.
  */
 function chosenListsText(points: readonly Point[], lists: readonly (readonly number[])[]): string {
   let next = 0

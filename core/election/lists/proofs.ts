@@ -1,10 +1,11 @@
 /**
  * The proofs of an answer about lists (specification 4.11.2): which ciphertexts and sums they are about, and
- * which texts are hashed with them, for the prover and the verifier. A ciphertext holds 1 for the chosen
- * list, and for each chosen candidate of it.
+ * which texts are hashed with them, for the prover and the verifier. The ciphertexts of the chosen list and
+ * of its chosen candidates encrypt 1.
  *
- * The ciphertexts of a group are those of all lists, then those of all candidates, and last a neutral one. So
- * every sum covers a contiguous range, and the sum of a list without candidates is neutral.
+ * An answer's `CiphertextGroup` has the ciphertexts of all lists, then those of all candidates, and last a
+ * neutral ciphertext. So every sum covers a contiguous range, and the sum of a list without candidates is
+ * neutral.
  */
 import type { CiphertextGroup, EncodedPair, Equation } from '../../crypto/index.ts'
 import { encodePoint, IDENTITY } from '../../crypto/index.ts'
@@ -18,7 +19,9 @@ import type { Proof } from '../types.ts'
  */
 export interface ListsStatement {
   readonly proof: 'individual' | 'overall' | 'list'
-  /** Index of the list, and index within the list: 0 for its name, then its candidates. */
+  /**
+   * `list` is the index of the list. `candidate` is 0 for the list itself, and counts its candidates from 1.
+   */
   readonly list?: number
   readonly candidate?: number
   readonly branches: readonly { readonly of: number; readonly value: number }[]
@@ -29,7 +32,10 @@ export interface ListsLayout {
   /** The index of each ciphertext in the group, list by list. */
   readonly places: readonly (readonly number[])[]
   readonly sums: readonly (readonly [from: number, to: number])[]
-  /** Indexes in `sums`: of the sum over all lists' names, and of the sum over all candidates. */
+  /**
+   * Indexes into `sums`: `chosenLists` is the sum of the lists' own ciphertexts, and `chosenCandidates` the
+   * sum of all candidates' ciphertexts.
+   */
   readonly chosenLists: number
   readonly chosenCandidates: number
   readonly statements: readonly ListsStatement[]
@@ -71,7 +77,7 @@ export function listsLayout(lengths: readonly number[]): ListsLayout {
   return { places, sums, chosenLists: 0, chosenCandidates: sums.length - 1, statements }
 }
 
-/** Builds the ciphertexts, sums and equations of an answer. Its proofs must have the shape of its choices. */
+/** Builds the ciphertexts, sums and equations of an answer. The answer must have passed the shape check. */
 export function listsGroup(answer: ListsAnswer, layout: ListsLayout): CiphertextGroup {
   const neutral = encodePoint(IDENTITY)
   const ciphertexts: EncodedPair[] = []
@@ -94,8 +100,8 @@ export function proofsOfLists(answer: ListsAnswer): readonly (readonly Proof[])[
 }
 
 /**
- * Returns the text before the commitments of each statement, in order. `ciphertexts` has the text of each
- * ciphertext, and `chosenLists` the text of the sum over the lists' names.
+ * Returns the prefix of each statement's hashed text, in order. `ciphertexts` holds the text of each
+ * ciphertext, and `chosenLists` the text of the sum of the lists' own ciphertexts.
  */
 export function listsTexts(
   { statements }: ListsLayout,
@@ -110,7 +116,7 @@ export function listsTexts(
   })
 }
 
-/** Returns the text before the commitments in the proof that a candidate is chosen. */
+/** Returns the prefix of the hashed text for the proof that at least one candidate is chosen. */
 export function nonzeroText(s0: string, ciphertexts: readonly (readonly string[])[]): string {
   return `nonzero|${answerText(s0, ciphertexts.flat())}|`
 }

@@ -20,8 +20,8 @@ import type { BallotRefusal } from '../types.ts'
 import { listsGroup, listsLayout, listsTexts, nonzeroText, proofsOfLists } from './proofs.ts'
 
 /**
- * An answer of the right shape. `at` is its question's index, and `s0` the text to which its proofs are
- * bound.
+ * An answer that passed the shape check. `at` is its question's index, and `s0` is the `ballotText` that its
+ * proofs hash.
  */
 interface StatedAnswer {
   readonly at: number

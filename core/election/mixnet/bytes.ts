@@ -14,7 +14,8 @@ import type { Shuffle, ShuffleProof } from './shuffle.ts'
 
 const WORD_BYTES = 32
 /**
- * Number of points and scalars: for each row, for each ciphertext in a shuffle, and for each in a decryption.
+ * Number of 32-byte values (points and scalars) per row of a shuffle, per ciphertext of a shuffle, and per
+ * ciphertext of a decryption.
  */
 const ROW_WORDS = 9
 const CIPHERTEXT_WORDS = 7
@@ -48,7 +49,7 @@ export function encodeShuffle({ ciphertexts, proofs }: Shuffle): Uint8Array {
   return concatAll(words)
 }
 
-/** Decodes a shuffle of some rows with `count` ciphertexts each. Does not check points and proofs. */
+/** Decodes a shuffle of `rows` rows with `count` ciphertexts each. Does not check points and proofs. */
 export function decodeShuffle(
   bytes: Uint8Array,
   rows: number,

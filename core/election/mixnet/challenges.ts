@@ -7,13 +7,16 @@ import { hashToScalar, type Point, pointToHex, sha256Hex } from '../../crypto/in
 import type { EncodedCiphertext } from '../types.ts'
 import type { ShuffleProof } from './shuffle.ts'
 
-/** The parts of an election to which the hashes bind a shuffle. */
+/** The fields of an election that a shuffle proof hashes. */
 export interface ShuffledElection {
   readonly fingerprint: string
   readonly publicKey: Point
 }
 
-/** Returns the text of e, e' and c, with which both hashes begin. */
+/**
+ * Returns the text of the ciphertexts before and after the shuffle (e, e') and of the commitments c. Both
+ * challenge hashes include this text.
+ */
 export function permutationText(
   before: readonly EncodedCiphertext[],
   after: readonly EncodedCiphertext[],

@@ -4,8 +4,7 @@
  * them.
  *
  * The chain c^_i = g^(r^_i) c^_(i-1)^(u'_i) is computed as g^R_i h^U_i with R_i = r^_i + u'_i R_(i-1) and U_i
- * = u'_i U_(i-1). So it needs no multiplication of other points than g and h, and no element waits for the
- * one before.
+ * = u'_i U_(i-1). So only g and h are multiplied, and no point of the chain needs the previous point.
  */
 import { assert, bigEndian, concatAll } from '../../base/index.ts'
 import {
@@ -118,7 +117,7 @@ function prove(
   const links = encodedList(multiplySecrets(chained))
   const product = (of: readonly Point[], from = 0): SecretSum =>
     of.map((point, i) => [point, wPrimes[from + i]!])
-  // Two sums take as long as one, so t3 is computed in two halves.
+  // The kernel computes two sums in the time of one, so t3 is split into two halves.
   const half = hs.length >> 1
   const [ofW1, ofW2, t3Start, t3End, ...t4] = multiplySecrets([
     [[GENERATOR, w1]],
@@ -148,7 +147,7 @@ function prove(
       w1,
       r.reduce((sum, value) => sum + value, 0n),
     ),
-    // The exponent of g in c^_N is the sum of each r^_i times all later u'.
+    // The exponent of g in c^_N is the sum over i of r^_i times the product of all u'_j with j > i.
     s2: respond(w2, ofG),
     s3: respond(w3, total(r, u)),
     s4: respond(w4, total(fresh, u)),

@@ -1,6 +1,7 @@
 /**
  * The points h, h_1, h_2, ... to which shuffle proofs commit (specification 4.19). They are derived from
- * hashes, so their logarithms to each other and to g are unknown. They are the same for all elections.
+ * hashes, so no discrete logarithm between any two of them, or to g, is known. The points are the same for
+ * all elections.
  */
 import { assert, bigEndian, concatAll, toBigEndian } from '../../base/index.ts'
 import {
@@ -25,7 +26,7 @@ export interface Generators {
 /** Cache of the generators computed so far, beginning with h. */
 let known: { readonly points: readonly Point[]; readonly encoded: Uint8Array } | undefined
 
-/** Returns h and the first `count` of the other points. */
+/** Returns h and h_1 to h_count. */
 export function generators(count: number): Generators {
   let { points, encoded } = known ?? { points: [], encoded: new Uint8Array() }
   if (points.length <= count) {
@@ -46,8 +47,8 @@ export function generators(count: number): Generators {
 }
 
 /**
- * Creates the points from..to-1, where h is number 0. Each begins at a hash, takes the first number from
- * there on that encodes a point of the curve, and multiplies this point by 8.
+ * Derives the generators from..to-1, where h has number 0. For each generator, starts at a hash, counts up to
+ * the first number that encodes a curve point, and multiplies that point by 8.
  */
 function createFrom(from: number, to: number): readonly Point[] {
   const numbers = Array.from({ length: to - from }, (_, i) => bigEndian(sha256(`ggen|${from + i - 1}`)) >> 2n)

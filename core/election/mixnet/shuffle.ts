@@ -1,9 +1,9 @@
 /**
  * Shuffles (specification 4.19): a trustee re-encrypts the ciphertexts of a question and puts them into a
  * secret order. The proof is that of Terelius and Wikstrom ("Proofs of Restricted Shuffles", 2010) in the
- * form of CHVote 1.3.2 (Haenni, Koenig, Locher, Dubuis), whose letters this folder keeps: e and e' are the
- * ciphertexts before and after, c and c^ commit to the order, t are the commitments of the proof, and s its
- * responses.
+ * form of CHVote 1.3.2 (Haenni, Koenig, Locher, Dubuis), whose variable names this folder uses: e and e' are
+ * the ciphertexts before and after the shuffle, c and c^ commit to the order, t are the commitments of the
+ * proof, and s its responses.
  */
 import type { Refusal, Result } from '../../base/index.ts'
 import { ciphertextShape } from '../formats/ballot-json.ts'

@@ -1,9 +1,9 @@
 /**
- * Verifies the proof of a shuffle (`shuffle.ts`): N + 5 equations between points. The proof has all of its
- * commitments. So each equation is multiplied by a random weight, and the sum of all must be the neutral
- * element (Bellare, Garay, Rabin 1998). The weights come from a hash of the whole shuffle, so every verifier
- * gets the same verdict. They are as long as the group's order, so an attacker cannot search for a shuffle
- * whose faults cancel out.
+ * Verifies the proof of a shuffle (`shuffle.ts`), which consists of N + 5 equations between points. The proof
+ * includes all its commitments, so the equations can be checked together: each is multiplied by a random
+ * weight, and their sum must be the neutral element (Bellare, Garay, Rabin 1998). The weights come from a
+ * hash of the whole shuffle, so every verifier gets the same result. The weights have as many bits as the
+ * group's order, so an attacker cannot search for a shuffle whose faults cancel out.
  */
 import { concatAll } from '../../base/index.ts'
 import {
@@ -93,7 +93,8 @@ function factorsOf(
     ofH,
     // t1 = (c_1 ... c_N / h_1 ... h_N)^-C g^s1, and t3 = (c_1^u_1 ... c_N^u_N)^-C g^s3 h_1^s'_1 ... h_N^s'_N.
     ...sPrimes.map((response) => -w1 * challenge - w3 * response),
-    // t42 and t41 are the same products of the ciphertexts' halves, with g and the key.
+    // t42 and t41 have the same form as t3: t42 over the ciphertexts' alphas and g, t41 over their betas and
+    // the key.
     ...u.map((factor) => w42 * modOrder(challenge * factor)),
     ...u.map((factor) => w41 * modOrder(challenge * factor)),
     ...sPrimes.map((response) => -w42 * response),
@@ -109,7 +110,10 @@ function factorsOf(
   ].map(modOrder)
 }
 
-/** Derives a weight for each equation from the responses and the challenge, which covers everything else. */
+/**
+ * Derives a weight for each equation by hashing the responses and the challenge. The challenge is itself a
+ * hash of all other values of the shuffle.
+ */
 export function weightsOf(
   challenge: bigint,
   { s1, s2, s3, s4, sHats, sPrimes }: ShuffleProof,

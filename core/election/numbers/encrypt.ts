@@ -11,7 +11,10 @@ import type { NumbersAnswer, NumbersQuestion } from '../question-types.ts'
 import { proveKnowledge } from '../schnorr.ts'
 import { numbersText } from './verify.ts'
 
-/** Says why numbers cannot be encrypted; undefined if they can. The counting method may allow fewer. */
+/**
+ * Says why these ranks or grades cannot be encrypted; undefined if they can. The counting method may still
+ * treat them as invalid.
+ */
 export function numbersProblem({ answers }: NumbersQuestion, answer: readonly number[]): string | undefined {
   if (answer.length !== answers.length) return `${answer.length} numbers for ${answers.length} answers`
   return answer.every((number) => Number.isInteger(number) && number >= 0 && number <= 255)

@@ -2,10 +2,10 @@
  * Numbers as points (specification 4.11.3): one ciphertext holds a number from 0 to 255 for each answer of a
  * question.
  *
- * The numbers are digits in base 256, the first one highest. Below them comes a filling of 14 bits: the
- * smallest value that makes the 32 bytes encode a point of the subgroup. A voter can encrypt any other point,
- * too. Then the official tool still reads numbers from the same bits (tried), and so does this code. The
- * counting method says what they mean.
+ * The numbers are digits in base 256, the first one highest. The lowest 14 bits are padding (the *filling*):
+ * the smallest value that makes the 32 bytes encode a point of the subgroup. A voter can encrypt any other
+ * point, too. Then the official tool still reads numbers from the same bits (found by running it), and so
+ * does this code. The counting method says what the numbers mean.
  */
 import { assert, bigEndian, concatAll, toBigEndian } from '../../base/index.ts'
 import {
@@ -21,8 +21,8 @@ import type { NumbersQuestion } from '../question-types.ts'
 
 const FILLING_BITS = 14n
 /**
- * Number of fillings tried in one call. One in 16 gives a point of the subgroup, so the first call nearly
- * always succeeds, and the search takes the same steps for all numbers.
+ * Number of padding values tried in one call of the arithmetic. One value in 16 gives a point of the
+ * subgroup, so the first call nearly always succeeds, and the search takes the same steps for every vote.
  */
 const TRIED_AT_ONCE = 128
 
@@ -51,12 +51,14 @@ export function decodeNumbers(encoded: Uint8Array, count: number): readonly numb
   return [...numbers.subarray(POINT_BYTES - count)]
 }
 
-/** Number of fillings checked in one call. Most searches end after about 16. */
+/**
+ * Number of padding values checked in one call of the arithmetic. Most searches end after about 16 values.
+ */
 const CHECKED_AT_ONCE = 32
 
 /**
- * Whether {@link encodeNumbers} can give this point of the subgroup for `count` numbers: it has the smallest
- * filling, and no bits above the numbers.
+ * Whether {@link encodeNumbers} could have produced this subgroup point from `count` numbers. The point must
+ * have the smallest possible padding, and no bits set above the numbers.
  */
 export function isEncodedNumbers(encoded: Uint8Array, count: number): boolean {
   const point = bigEndian(encoded)

@@ -8,8 +8,9 @@
  *     {"type":"ScoreVoting","blank":true,"method":"MajorityJudgment","grades":["Good","Poor"]}
  *
  * No document names the field of the grades, so the first array of texts is taken. The official server does
- * not know the other methods; they use the same form with our own names. Majority judgment by its authors'
- * rule also has its own name, because it can elect a different candidate.
+ * not know the other methods; these methods use the same form with our own names. Majority judgment by
+ * Balinski and Laraki's rule also has its own name, because it can elect a different candidate than Belenios'
+ * rule.
  *
  * Our own fields, written only if they differ from the default: `seats` also for other methods, `points` (the
  * maximum for an answer), `ties` and `tieOrder` (all answers, numbered from 0, in the order in which they win
@@ -43,7 +44,7 @@ const NAMES: Readonly<Record<Method, readonly [type: string, method: string]>> =
 
 const EARLIER_ROUNDS = 'EarlierRounds'
 
-/** Maximum points for an answer, because a ballot has one byte for each. */
+/** Maximum points for an answer, because a ballot has one byte per answer. */
 const POINTS_MAX = 255
 
 /**

@@ -1,8 +1,8 @@
 /**
  * The rows of a tally for questions of type NonHomomorphic (specification 4.18): the encrypted numbers of
  * each ballot, which are shuffled later. The official tool requires a weight of 1 for each ballot. It also
- * requires the rows to be sorted like a roll, by alpha and then by beta (tried; the specification says "in
- * the order of the ballots").
+ * requires the rows to be sorted like a roll, by alpha and then by beta (found by running it; the
+ * specification says "in the order of the ballots").
  */
 import { concatAll } from '../../base/index.ts'
 import { decodePoints, encodePoints, POINT_BYTES } from '../../crypto/index.ts'
@@ -11,8 +11,8 @@ import { compareCredentials } from '../roll.ts'
 import type { Ciphertext, EncodedCiphertext, EncryptedTally } from '../types.ts'
 
 /**
- * Collects the ballots' encrypted numbers in a sorted row for each question. Other questions have an
- * empty row.
+ * Collects the ballots' ciphertexts into one sorted row for each question with rankings or grades. Other
+ * questions get an empty row.
  */
 export function numbersRows(
   questions: readonly AnyQuestion[],
@@ -36,7 +36,7 @@ export function sortedRow(row: readonly EncodedCiphertext[]): readonly EncodedCi
 }
 
 /**
- * Replaces a tally's rows for the questions that ask for numbers; undefined if a new row has an invalid
+ * Replaces a tally's rows for the questions with rankings or grades; undefined if a new row has an invalid
  * point.
  */
 export function withNumbers(

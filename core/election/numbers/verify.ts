@@ -1,9 +1,9 @@
 /**
- * Verifies answers of numbers (specification 4.11.3): the voter knows the randomness r of alpha = g^r. So no
- * voter can copy another voter's answer.
+ * Verifies answers with rankings or grades (specification 4.11.3). The proof shows that the voter knows the
+ * randomness r of alpha = g^r. So no voter can copy another voter's answer.
  *
- * The specification binds the proof to `S`, which has the ciphertexts. The official tool binds it to `S0`,
- * which has none (tried).
+ * The specification says that the proof hashes `S`, which includes the ciphertexts. The official tool hashes
+ * `S0`, which does not (found by running it), and so does this code.
  */
 import { concatAll, toHex } from '../../base/index.ts'
 import { type Arithmetic, GOOD_POINT, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'
@@ -11,14 +11,14 @@ import { answerFault, pointFault } from '../ballot-refusal.ts'
 import type { NumbersAnswer } from '../question-types.ts'
 import type { BallotRefusal, EncodedCiphertext } from '../types.ts'
 
-/** Returns the text before the commitment in the proof. */
+/** Returns the prefix of the text that the proof hashes. The commitment follows the prefix. */
 export function numbersText(key: Point, s0: string, { alpha, beta }: EncodedCiphertext): string {
   return `raweg|${s0}|${pointToHex(key)},${toHex(alpha)},${toHex(beta)}|`
 }
 
 /**
- * An answer of the right shape. `at` is its question's index, and `s0` the text to which its proofs are
- * bound.
+ * An answer that passed the shape check. `at` is its question's index, and `s0` is the `ballotText` that its
+ * proofs hash.
  */
 interface StatedAnswer {
   readonly at: number
@@ -26,7 +26,7 @@ interface StatedAnswer {
   readonly answer: NumbersAnswer
 }
 
-/** Verifies answers together, which is faster than one by one. Returns the faults of each. */
+/** Verifies answers together, which is faster than one by one. Returns the faults of each answer. */
 export function numbersFaults(
   key: Point,
   answers: readonly StatedAnswer[],

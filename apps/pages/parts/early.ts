@@ -1,14 +1,14 @@
 /**
- * Sends the first requests while the client's script is still loading, because on a phone the script takes
- * longer than the answers. The client later receives these answers and verifies them like all others.
+ * Sends the page's first requests while the client's script is still loading, because on a phone loading that
+ * script takes longer than the requests. The client later receives the responses, and verifies them as usual.
  */
 
 import type { Site } from '../../../client/site.ts'
 import { type Fetch, post, questionPath, webAddress } from '../../../network/questions.ts'
 
-/** The number of hosts to ask. The client asks the same number. */
+/** The number of hosts that get the early request. The client asks the same number of hosts. */
 const HOSTS = 2
-/** The request for the beginning of the list of elections. */
+/** The request body that asks for the list of elections from its start. */
 const FIRST_ELECTIONS = new Uint8Array(8)
 
 /** A request that was sent early, with its answer and the controller that aborts it. */
@@ -42,7 +42,7 @@ export function askEarly(
     const found = asked.get(url)
     // `String` turns bytes into comma-separated numbers, which is enough to compare them.
     if (found === undefined || String(request.body) !== String(found.question)) return send(url, request)
-    // A response can be read only once, and a later request needs a fresh one.
+    // Use each early response only once, because its body cannot be read twice.
     asked.delete(url)
     request.signal?.addEventListener('abort', () => found.asking.abort(), { once: true })
     return found.answer.catch(() => send(url, request))

@@ -47,7 +47,10 @@ export function foreign(text: string): HTMLElement {
   return element('span', { class: 'translated' }, translated, ' ', original)
 }
 
-/** Removes invisible characters that reorder words, so that voters read a text as registrars do. */
+/**
+ * Removes invisible characters that reorder words, so that voters see the same text that the registrars
+ * checked.
+ */
 export function inOrder(text: string): string {
   return text.replace(/[\p{Bidi_Control}\u070f]/gu, '')
 }

@@ -8,7 +8,7 @@ export function saveFile(name: string, text: string): void {
   document.body.append(link)
   link.click()
   link.remove()
-  // The browser reads the file after the click.
+  // Revoke the URL only later, because the browser reads the file after the click.
   setTimeout(() => URL.revokeObjectURL(address), 60_000)
 }
 

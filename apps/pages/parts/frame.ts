@@ -10,7 +10,7 @@ import { commonTexts } from './translation.ts'
 
 /** The content of one screen. */
 export interface Screen {
-  /** The title of the document, and the heading unless the body has an `h1` of its own. */
+  /** The document's title. It is also the heading, unless the body has its own `h1`. */
   readonly title: string
   readonly body: readonly Child[]
   /** The id of the element that gets the focus instead of the heading, such as a summary of errors. */

@@ -4,10 +4,13 @@ import { parseSite, SITE_FILE, type Site } from '../../../client/site.ts'
 import { element } from './element.ts'
 import { PageError } from './problem.ts'
 
-/** The name of the client's store for trusted heads and unfinished ballots. Pages of one origin share it. */
+/**
+ * The name of the client's store for trusted block headers and unfinished ballots. Pages of one origin share
+ * it.
+ */
 const STORE = 'psephos'
 
-/** Reads the settings of the site. Throws if its server does not have them. */
+/** Loads the site's settings. Throws if the file is missing or damaged. */
 export async function loadSite(): Promise<Site> {
   const site = parseSite(await (await fetched(SITE_FILE)).json())
   if (site === undefined) throw new Error(`${SITE_FILE} is damaged`)

@@ -17,7 +17,7 @@ export function setTranslations(translations: Translations): void {
   known = translations
 }
 
-/** Returns all translations of the election; none if their file is missing. */
+/** Returns all translations of the election; empty if the file of translations is missing. */
 export function allTranslations(): Translations {
   return known
 }
@@ -32,7 +32,10 @@ export function translationOf(
   return isShown ? { language, text: found } : undefined
 }
 
-/** Maximum length of a translation. A longer one could push the original out of sight. */
+/**
+ * Returns the maximum length of a translation of `original`. A longer translation could push the original out
+ * of sight.
+ */
 function maxLengthFor(original: string): number {
   return 80 + 8 * original.replace(/[\s\p{C}\p{Default_Ignorable_Code_Point}\u2800]/gu, '').length
 }

@@ -45,7 +45,7 @@ export function errorDetails(error: unknown, texts: CommonTexts): HTMLElement {
   )
 }
 
-/** A mistake in a form, and the id of the field that corrects it. */
+/** An error message in a form, and the id of the field that the user must correct. */
 export interface Mistake {
   readonly text: string
   readonly field: string
@@ -54,7 +54,7 @@ export interface Mistake {
 /** The id of {@link mistakeSummary}, which gets the focus on a screen with mistakes. */
 export const MISTAKES = 'mistakes'
 
-/** Lists the mistakes at the top of a screen. Each leads to its field. */
+/** Lists the error messages at the top of a screen. Each message links to its field. */
 export function mistakeSummary(heading: string, mistakes: readonly Mistake[]): HTMLElement {
   const line = ({ text, field }: Mistake): HTMLElement => {
     const onclick = (event: Event): void => {

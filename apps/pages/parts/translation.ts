@@ -1,6 +1,7 @@
 /**
  * The texts of a page in the chosen language. English is built in; other languages are loaded on demand. The
- * address holds the choice (`?lang=de`), so it survives a reload, works in links and needs no storage.
+ * chosen language is kept in the address (`?lang=de`), so it survives a reload, works in links and needs no
+ * storage.
  */
 
 import {
@@ -11,7 +12,7 @@ import {
 import { bestLanguage, type Language } from '../../locales/index.ts'
 import { setLanguage } from './original.ts'
 
-/** Loads the texts of a part in one language. */
+/** Loads the texts of one part of the page in one language. */
 type Load<T> = (language: Language) => Promise<T>
 
 /** The texts of a page, in one language at a time. */
@@ -21,7 +22,10 @@ export interface Translation<T> {
   texts(): T
   /** Loads another language and switches to it. If loading fails, rejects and keeps the current language. */
   choose(language: Language): Promise<void>
-  /** Adds the texts of a part that is loaded later. They then follow each change of language. */
+  /**
+   * Adds the texts of a lazily loaded part of the page. The returned function gives them in the current
+   * language.
+   */
   add<U>(english: U, load: Load<U>): Promise<() => U>
 }
 

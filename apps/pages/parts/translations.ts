@@ -2,12 +2,15 @@
 import { readDescription, readTranslations } from '../../../client/index.ts'
 import { setTranslations } from './original.ts'
 
-/** Counts the loads, so that a late file of an earlier election is ignored. */
+/**
+ * Numbers the calls of `loadTranslations`, so that a slow response for a previously shown election is
+ * ignored.
+ */
 let reads = 0
 
 /**
- * Loads the translations that a description certifies, and returns the description without the line that
- * names their file. If the file is missing or wrong, the page shows only the originals.
+ * Loads the file of translations that an election's description certifies. Returns the description without
+ * the line that names this file. If the file is missing or wrong, the page shows only the original texts.
  */
 export async function loadTranslations(description: string): Promise<string> {
   const { text, file } = readDescription(description)

@@ -60,7 +60,7 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
       description !== '' &&
         exchange === undefined &&
         element('p', { class: 'description' }, foreign(description)),
-      // Nobody votes in an exchange.
+      // An exchange is not a vote, so say what it is instead of naming its phase.
       exchange === undefined || phase === 'abandoned'
         ? element('p', {}, element('strong', {}, standing))
         : element('p', {}, element('strong', {}, texts.exchange)),
@@ -103,7 +103,10 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
   }
 }
 
-/** Draws the links to vote, to recount and to the records. The likeliest next step looks like a button. */
+/**
+ * Draws the links for voting, recounting and the election's records. The likeliest next step looks like a
+ * button.
+ */
 function actionsOf(
   { texts }: Words,
   { draft: { uuid }, phase, board }: ElectionRecord,

@@ -14,7 +14,7 @@ import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import type { Words } from './words.ts'
 
-/** Minimum number of entries for showing a search field. */
+/** Minimum number of entries at which the list gets a search field. */
 const SEARCHED_FROM = 12
 
 type Group = keyof Words['texts']['groups']
@@ -43,11 +43,11 @@ export interface Entry {
   readonly group: Group
   readonly first: ElectionSummary
   readonly electorates: number
-  /** The exchanges that make the roll. */
+  /** The uuids of the exchanges that produce this election's roll. */
   readonly exchanges: readonly string[]
 }
 
-/** Draws the list. */
+/** Draws the list of elections. */
 export function listScreen(words: Words, listed: Listed): Screen {
   const { texts } = words
   if (listed.elections.length === 0)
@@ -103,8 +103,8 @@ export function entriesOf(listed: Listed): readonly Entry[] {
 
 /**
  * Maps each electorate's uuid to the id of its poll. Electorates are numbered from 0 without a gap, and share
- * their administrator, times and poll name. Verifying the id needs the records, so only the poll's own page
- * does it.
+ * their administrator, times and poll name. The poll's id is not verified here, because that needs the
+ * elections' records; the poll's own page verifies it.
  */
 function pollsAmong({ elections, administrators }: Listed): ReadonlyMap<string, string> {
   const common = new Map<string, string>()
@@ -139,7 +139,10 @@ const ORDER: readonly ElectionSummary['phase'][] = [
   'abandoned',
 ]
 
-/** Returns the phase to show for several elections. A running phase goes before a finished one. */
+/**
+ * Returns the phase to show for the elections of a poll. A running phase takes precedence over a finished
+ * one.
+ */
 function leastAdvanced(some: readonly ElectionSummary[]): ElectionSummary['phase'] {
   return ORDER.find((phase) => some.some((election) => election.phase === phase)) ?? 'abandoned'
 }
@@ -178,7 +181,7 @@ function itemOf({ texts, format }: Words, entry: Entry): HTMLElement {
 /** The search text. It is kept here, because the list is redrawn from time to time. */
 let searched = ''
 
-/** Creates a field that hides all elections without the typed text in their names. */
+/** Creates a search field that hides the elections whose names do not contain the typed text. */
 function searchField({ texts }: Words, lists: readonly HTMLElement[]): HTMLElement {
   const none = element('p', { role: 'status' })
   const search = (): void => {

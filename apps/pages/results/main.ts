@@ -1,7 +1,7 @@
 /**
- * The entry point of the observers' pages. The part of the address after `#` names what is shown: nothing for
- * the list, the id of an election or a poll, `ID/records` for its acts, `ID/recount` for its recount, and
- * `recount` for that of a file, which works without the network.
+ * The entry point of the observers' pages. The address after `#` selects the screen: nothing for the list of
+ * elections, an id for an election or a poll, `ID/records` for an election's history, `ID/recount` for its
+ * recount, and `recount` for recounting a file, which works without the network.
  */
 
 import { CUSTODY_TEXTS } from '../../../client/custody/index.ts'
@@ -39,7 +39,7 @@ const words = (): Words => {
 }
 const frame = createFrame(site ?? {}, translation.language, translation.choose)
 
-/** Loads a part of the page. */
+/** Awaits the import of a part of the page, and turns a failure into a `PageError`. */
 async function part<T>(loading: Promise<T>): Promise<T> {
   return loading.catch((cause: unknown) => {
     throw new PageError('no-peer', 'a part of the page did not arrive', cause)
@@ -60,7 +60,9 @@ function network(): Promise<Network> {
 
 /** Stops the work of the current screen when the visitor leaves it. */
 let leave = (): void => {}
-/** Counts the visited addresses. An answer for an address that the visitor has left is dropped. */
+/**
+ * Numbers the navigations, so that a response is dropped if the visitor has since moved to another address.
+ */
 let visit = 0
 
 /** Shows the screen for the current address, and keeps it up to date until the visitor leaves. */

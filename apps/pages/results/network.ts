@@ -39,7 +39,8 @@ export async function openNetwork(site: Site): Promise<Network> {
       { trust, peers },
       { createTransport: createPageTransport, openDatabase, wallClock: () => Date.now() },
     )
-  // If the browser stores nothing, as in some private windows, the client begins with the genesis file.
+  // If the browser allows no storage, as in some private windows, the client starts from the genesis file
+  // each time.
   const { reader } = await open(() => openIndexedDatabase(store, { indexedDB, IDBKeyRange })).catch(() =>
     open(),
   )

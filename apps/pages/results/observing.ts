@@ -11,7 +11,7 @@ import type { Words } from './words.ts'
 
 export { answered, openNetwork }
 
-/** The screen of an address. */
+/** The screen for the current address. */
 export interface Observed {
   readonly draw: Draw
   /** Whether the content can still change, so that the page must refresh it. */
@@ -33,17 +33,18 @@ export async function observe({ client }: Network, id: string, words: () => Word
     const genesis = await answered(client.genesis())
     return { draw: () => pollScreen(words(), poll.value, genesis), canChange: !poll.value.isComplete }
   }
-  // A later election can have the poll's id. Do not show it in place of a poll that failed to load.
+  // If a poll fails to load, throw. Do not fall back to an ordinary election, because a later election can
+  // have the poll's id.
   if (poll !== undefined && poll.error.code !== 'unknown-election') await answered(Promise.resolve(poll))
   const [election, genesis] = await Promise.all([answered(client.election(id)), answered(client.genesis())])
   const { phase, paper } = election.record
-  // Computes the result again from the trustees' decryptions, and throws if it differs.
+  // Recomputes the result from the trustees' decryptions, and throws if it differs from the certified result.
   if (phase === 'tallied') await answered(client.result(id))
   const isOver = phase === 'abandoned' || (phase === 'tallied' && paper === undefined)
   return { draw: () => electionScreen(words(), { read: election, genesis }), canChange: !isOver }
 }
 
-/** Reads every act of an election. */
+/** Reads the history of an election: who did what, and when. */
 export async function observeRecords({ client }: Network, id: string, words: () => Words): Promise<Observed> {
   const records = await answered(client.records(id))
   return { draw: () => recordsScreen(words(), records), canChange: false }

@@ -1,4 +1,7 @@
-/** The page of a poll with several electorates: the sum of their results, and the state of each. */
+/**
+ * The page of a poll with several electorates: the sum of their results, and each electorate's phase and
+ * turnout.
+ */
 import { loneRegistrarLines } from '../../../client/custody/index.ts'
 import {
   type CertifiedGenesis,

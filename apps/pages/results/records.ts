@@ -1,5 +1,6 @@
 /**
- * Who did what in an election, and when. Ballots are only counted by day, and quiet days are merged.
+ * Shows who did what in an election, and when. Ballots appear only as totals per day, and days with few
+ * ballots are merged.
  */
 
 import { holderText } from '../../../client/custody/index.ts'
@@ -9,7 +10,7 @@ import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import { section, table, type Words, ways } from './words.ts'
 
-/** Draws the acts of an election. */
+/** Draws the history of an election. */
 export function recordsScreen(words: Words, { read, genesis, acts, blocks, days }: ElectionRecords): Screen {
   const { texts, format } = words
   const { records } = texts
@@ -27,7 +28,8 @@ export function recordsScreen(words: Words, { read, genesis, acts, blocks, days 
     element('span', {}, format.number(height), ' ', element('code', {}, blockId.slice(0, 16))),
     foreign(format.all(signers)),
   ])
-  // Acts have the names that the draft gives its trustees.
+  // The history uses the names that the draft gives its trustees, so warn of trustees from outside the
+  // network.
   const custody = custodyOf(read, genesis)
   const outside = [...custody.mandatory, ...custody.members].filter(({ standing }) => standing === 'outside')
   return {

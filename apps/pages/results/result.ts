@@ -12,7 +12,10 @@ import { type Child, element, foreign } from '../parts/element.ts'
 import { countPlace } from './counting/place.ts'
 import { pairs, type Words } from './words.ts'
 
-/** Draws a table or an explained count for each question, and a note on the base of the shares. */
+/**
+ * Draws each question's result, as a table or as an explanation of the counting. A note says what the
+ * percentages refer to.
+ */
 export function resultTables(words: Words, result: ElectionResult): readonly Child[] {
   const { texts } = words
   const columns = result.columns.map((name, i) => ({
@@ -32,9 +35,9 @@ export interface Column {
 }
 
 /**
- * Draws the table of one question. With `whole`, each row also shows its share. In a narrow window, a row's
- * numbers stand below its name (`style.css`). The roles are explicit, because some browsers no longer treat
- * such a table as one.
+ * Draws the table of one question. If `whole` is given, each row also shows its percentage of `whole`. In a
+ * narrow window, a row's numbers appear below its name (`style.css`). The ARIA roles are explicit, because
+ * some browsers do not treat a table with that layout as a table.
  */
 export function voteTable(
   { texts, format }: Words,
@@ -66,13 +69,16 @@ export function voteTable(
   )
 }
 
-/** Writes the name of a row. A list is bold, to stand out from its candidates. */
+/**
+ * Writes the name of a row. The name of a list of candidates is bold, to stand out from the candidates'
+ * names.
+ */
 function labelOf(row: ResultRow, blank: string): Child {
   if (row.kind === 'blank') return blank
   return row.kind === 'list' ? element('b', {}, foreign(row.name)) : foreign(row.name)
 }
 
-/** Names the base of the shares, if there are any. */
+/** Returns a note that says what the percentages refer to; undefined if no percentages are shown. */
 function shareNote({ texts }: Words, { base, questions }: ElectionResult): HTMLElement | undefined {
   if (base === undefined || questions.every(({ kind }) => kind === 'numbers')) return undefined
   const ofAll = questions.some(({ question }) => isForSeveral(question))

@@ -6,7 +6,8 @@ import { allTranslations } from '../parts/original.ts'
 import { section, type Words } from './words.ts'
 
 /**
- * Returns each original with its translation, language by language; undefined if the draft certifies none.
+ * Draws each original text with its translation, language by language; undefined if the draft certifies no
+ * translations.
  */
 export function translationsSection(
   { texts }: Words,
@@ -16,7 +17,7 @@ export function translationsSection(
   const languages = Object.entries(allTranslations()).map(([language, pairs]) =>
     element('details', {}, element('summary', {}, language), pairsList(pairs)),
   )
-  // The note about a missing file is for registrars who have yet to sign.
+  // Only registrars who have yet to sign the roll need the note that the file of translations is missing.
   if (languages.length === 0 && roll !== undefined) return undefined
   const missing = element('p', {}, texts.translationsMissing)
   return section(texts.translations, ...(languages.length === 0 ? [missing] : languages))

@@ -30,7 +30,7 @@ export function pairs(rows: readonly (readonly [name: string, value: Child])[]):
   return element('table', { class: 'pairs' }, element('tbody', {}, ...cells))
 }
 
-/** Draws a table with a heading for each column. The first cell of each row is its heading. */
+/** Draws a table with a heading for each column. The first cell of each row is that row's heading. */
 export function table(heads: readonly string[], rows: readonly (readonly Child[])[]): HTMLElement {
   return element(
     'table',
@@ -59,7 +59,7 @@ export function votingAddress(election?: string): string {
   return election === undefined ? `./${location.search}` : `./${location.search}#${election}`
 }
 
-/** Draws the links at the end of each screen. `election` is the one that the screen is about. */
+/** Draws the links at the end of each screen. `election` is the id of the election that the screen shows. */
 export function ways({ texts }: Words, election?: string): HTMLElement {
   const link = (href: string, text: string): HTMLElement => element('a', { href }, text)
   return element(

@@ -1,4 +1,4 @@
-/** The data that the clerk's desk sends to the voters' page for drafts. */
+/** The data that the clerk's desk sends to the voters' page when a draft is tried out. */
 import type { QuestionMethod } from '../../../client/index.ts'
 import type { Question } from '../../../client/pages.ts'
 import type { Office } from '../../../client/site.ts'

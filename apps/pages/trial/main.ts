@@ -56,7 +56,7 @@ const visit = createVisit({
   },
 })
 
-/** Opens the link of the specimen letter, and restarts the trial. */
+/** Restarts the trial with the election and voting code from the sample letter's link. */
 async function follow(): Promise<void> {
   const [, election, code = ''] = /^#([^/]*)\/?(.*)$/.exec(location.hash) ?? []
   history.replaceState(null, '', location.pathname + location.search)
@@ -66,7 +66,9 @@ async function follow(): Promise<void> {
   await visit.begin(election)
 }
 
-/** Shows the draft as it is now, on the same screen or at the question that the clerk is writing. */
+/**
+ * Reloads the draft. Stays on the same screen, or moves to the question that the clerk is editing (`place`).
+ */
 async function update({ place }: PreviewNews): Promise<void> {
   const before = JSON.stringify(drafts())
   file = await readDrafts()
@@ -75,7 +77,7 @@ async function update({ place }: PreviewNews): Promise<void> {
   if (election === undefined || (!isChanged && place === undefined)) return
   visit.election = await readElection(visit, voter, election.uuid)
   visit.enrolment = await enrolments.open(visit.election)
-  // The earlier choices do not fit the changed answers.
+  // If the draft has changed, discard the voter's choices, which may not fit the new answers.
   if (isChanged) Object.assign(memory, { choices: [], prepared: undefined })
   if (place === undefined) return visit.replace(step)
   memory.isAdmitted = true
@@ -87,7 +89,7 @@ if (isPreview) {
   await visit.begin(new URLSearchParams(location.search).get('election') ?? undefined)
   const updates = new Turns()
   addEventListener('message', ({ origin, data }: MessageEvent<PreviewNews>) => {
-    // Errors are ignored, because the form reports it when the desk does not answer.
+    // Ignore errors here, because the draft's form already reports when the desk does not answer.
     if (origin === location.origin) updates.take(() => update(data)).catch(() => undefined)
   })
   window.parent.postMessage('ready', location.origin)

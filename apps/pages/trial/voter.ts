@@ -15,7 +15,7 @@ const HEAD = { height: 1 } as const
 /** Trackers and commitments have 43 letters and digits. */
 const TRACKER_LENGTH = 43
 
-/** Creates the stand-in. `file` returns the drafts as they are now. */
+/** Creates the stand-in for the client. `file` returns the current drafts. */
 export function createTrialVoter(file: () => TrialFile, own: OwnBallots): VotersClient {
   const election = async (uuid: string): Promise<Election> => {
     const draft = file().elections.find((one) => one.uuid === uuid)
@@ -27,7 +27,7 @@ export function createTrialVoter(file: () => TrialFile, own: OwnBallots): Voters
   return {
     election,
     find,
-    // A trial has one voting code.
+    // A trial has only one voting code, so all ballots have the same owner.
     ownerOf: () => 'trial',
     methodOf: (question: TrialQuestion) => question.method,
     elections: async () => file().elections.map(({ uuid, name }) => ({ uuid, name, phase: 'open' })),

@@ -8,10 +8,13 @@ import { NO_CHOICE, numbersOf } from './choices.ts'
 import type { Arrival, OwnBallot } from './receipts.ts'
 import { type Casting, electionOf, emptyMemory, type Memory, type Visit } from './visit.ts'
 
-/** How long the page waits between progress messages. */
+/** How long the page waits between two messages that it is still casting the ballot. */
 const PROGRESS_EVERY_MS = 10_000
 
-/** Errors that mean that the ballot cannot arrive any more. After any other error, it still may. */
+/**
+ * The errors after which the ballot can no longer reach the bulletin board. After any other error, it still
+ * may.
+ */
 const REFUSALS: ReadonlySet<PsephosErrorCode | undefined> = new Set([
   ...(['refused', 'not-open', 'unknown-credential', 'struck-off', 'answers-invalid'] as const),
   'earlier-not-final',
@@ -31,7 +34,10 @@ export function prepared(visit: Visit): Promise<PreparedBallot> {
   return memory.prepared
 }
 
-/** The voter whose ballot is being cast. The next voter can open a link before that ballot arrives. */
+/**
+ * The voter whose ballot is being cast. It is captured, because the next voter can open a link on this device
+ * before the ballot arrives.
+ */
 interface Caster extends Pick<OwnBallot, 'election' | 'owner'> {
   readonly memory: Memory
 }
@@ -108,7 +114,7 @@ async function failed(visit: Visit, caster: Caster, error: unknown): Promise<voi
   const tracker = memory.sent
   const isRefused = tracker === undefined || REFUSALS.has(codeOf(error))
   if (isRefused && tracker !== undefined) {
-    // An earlier attempt may have succeeded.
+    // Look for the ballot despite the refusal, because an earlier attempt to send it may have succeeded.
     const found = await visit
       .voter()
       .then((voter) => voter.find({ election, tracker }))

@@ -5,7 +5,9 @@ import type { Question } from '../../../client/pages.ts'
  * The choice for one question: indexes of answers, or a blank vote. With neither, the question is skipped.
  */
 export interface Choice {
-  /** The chosen indexes, in ascending order. In a ranking, they are in the order of preference. */
+  /**
+   * The indexes of the chosen answers, in ascending order. In a ranking, they are in the order of preference.
+   */
   readonly answers: readonly number[]
   /** The grade or the points of each answer, or 0 if it has none. */
   readonly grades?: readonly number[]

@@ -1,7 +1,7 @@
 /**
  * Decides which screen comes next, and keeps the browser's history. The history holds screen names, the
- * election's id and a hash of the voting code, but never a choice or the code. If a screen's data is gone, as
- * after a reload, an earlier screen is shown instead.
+ * election's id and a hash of the voting code, but never the voter's answers or the code itself. If a
+ * screen's data is gone, as after a reload, an earlier screen is shown instead.
  */
 import type { Election } from '../../../client/pages.ts'
 import type { Screen } from '../parts/frame.ts'
@@ -32,16 +32,20 @@ export type Dependencies = Pick<
   'language' | 'texts' | 'common' | 'addTexts' | 'frame' | 'ownBallots' | 'voter' | 'enrolments'
 >
 
-/** Maximum look-ups of a sent ballot. A ballot that has reached the network is final within a few seconds. */
+/**
+ * Maximum number of look-ups for a sent ballot. A ballot that has reached the network is final within a few
+ * seconds.
+ */
 const LOOKUPS_MAX = 5
 /**
- * How long to resend a ballot after a reload. Shorter than the limit for casting, because the voter waits.
+ * How long to keep resending a ballot after a reload. This is shorter than the timeout for casting, because
+ * the voter is waiting for the page to open.
  */
 const RESUME_MS = 20_000
 const LOOK_AGAIN_MS = 1000
 
 const START: Step = { name: 'start' }
-/** The screens on which the ballot has not arrived yet. */
+/** The screens that a voter sees before the ballot has arrived. Reloading one of them interrupts the vote. */
 const BEFORE_CASTING: ReadonlySet<Step['name']> = new Set(['question', 'check', 'casting'])
 
 /** Creates a visit, and follows the browser's Back and Forward buttons. */
@@ -78,14 +82,14 @@ export function createVisit(dependencies: Dependencies): Visit {
     },
   }
   addEventListener('popstate', () => {
-    // Leaving the screen would not stop the ballot, so stay on it.
+    // Stay on the casting screen, because going back would not stop the ballot from being sent.
     if (visit.memory.casting?.kind === 'under-way') visit.go({ name: 'casting' })
     else void visit.restore()
   })
   addEventListener('online', () => {
     if (visit.memory.casting?.kind === 'unknown') void castNow(visit)
   })
-  // Another tab has cast a ballot, or removed the receipt.
+  // Redraw when another tab has cast a ballot or removed a receipt.
   addEventListener('storage', () => {
     if (visit.isBegun && visit.step.name === 'start') frame.redraw()
   })
@@ -151,20 +155,20 @@ async function onlyElection(visit: Visit, voter: VotersClient): Promise<string |
     .sort((a, b) => a.name.localeCompare(b.name))
   const inPhase = (...phases: readonly string[]): typeof all =>
     all.filter(({ phase }) => phases.includes(phase))
-  // Voters exchange their letters while the election itself is a draft.
+  // Treat an election as open while its exchange is open, although the election itself is still a draft.
   const exchanged = new Set(
     listed.filter(({ phase }) => phase === 'open').flatMap(({ exchangeFor }) => exchangeFor ?? []),
   )
   const open = all.filter(({ phase, uuid }) => phase === 'open' || exchanged.has(uuid))
-  // Voters can enrol in a draft.
+  // With enrolment desks, list drafts too, because voters enrol before the election opens.
   if (visit.enrolments?.hasDesks === true) visit.elections = inPhase('draft', 'frozen', 'open')
   else visit.elections = open.length > 0 ? open : inPhase('frozen')
   return visit.elections.length === 1 ? visit.elections[0]?.uuid : undefined
 }
 
 /**
- * Resumes a ballot that was being sent when the page closed: resends it if the device still has it, or else
- * looks for it for some seconds. Returns whether the ballot counts.
+ * Resumes a ballot that was being sent when the page closed: resends the ballot if the device still has it,
+ * or else looks for it on the bulletin board for some seconds. Returns whether the ballot counts.
  */
 async function findSent(visit: Visit, voter: VotersClient, election: string): Promise<boolean> {
   const { ownBallots } = visit

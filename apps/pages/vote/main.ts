@@ -13,9 +13,9 @@ import { openOwnBallots } from './receipts.ts'
 import type { Visit, VotersClient } from './visit.ts'
 
 /**
- * Removes a letter's link, with its voting code, from the address and the tab's history, and returns it. The
- * election is kept for a reload. The browser's list of visited pages still has the whole link; no page can
- * delete it there.
+ * Removes a letter's link, with its voting code, from the address and the tab's history, and returns the
+ * link. The election's id is kept for a reload. The browser's list of visited pages still has the whole link,
+ * because pages cannot edit that list.
  */
 function takeLink(): string {
   const { hash, pathname, search } = location
@@ -37,17 +37,20 @@ const isDrawn = (): Promise<unknown> =>
 const loaded = laterPart(() => isDrawn().then(() => import('./network.ts')))
 /** Loads the part for enrolment. */
 const loadedEnrolment = laterPart(() => import('./enrolment/enrolment.ts'))
-/** The election that the address or the history names, as far as it can be read without the client. */
+/** The id of the election in the link or in the history, if it can be read before the client is loaded. */
 const named = namedElection(link) ?? (history.state as { election?: string } | null)?.election
 const loadingSite = loadSite()
-/** The `fetch` for the client, which reuses the early answers. */
+/**
+ * The `fetch` for the client. It reuses the responses to the requests that were sent before the client
+ * loaded.
+ */
 const asking = loadingSite.then((loaded) => askEarly(loaded, named)).catch(() => undefined)
 const [site, translation] = await Promise.all([
   loadingSite.catch(() => undefined),
   openTranslation(TEXTS, loadTexts),
 ])
 const { language, texts } = translation
-// Formatting the first time is slow, so do it now, while the page only waits for the client.
+// The first formatting of a date is slow, so do it now, while the page is idle waiting for the client.
 void isDrawn().then(() => writeTime(language(), Date.now()))
 
 const open = async (): Promise<VotersClient> => {
@@ -94,8 +97,8 @@ function follow(hash: string): Promise<void> {
   return visit.begin(async () => {
     if (isFromLogIn(hash)) return (await loadedEnrolment()).takeLogIn(hash)
     const parsed = (await loaded()).parseLetterLink(hash)
-    // Without a complete code, a link still names its election. Anybody can make a link, so only text that is
-    // grouped like a code gets into the field.
+    // A link with an incomplete code still names its election. Anybody can make a link, so its text is put
+    // into the field only if it is grouped like a voting code.
     const [, code = ''] = /^#[^/]*\/((?:\w{5,6}-){0,3}\w{0,6})$/.exec(hash) ?? []
     visit.memory.typed = parsed.ok ? parsed.value.code : code
     visit.memory.isFromLink = visit.memory.typed !== ''
@@ -103,7 +106,7 @@ function follow(hash: string): Promise<void> {
   })
 }
 
-// A letter is scanned while the page is open in the same window.
+// Handles a letter that is scanned while the page is already open in the same window.
 addEventListener('hashchange', () => {
   if (location.hash !== '') void follow(takeLink())
 })

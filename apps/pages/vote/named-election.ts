@@ -1,11 +1,11 @@
 /** Reads the election's id from a letter's link before the client, which parses whole links, is loaded. */
 
-/** The form of a uuid, alone or before the voting code. */
+/** Matches the uuid at the start of a link, alone or followed by a voting code. */
 const NAMED = /^#([1-9A-HJ-NP-Za-km-z]{14,64})(\/|$)/
 /**
  * The lengths at which a uuid could be a voting code without hyphens. A code has 22 characters, or a few more
- * or fewer if it was mistyped. psephos makes uuids of 14, 22 or 30 characters; those of 22 belong to
- * exchanges, whose links always include a code.
+ * or fewer if it was mistyped. psephos makes uuids of 14, 22 or 30 characters; uuids of 22 characters belong
+ * to exchanges, whose links always include a code.
  */
 const LIKE_CODES = { from: 15, to: 29 }
 

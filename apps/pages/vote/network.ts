@@ -12,11 +12,14 @@ import type { VotersClient } from './visit.ts'
 
 export { parseLetterLink }
 
-/** The client of the real voters' page. The page for drafts has no network and lacks these methods. */
+/** The client of the real voters' page, with the methods that the stand-in for trying out drafts lacks. */
 export type NetworkClient = VotersClient &
   LogInVoter &
   Pick<Voter, 'exchanges' | 'prepareExchange'> & {
-    /** Passed through here, because importing it in a later part would split the client's script in two. */
+    /**
+     * Provided here, because importing `doubtsIn` in the part for enrolment would split the client's script
+     * into two files.
+     */
     readonly doubtsIn: typeof doubtsIn
     /**
      * Makes the code with which a voter gives up the credential at a polling station, to vote on paper there.
@@ -45,8 +48,8 @@ export async function openVoter(options: OpenOptions): Promise<NetworkClient> {
     },
     election: async (uuid) => {
       const election = await voter.election(uuid)
-      // Pages never show the texts of an exchange, and its translations must not replace those of its
-      // election.
+      // Skip an exchange's translations. Its texts are never shown, and they would replace the main
+      // election's translations.
       if (election.exchangeFor !== undefined) return election
       return { ...election, description: await loadTranslations(election.description) }
     },

@@ -8,14 +8,17 @@ export interface Arrival {
   readonly tracker: string
   /** Missing if the page was closed before the ballot arrived. */
   readonly receipt?: string
-  /** When the network certified it, in milliseconds since 1970. */
+  /** When the network certified the ballot, in milliseconds since 1970. */
   readonly time: number
 }
 
 /** The voter's ballots in one election. */
 export interface OwnBallot {
   readonly election: string
-  /** A hash of the voting code, because voters share devices. Missing in data from earlier releases. */
+  /**
+   * A hash of the voting code, which tells apart voters who share a device. Missing in data from earlier
+   * releases.
+   */
   readonly owner?: string | undefined
   readonly arrived?: Arrival | undefined
   /** The tracker of a ballot that was sent. It is not known yet whether it has arrived. */
@@ -23,17 +26,22 @@ export interface OwnBallot {
 }
 
 /**
- * The ballots that were cast on this device. If the browser stores nothing, they last as long as the page.
+ * The ballots that were cast on this device. If the browser allows no storage, they are kept until the page
+ * closes.
  */
 export interface OwnBallots {
-  /** Returns the ballots of this owner or, if no owner is given, those that were stored last. */
+  /**
+   * Returns the ballots of this owner. Without an owner, returns the election's most recently stored ballots.
+   */
   of(election: string, owner?: string): OwnBallot | undefined
   keep(ballot: OwnBallot): void
-  /** Removes the ballots of this owner or, if no owner is given, those of all owners. */
+  /**
+   * Removes the ballots of this owner. Without an owner, removes the ballots of all owners in the election.
+   */
   remove(election: string, owner?: string): void
 }
 
-/** Stands for the owner of ballots that were stored without one. */
+/** The placeholder owner of ballots that were stored without an owner. */
 export const UNKNOWN_OWNER = ''
 /**
  * Maximum number of voters whose receipts a device keeps for one election, so that its storage does not fill
@@ -43,14 +51,14 @@ export const OWNERS_MAX = 20
 
 const NAME = 'psephos-receipts'
 
-/** Opens the store of the browser. */
+/** Opens the store of ballots in the browser's local storage. */
 export function openOwnBallots(storage: () => Storage = () => localStorage): OwnBallots {
   let held: readonly OwnBallot[] = []
   let isStored = true
   const read = (): readonly OwnBallot[] => {
     if (!isStored) return held
     try {
-      // Another tab may have changed it.
+      // Read the storage each time, because another tab may have changed it.
       const stored: unknown = JSON.parse(storage().getItem(NAME) ?? '[]')
       if (Array.isArray(stored)) held = stored.filter(isOwnBallot)
     } catch {

@@ -1,15 +1,19 @@
 /**
- * Searches several votes for a ballot, because voters who come back later may open the page of another vote.
+ * Searches several elections for a ballot, because a voter who comes back later may open another election's
+ * page.
  */
 import type { Visit, VotersClient } from './visit.ts'
 
-/** Maximum number of other votes to search. Each takes one or two requests to the network. */
+/** Maximum number of other elections to search. Each takes one or two requests to the network. */
 const SEARCHED_MAX = 20
 
-/** Phases of votes that can have ballots. */
+/** The phases in which an election can have ballots. */
 const PHASES: ReadonlySet<string> = new Set(['open', 'sorting', 'decrypting', 'tallied'])
 
-/** Asks about the vote of the visit first, then about the newest ones, until there is an answer. */
+/**
+ * Calls `ask` for the current election, then for the other elections from newest to oldest, until it returns
+ * a result.
+ */
 export async function searchVotes<T>(
   visit: Pick<Visit, 'election' | 'voter'>,
   ask: (voter: VotersClient, election: string) => Promise<T | undefined>,

@@ -1,6 +1,7 @@
 /**
- * Finds typing errors in a voting code before the network is asked, so that the page can name them in its
- * language. `parseCredential` of `core/election/` decides what is a code; a test compares the two.
+ * Finds typing errors in a voting code before the network is asked, so that the page can describe the errors
+ * in its own language. `parseCredential` in `core/election/` defines what a valid code is; a test checks that
+ * this file agrees with it.
  */
 import type { Texts } from '../../locales/compiled/vote.ts'
 
@@ -19,7 +20,7 @@ const IGNORED = /[\p{Z}\p{P}\p{C}\p{S}\u30fc]/gu
 /** Matches a character of a code. Codes have no 0, I or l; a capital O is read as a small one. */
 const POSSIBLE = /^[1-9A-HJ-Za-km-z]$/
 
-/** Returns the letters and digits of a code, however it was typed. */
+/** Normalises a typed code: removes spaces and punctuation, and reads a capital O as a small o. */
 export function plainCode(text: string): string {
   return text.normalize('NFKC').replace(IGNORED, '').replaceAll('O', 'o')
 }

@@ -45,7 +45,7 @@ export interface Memory {
   isInterrupted?: boolean
   /** Whether the code is on the roll, so that the questions can be answered. */
   isAdmitted: boolean
-  /** Set if this code has already voted, on paper or online. */
+  /** Set if somebody has already voted with this code, on paper or online. */
   standing?: 'struck-off' | 'voted' | undefined
   choices: readonly Choice[]
   /** The encrypted ballot for the choices on the check screen. */
@@ -60,8 +60,8 @@ export interface Memory {
 }
 
 /**
- * The id of an election, or a function that finds the id once the client is loaded. Undefined means the open
- * election.
+ * The election to open: its id, or a function that finds the id once the client is loaded. If undefined, the
+ * page looks for an open election.
  */
 export type Wanted = string | undefined | (() => Promise<string | undefined>)
 
@@ -70,7 +70,7 @@ export type VotersClient = Pick<
   Voter,
   'elections' | 'election' | 'ballotOf' | 'prepare' | 'resume' | 'find' | 'check' | 'verify'
 > &
-  // A draft that people try has no trustees or exchanges yet.
+  // These methods are missing in the trial of a draft, which has no trustees or exchanges yet.
   Partial<Pick<Voter, 'custody' | 'exchanges'>> & {
     readonly methodOf: MethodOf
     /** Returns the hash under which this device stores the ballots of a voting code. */
@@ -86,7 +86,10 @@ export interface Visit {
   readonly addTexts: Translation<Texts>['add']
   readonly frame: Frame
   readonly ownBallots: OwnBallots
-  /** The hash of the latest voting code in this tab, if any. The page shows the ballots of this owner. */
+  /**
+   * The hash of the voting code that was last used in this tab, if any. The page shows the ballots of that
+   * code.
+   */
   owner?: string | undefined
   /** Returns the client once it is loaded. Tries again if opening it failed before. */
   voter(): Promise<VotersClient>
@@ -100,7 +103,7 @@ export interface Visit {
   begin(election?: Wanted): Promise<void>
   /** Shows the step that the browser's history names, as after a reload. */
   restore(): Promise<void>
-  /** Whether the network has answered, so that there is an election or a list of them. */
+  /** Whether the network has answered, so that `election` or `elections` is set. */
   isBegun: boolean
   election?: Election | undefined
   /** The code for rankings, grades, points and lists. Loaded only if the election has such a question. */

@@ -14,7 +14,10 @@ import { type Attributes, element, inOrder } from '../../parts/element.ts'
 import { translationOf } from '../../parts/original.ts'
 import type { Words } from '../words.ts'
 
-/** Explains a result. Given only a question, says how it will be counted and how ties will be decided. */
+/**
+ * Explains how a result was counted. Given a question without a result, explains the counting method and its
+ * rules for ties.
+ */
 export function countElements(
   { format }: Words,
   texts: CountTexts,
@@ -26,7 +29,10 @@ export function countElements(
   return lines.map((line) => element('p', {}, line))
 }
 
-/** Writes a name, after its translation if there is one. Isolation marks keep its direction of writing. */
+/**
+ * Writes a name, preceded by its translation if there is one. Unicode isolates keep each text's direction of
+ * writing.
+ */
 function translated(name: string): string {
   const translation = translationOf(name)?.text
   if (translation !== undefined) return `${isolated(translation)} (${isolated(name)})`
@@ -75,7 +81,7 @@ function tableElement(
   return element('div', { class: 'scrolled', tabindex: '0', role: 'group', 'aria-label': caption }, table)
 }
 
-/** Minimum width of a segment, in percent, for showing its grade's number. */
+/** Minimum width of a bar's segment, in percent, at which the segment shows its grade's number. */
 const NUMBERED_MIN = 8
 
 /**

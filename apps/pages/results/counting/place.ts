@@ -1,6 +1,6 @@
 /**
- * Creates the placeholder for an explained count. The code that counts, and its texts, are only loaded for
- * elections with rankings or grades.
+ * Creates the placeholder for the explanation of how rankings or grades were counted. The counting code and
+ * its texts are loaded only for elections with such questions.
  */
 import type { NumbersResult } from '../../../../client/index.ts'
 import type { NumbersQuestion } from '../../../../core/election/internal.ts'
@@ -9,14 +9,15 @@ import { errorText, PageError } from '../../parts/problem.ts'
 import { commonTexts } from '../../parts/translation.ts'
 import type { Words } from '../words.ts'
 
-/** Shows a question with its count. */
+/** Shows a question, and the explanation of how its ballots were counted. */
 export function countPlace(words: Words, result: NumbersResult): HTMLElement {
   const heading = element('h3', {}, foreign(result.question.question))
   return element('div', { class: 'count' }, heading, countOf(words, result))
 }
 
 /**
- * Shows the count of a result, or only the method of a question. The element fills once the code has loaded.
+ * Returns an element that explains how a result was counted, or only the method if `shown` is a question. The
+ * element is filled once the counting code has loaded.
  */
 export function countOf(words: Words, shown: NumbersResult | NumbersQuestion): HTMLElement {
   const place = element('div', {}, element('p', { class: 'waiting' }, words.texts.counting))

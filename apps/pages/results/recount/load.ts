@@ -1,8 +1,8 @@
-/** Fetches the archive of an election from the nodes. The client certifies it while it arrives. */
+/** Downloads an election's archive from the nodes. The client verifies the archive as it arrives. */
 import { type CertifiedExport, type Client, proofsFileOf } from '../../../../client/index.ts'
 import { answered } from '../network.ts'
 
-/** Bytes that are collected into one blob. The browser can keep large blobs on disk. */
+/** How many downloaded bytes are collected into one blob. The browser can keep large blobs on disk. */
 const PART_BYTES: number = 4 * 1024 * 1024
 
 /**
@@ -11,7 +11,7 @@ const PART_BYTES: number = 4 * 1024 * 1024
  */
 const SEARCHED_BYTES_MAX: number = 256 * 1024 * 1024
 
-/** The progress of a download. `isBusy`: all nodes are busy and will be asked again. */
+/** The progress of a download. `isBusy` means that all nodes are busy and will be asked again. */
 export interface Arrived {
   readonly entries: number
   readonly all: number
@@ -73,8 +73,8 @@ export async function loadArchive(
 }
 
 /**
- * Checks that an archive lacks only ballots of people who voted on paper. Rejects with `urn-wrong` if others
- * are missing. Returns false if the archive is too large for this check.
+ * Checks that an archive lacks only ballots of people who voted on paper. Rejects with `urn-wrong` if other
+ * ballots are missing. Returns false if the archive is too large for this check.
  */
 export async function checkMissing(
   client: Client,

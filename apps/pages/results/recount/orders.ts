@@ -8,15 +8,15 @@ import type { AuditReport, BallotsSeen, BallotWork } from '../../../../core/elec
 export type Work = Omit<BallotWork, 'archive'>
 
 /**
- * From the page to a worker. The first worker opens the archive (`open`). The others get the archive with the
- * first worker's `Work` (`help`).
+ * A message from the page to a worker. The first worker opens the archive (`open`). The other workers get the
+ * archive together with the first worker's `Work` (`help`).
  */
 export type Order =
   | { readonly kind: 'open'; readonly archive: Blob; readonly hints?: Blob | undefined }
   | { readonly kind: 'help'; readonly archive: Blob; readonly hints?: Blob | undefined; readonly work: Work }
   /** Examines the ballots from `from` up to but excluding `to`. */
   | { readonly kind: 'examine'; readonly from: number; readonly to: number }
-  /** To the first worker: the findings of another worker. */
+  /** Passes a worker's findings about some ballots to the first worker. */
   | { readonly kind: 'take'; readonly seen: readonly BallotsSeen[] }
   /** Asks the first worker for the report, once it has the findings about all ballots. */
   | { readonly kind: 'report'; readonly proofs?: Blob | undefined }
@@ -25,7 +25,7 @@ export type Order =
 export type WorkerMessage =
   /** The first worker has located the ballots, and continues with other checks. */
   | { readonly kind: 'work'; readonly work: Work; readonly ballots: number }
-  /** The worker can examine ballots. */
+  /** The worker is ready to examine ballots. */
   | { readonly kind: 'ready' }
   | { readonly kind: 'seen'; readonly seen: readonly BallotsSeen[] }
   | { readonly kind: 'report'; readonly recounted: Recounted }
@@ -35,6 +35,9 @@ export type WorkerMessage =
 /** The findings of a recount. */
 export interface Recounted {
   readonly report: AuditReport
-  /** The number (from 0) and the hexadecimal hash of the archive's last entry, if it has any. */
+  /**
+   * The height (from 0) and the hexadecimal hash of the archive's last entry. Missing if the archive has no
+   * entries.
+   */
   readonly head?: { readonly height: number; readonly hash: string }
 }

@@ -1,4 +1,7 @@
-/** The screen of a finished recount: the verdict, the result beside the certified one, and every check. */
+/**
+ * The screen of a finished recount: whether it passed, the recounted result beside the certified one, and
+ * every check.
+ */
 
 import { differenceOf } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
@@ -28,7 +31,7 @@ export interface Outcome extends Recounted {
   readonly download?: Downloads | undefined
 }
 
-/** Draws the outcome. `again` begins the recount of a file. */
+/** Draws the outcome of a recount. `again` returns to the screen for starting a recount. */
 export function outcomeScreen(words: Words, outcome: Outcome, again: () => void): Screen {
   const { texts, format } = words
   const { recount } = texts
@@ -84,7 +87,7 @@ function verdictOf({ texts: { recount } }: Words, { report, record, head }: Outc
     return panel(true, isOver ? sound : recount.soundSoFar, element('p', {}, recount.alone))
   const difference = differenceOf(record, report) ?? (isLast(record, head) ? undefined : '')
   if (difference === undefined) return panel(true, isOver ? recount.agrees : recount.agreesSoFar)
-  // A file of an open election may simply be older. Such a file cannot have a result.
+  // While voting is open, a file without a result may differ only because it was saved earlier.
   const isOpen = record.phase === 'open' && !isOver
   return panel(
     isOpen,
@@ -94,7 +97,7 @@ function verdictOf({ texts: { recount } }: Words, { report, record, head }: Outc
   )
 }
 
-/** Says what a recount that passed has not proven. */
+/** Explains what remains unproven although the recount has passed. */
 function limitsOf(
   { texts: { recount }, format }: Words,
   { ok, unproven, irregular }: AuditReport,
@@ -106,7 +109,7 @@ function limitsOf(
   ]
 }
 
-/** Whether the archive ends with the entry that the institutions have signed. */
+/** Whether the archive's last entry is the last entry of the certified bulletin board. */
 function isLast({ board }: ElectionRecord, head: Recounted['head']): boolean {
   return board !== undefined && head?.height === board.height && head.hash === toHex(board.hash)
 }

@@ -25,7 +25,10 @@ export interface RecountPage {
   readonly record?: ElectionRecord | undefined
 }
 
-/** How long to wait for the certified record before showing the outcome of a file without it. */
+/**
+ * How long to wait for the certified record after recounting a file. After that, the outcome is shown without
+ * the record.
+ */
 const RECORD_WAIT_MS = 3000
 /** The abort reason when the visitor leaves the screen. */
 const LEFT = 'left'
@@ -127,7 +130,7 @@ function downloadsOf({ archive, proofs }: Loaded): Downloads {
   return { bel: URL.createObjectURL(archive), ...(proofs && { proofs: URL.createObjectURL(proofs) }) }
 }
 
-/** Adds the seconds that a recount took. */
+/** Awaits a recount, and adds its duration in seconds to the result. */
 async function timed(recounting: Promise<Recounted>): Promise<Recounted & { readonly seconds: number }> {
   const began = performance.now()
   const recounted = await recounting

@@ -7,15 +7,21 @@
 import type { Order, Recounted, Work, WorkerMessage } from './orders.ts'
 import { WORKER } from './worker.ts'
 
-/** Ballots that a worker gets at a time, without and with hints. Either takes about a tenth of a second. */
+/**
+ * The number of ballots that a worker gets at a time, without hints and with hints. Either batch takes about
+ * 0.1 s.
+ */
 const PIECE_BALLOTS = 64
 const PIECE_WITH_HINTS = 512
-/** Maximum workers. Each takes some megabytes, and with more the first one becomes the bottleneck. */
+/**
+ * Maximum number of workers. Each needs some megabytes, and with more workers the first one, which collects
+ * all findings, becomes the bottleneck.
+ */
 const WORKERS_MAX = 16
 
 /**
- * The progress of a recount. `reading` checks the entries and the election's setup. `result` checks the sum,
- * its decryption and the result.
+ * The progress of a recount. The stage `reading` checks the archive's entries and the election's setup. The
+ * stage `result` checks the encrypted tally, its decryption and the result.
  */
 export interface Progress {
   readonly stage: 'reading' | 'ballots' | 'result'
@@ -35,7 +41,7 @@ export interface RecountOptions {
   readonly workers?: number | undefined
 }
 
-/** The part of the Trusted Types API that is used here. Some browsers lack the API. */
+/** The part of the Trusted Types API that this file uses. Some browsers lack the API. */
 interface TrustedTypes {
   createPolicy(
     name: string,

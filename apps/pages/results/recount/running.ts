@@ -80,7 +80,7 @@ export function createRunningView(
   }
 }
 
-/** Returns the name of the stage, its progress in words, and the finished part from 0 to 1. */
+/** Returns the name of the stage, its progress in words, and the finished fraction from 0 to 1. */
 function describe(
   { texts: { recount }, format }: Words,
   state: State,

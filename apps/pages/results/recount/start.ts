@@ -80,12 +80,12 @@ export function startScreen(
 }
 
 /**
- * Estimates the size of an archive. A ballot has two files with their headers, and a length that depends on
- * the answers.
+ * Estimates the size of an archive in bytes. Each ballot adds two files with their headers, and grows with
+ * the number of answers.
  */
 function archiveBytes({ draft, ballots }: ElectionRecord): number {
   const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
-  // Each shuffle and each decryption has a part for each ballot.
+  // For rankings and grades, each trustee's shuffle and decryption also add data for every ballot.
   const ranked = draft.questions.filter(isNumbers).length
   const trustees = draft.mandatoryTrustees.length + draft.trusteeThreshold
   return 20_000 + ballots * (2400 + 564 * choices + (300 + 760 * trustees) * ranked)

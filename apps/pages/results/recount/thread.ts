@@ -1,5 +1,6 @@
 /**
- * The code of a recount's worker. It reads the archive piece by piece, so that memory does not grow with it.
+ * The code of a recount's worker. It reads the archive piece by piece, so that its memory use does not grow
+ * with the archive's size.
  */
 import { assert } from '../../../../core/base/index.ts'
 import { loadArithmetic } from '../../../../core/crypto/index.ts'
@@ -20,13 +21,15 @@ import {
 import type { Order, Recounted, WorkerMessage } from './orders.ts'
 
 /**
- * Maximum size of an archive that the first worker reads whole. That worker reads everything several times.
+ * Maximum size of an archive that the first worker loads into memory at once. That worker reads the archive
+ * several times.
  */
 const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
-/** Bytes that the first worker reads ahead in a larger archive. */
+/** How many bytes the first worker reads ahead in an archive that is larger than `READ_WHOLE_BYTES`. */
 const AHEAD_BYTES: number = 1024 * 1024
 /**
- * Bytes that the other workers read ahead. This is small, because the following ballots go to another worker.
+ * How many bytes the other workers read ahead. It is little, because the next batch of ballots goes to
+ * another worker.
  */
 const BALLOTS_BYTES: number = 256 * 1024
 
@@ -39,7 +42,8 @@ let audit: Audit | undefined
 let examine: ReturnType<typeof createExaminer> | undefined
 let ballotsAtOnce = BALLOTS_AT_ONCE
 
-// Load the kernel, which pages lack at first. It verifies ballots several times as fast.
+// Load the arithmetic kernel, which pages do not load by default. Ballots verify several times as fast with
+// it as without.
 await loadArithmetic()
 
 /** Carries out one order from the page. */
@@ -54,7 +58,9 @@ export function follow(order: Order): void {
   else send({ kind: 'report', recounted: recounted(order.proofs) })
 }
 
-/** Opens the hints, if there are any, and then examines more ballots at once. */
+/**
+ * Opens the file of hints, if there is one. With hints, the worker also examines larger batches of ballots.
+ */
 function hintsOf(blob: Blob | undefined): Hints | undefined {
   if (blob === undefined) return undefined
   ballotsAtOnce = BALLOTS_WITH_HINTS

@@ -1,6 +1,6 @@
 /**
- * A worker of a recount starts with this file. The page imports it, too, only to learn its address, whose
- * name the build chooses. The worker's code is in `thread.ts`, which the page never loads.
+ * The entry point of a recount's worker. The page also imports this file, but only to learn its address,
+ * because the build chooses the file's name. The worker's code is in `thread.ts`, which the page never loads.
  */
 import type { Order, WorkerMessage } from './orders.ts'
 
@@ -9,7 +9,7 @@ export const WORKER: string = import.meta.url
 
 if (typeof document === 'undefined') {
   const loading = import('./thread.ts')
-  // Listens from the start, because messages that arrive without a listener are lost.
+  // Add the listener before `thread.ts` has loaded, because messages that arrive without a listener are lost.
   addEventListener('message', async ({ data }: MessageEvent<Order>) => {
     try {
       ;(await loading).follow(data)

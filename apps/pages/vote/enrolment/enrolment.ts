@@ -1,7 +1,8 @@
 /**
- * The part of the page for elections whose voters get a key: by a log-in, or for a letter in an exchange. The
- * page loads it only if its site names enrolment desks, if the election has an exchange, or if this device
- * has a key for it (`needed.ts`). Voters then vote with the key as others do with the code of their letter.
+ * The part of the page for elections whose voters get a key, either by logging in or by exchanging a letter.
+ * The page loads this part only if its site names enrolment desks, if the election has an exchange, or if
+ * this device has a key for the election (`needed.ts`). Voters then use the key like the voting code of a
+ * letter.
  */
 import type { Election } from '../../../../client/pages.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
@@ -27,7 +28,7 @@ export function takeLogIn(hash: string): string | undefined {
   return found.election
 }
 
-/** The facts that the page knows before it loads this part. */
+/** The facts that the voters' page passes to its part for enrolment. */
 export interface Surroundings {
   /** Web addresses of the enrolment desks that the site names. */
   readonly addresses: readonly string[]
@@ -37,7 +38,10 @@ export interface Surroundings {
   readonly exchange?: string | undefined
 }
 
-/** Opens this part for an election. The start screen is redrawn when the desks and the network answer. */
+/**
+ * Opens the part for enrolment for one election. The start screen is redrawn when the enrolment desks and the
+ * network answer.
+ */
 export async function openEnrolment(
   visit: Visit,
   election: Election,
@@ -56,7 +60,7 @@ export async function openEnrolment(
     desks: { kind: 'none' },
     arrival,
   }
-  // The code of an exchange's letter cannot vote, so clear it.
+  // The code in a letter for an exchange cannot be used to vote, so remove it from the field.
   if (state.exchange !== undefined && election.phase !== 'draft')
     Object.assign(visit.memory, { typed: '', isFromLink: false })
   arrival = undefined
@@ -100,9 +104,9 @@ async function findStatus(state: State): Promise<void> {
 }
 
 /**
- * Marks the latest key as enrolled if it is on the roll, even with too few receipts. Otherwise looks for an
- * earlier key on the roll. On a shared device, an earlier key can be another person's, so it is only offered
- * to the voter.
+ * Marks this browser's latest key as enrolled if it is on the roll, even if it has too few receipts.
+ * Otherwise looks for one of this browser's earlier keys on the roll. An earlier key is only offered to the
+ * voter, because on a shared device it can be another person's.
  */
 export async function findUnconfirmed(state: State): Promise<void> {
   const key = keyOf(state)
@@ -126,7 +130,8 @@ export async function findUnconfirmed(state: State): Promise<void> {
 }
 
 /**
- * Returns the other keys that this browser has sent, newest first, ready to be stored if the voter picks one.
+ * Returns the keys that this browser sent before `key`, newest first. Each is ready to be stored if the voter
+ * picks it.
  */
 function earlierKeys(key: Key): readonly Key[] {
   const letters = (key.letter?.earlier ?? []).map((code) => ({ code }))

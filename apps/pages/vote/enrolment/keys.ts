@@ -8,7 +8,7 @@ import { KEYS_NAME } from './needed.ts'
 
 /** A letter that the voter has exchanged for a key. */
 export interface UsedLetter {
-  /** The id (UUID) of the exchange that accepted the letter. */
+  /** The uuid of the exchange that accepted the letter. */
   readonly exchange: string
   /** The time until which the letter can be exchanged again. */
   readonly closesAt: number
@@ -17,7 +17,8 @@ export interface UsedLetter {
   /** Whether somebody had exchanged the letter before. */
   readonly wasExchanged: boolean
   /**
-   * Private credentials of earlier attempts on this device. One of them counts if the newest has not arrived.
+   * The private credentials from earlier attempts to exchange the letter on this device. One of them is the
+   * valid key if the newest attempt has not reached the network.
    */
   readonly earlier: readonly string[]
 }
@@ -29,29 +30,30 @@ export interface Key {
   readonly code: string
   /** The value that the identity provider signs. It links a log-in to this key. */
   readonly nonce: string
-  /** The data that the page hands in after the log-in. It contains no secret. */
+  /** The data that the page sends to the enrolment desks after the log-in. It contains no secret. */
   readonly entry: string
   readonly hidesWhoVotes: boolean
-  /** Web addresses of the desks that get the entry. */
+  /** The web addresses of the enrolment desks that get the entry. */
   readonly desks: readonly string[]
-  /** The desk of the voter's latest log-in. */
+  /** The enrolment desk through which the voter logged in last. */
   readonly desk?: string | undefined
   /**
-   * Desks to avoid for the next log-in, latest last: a log-in there led to no entry, or they refused an entry
-   * that most desks stored.
+   * The enrolment desks to avoid for the next log-in, most recent last. A desk is listed if a log-in through
+   * it did not enrol the voter, or if it refused an entry that most desks stored.
    */
   readonly tried?: readonly string[] | undefined
   /**
-   * The hosts of desks that refused an entry that most desks stored, and the desk of the latest such log-in.
+   * Set if some enrolment desks refused an entry that most desks stored. `hosts` are the refusing desks, and
+   * `desk` is the desk through which the voter logged in when this last happened.
    */
   readonly contested?: { readonly desk: string; readonly hosts: readonly string[] } | undefined
-  /** Whether the entry was sent. Missing in keys that older pages stored. */
+  /** Whether the entry was sent to the enrolment desks. Missing in keys that earlier releases stored. */
   readonly isSpent?: boolean | undefined
   /** Whether the entry was sent, but the desks' answers never arrived. */
   readonly isUnanswered?: boolean | undefined
   /**
-   * Keys that this device has sent but that have too few receipts, newest first. One may still get on the
-   * roll.
+   * The keys that this device has sent but that have too few receipts, newest first. Any of them may still
+   * get on the roll.
    */
   readonly unconfirmed?: readonly Pick<Key, 'code' | 'nonce' | 'entry' | 'receipts'>[] | undefined
   /** Whether the key was found on the roll, although it has too few receipts. */
@@ -71,12 +73,15 @@ export interface Keys {
   byNonce(nonce: string): Key | undefined
   /** Returns the key that was stored last. */
   newest(): Key | undefined
-  /** Stores a key in place of the election's earlier one. Returns whether the browser stored it. */
+  /**
+   * Stores a key, and replaces any earlier key for the same election. Returns whether the browser stored the
+   * key.
+   */
   keep(key: Key): boolean
   remove(election: string): void
 }
 
-/** Opens the store of the browser. */
+/** Opens the store of keys in the browser's local storage. */
 export function openKeys(storage: () => Storage = () => localStorage): Keys {
   const read = (): readonly Key[] => {
     try {

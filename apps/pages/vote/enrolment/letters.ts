@@ -1,13 +1,13 @@
 /**
- * Exchanges letters for keys. The code in such a letter cannot vote. The page makes a key, stores it, and
- * exchanges the letter for it, so that even the printer of the letter cannot learn who votes.
+ * Exchanges letters for keys. The code in such a letter cannot be used to vote. The page makes a key, stores
+ * it, and exchanges the letter for it, so that even the printer of the letter cannot learn who votes.
  */
 import type { Election, PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
 import { codeOf, PageError } from '../../parts/problem.ts'
 import type { Key } from './keys.ts'
 import { clientOf, keyOf, type Letters, redrawStart, type State } from './state.ts'
 
-/** Finds out whether letters can be exchanged now, and draws the start again. */
+/** Asks the network whether letters can be exchanged now, and redraws the start screen. */
 export async function lookAtLetters(state: State): Promise<void> {
   state.letters = { kind: 'asking' }
   state.letters = await readLetters(state).catch((error: unknown) => ({ kind: 'unknown', error }) as const)
@@ -22,9 +22,9 @@ async function readLetters({ visit, election, exchange }: State): Promise<Letter
 type Exchange = Pick<Election, 'uuid' | 'phase' | 'opensAt' | 'closesAt'>
 
 /**
- * Returns whether letters can be exchanged now, or undefined if the election has no exchange. The result is
- * `open` or `early` if that holds for any group. Anybody can make a link, so the exchange `named` in a link
- * is only tried first.
+ * Returns whether letters can be exchanged now; undefined if the election has no exchange. The result is
+ * `open` if any group's exchange is open, or else `early` if any has yet to open. The exchange `named` in a
+ * link is tried first, but the others are tried too, because anybody can make a link.
  */
 export function lettersIn(exchanges: readonly Exchange[], named?: string): Letters | undefined {
   if (exchanges.length === 0) return undefined
@@ -56,7 +56,8 @@ export async function prepareLetter(state: State, code: string): Promise<Prepare
     } catch (error) {
       failures.push(error)
     }
-  // Other groups' exchanges do not know the code, or are not open. Prefer any other error to theirs.
+  // The exchanges of other groups fail with `unknown-credential` or `not-open`, so any other error is more
+  // relevant.
   throw (
     failures.find((error) => !['unknown-credential', 'not-open'].includes(codeOf(error) ?? '')) ??
     failures.find((error) => codeOf(error) === 'not-open') ??
@@ -65,7 +66,10 @@ export async function prepareLetter(state: State, code: string): Promise<Prepare
   )
 }
 
-/** Returns when a reserve exchange opens for the letters of an abandoned one, if that time is still ahead. */
+/**
+ * Returns the opening time of the reserve exchange that replaces an abandoned exchange; undefined if none has
+ * yet to open.
+ */
 export function reserveOpening(exchanges: readonly Exchange[]): number | undefined {
   const times = (phase: Exchange['phase']): readonly number[] =>
     exchanges.filter((one) => one.phase === phase).map(({ opensAt }) => opensAt)
@@ -74,7 +78,7 @@ export function reserveOpening(exchanges: readonly Exchange[]): number | undefin
   return exchanges.find((one) => kindOf(one) === 'early' && one.opensAt > passed)?.opensAt
 }
 
-/** Stores the key, then hands it in. If that fails, it can be repeated with the same key. */
+/** Stores the new key, and then sends it to the exchange. A failed call can be repeated with the same key. */
 export async function exchangeLetter(state: State, prepared: PreparedExchange): Promise<void> {
   const { keys, election } = state
   const { exchange, closesAt, wasExchanged, credential: code } = prepared

@@ -57,14 +57,14 @@ export async function askDesks(state: State): Promise<void> {
 }
 
 /**
- * Chooses the desk for the log-in, so that no single desk can keep a voter out or attract all voters. `lot`,
- * a random whole number, picks among the open desks that are not in `tried`. If all were tried, the desk that
- * was tried longest ago is chosen. The entry goes to all given desks, including those without a notice, but
- * never to an address that only a desk names.
+ * Chooses the enrolment desk for the log-in, so that no single desk can keep a voter out or attract all
+ * voters. `lot`, a random whole number, picks among the open desks that are not in `tried`. If all open desks
+ * were tried, the one that was tried longest ago is chosen. The entry goes to all `desks`, even those that
+ * sent no notice, but never to a further address that a desk's notice names.
  *
- * Each address counts separately, whatever registrar its notice names, because a desk can copy the signed key
- * from another desk's notice. If no desk is open, the desk that opens first is chosen, so that no desk can
- * make voters come too late.
+ * Each address counts as a separate desk, whatever registrar its notice names, because a desk can copy the
+ * signed key from another desk's notice. If no desk is open, the desk that opens first is chosen, so that no
+ * desk can make voters come too late.
  */
 export function chooseDesk(
   desks: readonly { readonly address: string; readonly notice: DeskNotice | undefined }[],
@@ -88,8 +88,8 @@ export function chooseDesk(
 }
 
 /**
- * Returns the desks that were tried, each once, with `latest` at the end. Older pages stored only the last
- * desk.
+ * Returns the enrolment desks that were tried, without duplicates and with `latest` at the end. Earlier
+ * releases stored only the last desk.
  */
 function triedWith(key: Key | undefined, latest: readonly string[] = []): readonly string[] {
   const all = [...(key?.tried ?? (key?.desk === undefined ? [] : [key.desk])), ...latest]
@@ -122,9 +122,11 @@ export async function leave(state: State): Promise<boolean> {
   const contested = before?.contested
   const tried = triedWith(before, [desk])
   if (!keys.keep({ ...key, contested, tried, unconfirmed, isSpent: false, desk, desks: all })) return false
-  // The browser can restore this page from its history, and the key must not be used twice.
+  // Discard the prepared key, because the browser can restore this page from its history, and a key must not
+  // be used twice.
   state.prepared = undefined
-  // Desks refuse long addresses, and links from newsletters have long queries.
+  // Keep only `lang` in the return address: desks refuse long addresses, and links from newsletters have long
+  // queries.
   const language = new URLSearchParams(location.search).get('lang')?.match(/^[\w-]{1,35}$/)?.[0]
   const returnTo = location.origin + location.pathname + (language === undefined ? '' : `?lang=${language}`)
   location.assign((await clientOf(visit)).logInAddress(desk, key.nonce, returnTo, { isByReference: true }))
@@ -132,15 +134,15 @@ export async function leave(state: State): Promise<boolean> {
 }
 
 /**
- * Returns the keys that a desk may have, newest first. A desk may have stored an entry whose receipt was
- * lost.
+ * Returns the keys that an enrolment desk may have stored, newest first. This includes keys without a
+ * receipt, because a receipt can get lost.
  */
 export function sentKeys(key: Key): NonNullable<Key['unconfirmed']> {
   const { code, nonce, entry, receipts, unconfirmed = [] } = key
   const isKnown = unconfirmed.some((one) => one.nonce === nonce)
   if (isKnown || key.isSpent === false || key.letter !== undefined) return unconfirmed
   const all = [{ code, nonce, entry, receipts }, ...unconfirmed]
-  // Drop an unanswered attempt before a key that has a receipt.
+  // If there are too many keys, prefer to drop the oldest one without a receipt.
   const dropped = all.findLast((one) => one.receipts.length === 0 && one !== all[0]) ?? all.at(-1)
   return all.length > UNCONFIRMED_MAX ? all.filter((one) => one !== dropped) : all
 }
@@ -157,8 +159,9 @@ function newKey(election: string, { credential, ...rest }: PreparedLogIn, { cont
 }
 
 /**
- * Reads the result that a desk added to the return address. Also returns the election, if this browser knows
- * it. Anybody can make such a link, so a refusal counts only while a log-in is pending.
+ * Reads the result of a log-in, which an enrolment desk has added to the return address. Also returns the
+ * election, if this browser knows it. Anybody can make such a link, so a refusal is ignored unless a log-in
+ * is pending.
  */
 export function readArrival(
   hash: string,
@@ -196,7 +199,7 @@ function nonceIn(token: string): string {
   }
 }
 
-/** Hands the entry in at all desks, and keeps their receipts. */
+/** Sends the entry to all enrolment desks, and stores their receipts. */
 export async function handIn(state: State, logIn: LogIn): Promise<void> {
   const { visit, keys } = state
   const key = keyOf(state)
@@ -222,8 +225,8 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
     const answered = { ...key, isSpent: true, isUnanswered: undefined }
     const doubting = client.doubtsIn(handed, desk).map((one) => new URL(one.desk).host)
     if (isAccepted(handed, key, doubting)) {
-      // Keep the earlier keys: a desk that lacks this entry may hold an earlier one, and form a majority with
-      // a cheating desk.
+      // If a desk refused, keep the earlier keys. That desk may hold an earlier key's entry, and could form a
+      // majority for it together with a cheating desk.
       const earlier = key.unconfirmed?.filter(({ nonce }) => nonce !== key.nonce) ?? []
       const unconfirmed = handed.refusals.length > 0 && earlier.length > 0 ? earlier : undefined
       keys.keep({ ...answered, receipts: handed.receipts, unconfirmed })
@@ -245,15 +248,15 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
 /** Discards an enrolment that may be in another person's name. The next log-in uses another desk. */
 export async function enrolAgain(state: State, nonce: string): Promise<void> {
   const key = keyOf(state)
-  // The key stays among the unconfirmed ones, in case the voter does not log in again.
+  // Keep the key in `unconfirmed`, because it may still get on the roll if the voter does not log in again.
   if (key?.nonce === nonce) state.keys.keep({ ...key, receipts: [], unconfirmed: sentKeys(key) })
   await state.visit.begin(state.election.uuid)
 }
 
 /**
- * Marks the key as sent, before any desk sees it. Returns false if the key was already sent with another
- * token, perhaps by another tab: a desk that knows the entry could hand it in ahead of the voter, and then
- * replace it.
+ * Marks the key as sent, before any enrolment desk sees it. Returns false if the key was already sent with
+ * another token, perhaps by another tab. Sending it again is unsafe, because a desk that knows the entry
+ * could submit it ahead of the voter, and then replace it.
  */
 function markAsSent(state: State, nonce: string, token: string): boolean {
   if (keyOf(state)?.nonce !== nonce) return false
@@ -266,16 +269,25 @@ function markAsSent(state: State, nonce: string, token: string): boolean {
   return true
 }
 
-/** How long to pause so that any new token is later than the voter's. Tokens count time in whole seconds. */
+/**
+ * How long to wait before sending the entry, so that any token issued afterwards has a later time than the
+ * voter's token. Tokens state their time in whole seconds.
+ */
 const TOKEN_SECOND_MS = 1100
 
 /** Refusals after which the same log-in can still succeed. */
 const TEMPORARY: ReadonlySet<DeskFailure['code']> = new Set(['busy', 'provider-down', 'unreachable'])
 
-/** Maximum number of unconfirmed keys that a device keeps. Each costs a request when there is a roll. */
+/**
+ * Maximum number of keys with too few receipts that a device keeps. Looking for them on the roll takes one
+ * request each.
+ */
 const UNCONFIRMED_MAX = 16
 
-/** Refusals by their importance to the voter. Those that only a person can resolve come first. */
+/**
+ * The refusal codes, most important for the voter first. Refusals that need a person's help come before
+ * technical ones.
+ */
 const REFUSALS_BY_PRIORITY: readonly DeskFailure['code'][] = [
   'log-in-used',
   'newer-entry',
@@ -294,12 +306,14 @@ const REFUSALS_BY_PRIORITY: readonly DeskFailure['code'][] = [
 ]
 
 /**
- * Whether the voter is enrolled: most desks have stored the entry, and no refusal leaves it in doubt.
+ * Whether the voter is enrolled: most enrolment desks have stored the entry, and no desk's refusal casts
+ * doubt on it. `doubting` lists the hosts of the desks whose refusals do.
  *
- * A cheating desk could keep the voter out by refusing, so doubts are ignored after a log-in at a second
- * desk. There are two exceptions. If the second desk has refused before, it may have lured the voter, so only
- * doubts from desks that have refused before are ignored. A doubt from the desk of the log-in is never
- * ignored; that costs only one log-in, because the next one uses another desk.
+ * A cheating desk could keep the voter out by always refusing. So doubts are ignored once the voter has
+ * logged in again through a second desk, with two exceptions. First, if that second desk has itself refused
+ * before, it may have lured the voter, so only doubts from desks that have refused before are ignored.
+ * Second, a doubt from the desk of the current log-in is never ignored. This costs only one more log-in,
+ * because the next log-in uses another desk.
  */
 function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: readonly string[]): boolean {
   if (!handed.hasMajority) return false
@@ -310,8 +324,8 @@ function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: r
 }
 
 /**
- * Returns the key to store after a failed hand-in. `doubting` lists the hosts whose refusals leave the entry
- * in doubt.
+ * Returns the key to store after enrolling has failed. `doubting` lists the hosts of the desks whose refusals
+ * cast doubt on the entry.
  */
 function keyAfterFailure(key: Key, handed: HandedIn, doubting: readonly string[]): Key {
   const { nonce, desk = '', unconfirmed = [], contested } = key
@@ -319,7 +333,7 @@ function keyAfterFailure(key: Key, handed: HandedIn, doubting: readonly string[]
   if (receipts.length === 0) return key
   const earlier = unconfirmed.filter((one) => one.nonce !== nonce)
   const kept = { ...key, unconfirmed: sentKeys({ ...key, receipts, unconfirmed: earlier }) }
-  // If most desks refuse, the log-in was bad, and their refusals say nothing against them.
+  // If most desks refuse, the log-in itself was bad, so do not mark the refusing desks as suspect.
   if (!hasMajority) return kept
   const hosts = [...new Set([...(contested?.hosts ?? []), ...doubting])]
   const tried = triedWith(key, [...refusals.map((one) => one.desk), desk])
@@ -332,8 +346,8 @@ interface Reason {
 }
 
 /**
- * Picks the reason to show for a failed hand-in. If any desk gave a receipt, a reason counts only if most
- * desks give it.
+ * Picks the reason to show when enrolling has failed. If any desk gave a receipt, a refusal is shown only if
+ * most desks give the same one.
  */
 function mainReason({ receipts, refusals, needed }: HandedIn): Reason {
   for (const code of REFUSALS_BY_PRIORITY) {

@@ -1,4 +1,7 @@
-/** Decides whether the page must load its part for enrolment. Other voters never load that part. */
+/**
+ * Decides whether the page must load its part for enrolment. Elections with ordinary voting codes do not need
+ * that part.
+ */
 import type { Election } from '../../../../client/pages.ts'
 import type { Site } from '../../../../client/site.ts'
 
@@ -19,9 +22,9 @@ export function needsEnrolment(site: Pick<Site, 'enrolment'> | undefined, electi
 }
 
 /**
- * Whether voters must exchange their letters before the election. After the election has opened, this asks
- * the network only if a link has `named` an exchange. The link alone proves nothing, because any
- * administrator can draft an exchange that names this election.
+ * Whether voters must exchange their letters for keys before the election. Once the election has opened, the
+ * network is asked only if the voter's link has `named` an exchange. The link alone proves nothing, because
+ * any administrator can draft an exchange that names this election.
  */
 export async function hasExchange(
   { phase, uuid }: Pick<Election, 'phase' | 'uuid'>,

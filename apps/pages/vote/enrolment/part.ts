@@ -4,12 +4,12 @@ import type { Child } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 
 /**
- * The screens of this part: the result of a log-in, the form for a letter's code, the key, and the code for a
- * polling station.
+ * The screens of the part for enrolment: the result of a log-in, the form for a letter's code, the key, and
+ * the code for a polling station.
  */
 export type View = 'log-in' | 'letter' | 'key' | 'paper'
 
-/** The content that this part adds to the start screen of an open election. */
+/** The content that the part for enrolment adds to the start screen of an open election. */
 export interface Voting {
   readonly need: string
   /** The key on this device, if the voter can vote with it. */
@@ -29,16 +29,17 @@ export interface Enrolment {
   has(view: View): boolean
   draw(view: View): Screen | undefined
   /**
-   * Hands in the entry of a voter who has come back from the log-in. Returns whether there is such a voter.
+   * Sends the entry to the enrolment desks if the voter has just come back from a log-in. Returns whether the
+   * voter has.
    */
   continue(): boolean
 }
 
-/** Loads this part if it is needed. */
+/** Loads the part for enrolment if an election needs it. */
 export interface Enrolments {
   /**
-   * Opens the part for an election, or returns undefined if the election does not need it. `exchange` is the
-   * id of the exchange that the voter's letter names, if any.
+   * Opens the part for enrolment; undefined if the election does not need it. `exchange` is the id of the
+   * exchange that the voter's letter names, if any.
    */
   open(election: Election, exchange?: string): Promise<Enrolment | undefined>
   /** Whether the site names enrolment desks. */

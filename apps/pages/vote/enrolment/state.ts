@@ -15,9 +15,9 @@ import type { Key, Keys } from './keys.ts'
 /** Whether voters can enrol now, as far as the page knows. */
 export type Desks =
   | { readonly kind: 'asking' | 'away' }
-  /** No desk serves this election, so its voters have letters. */
+  /** No enrolment desk serves this election, so its voters have letters. */
   | { readonly kind: 'none' }
-  /** The voter logs in at `address`. The entry goes to `all`. */
+  /** The voter logs in through the desk at `address`. The entry is sent to the desks in `all`. */
   | {
       readonly kind: 'there'
       readonly address: string
@@ -64,7 +64,7 @@ export interface State {
   desks: Desks
   /** A new key, which is stored when the voter goes to log in. */
   prepared?: PreparedLogIn | undefined
-  /** The error from making a key or from looking it up. */
+  /** The error from making a key, or from looking the key up on the roll. */
   failure?: unknown
   arrival?: Arrival | undefined
   /** The log-in with which this page sent an entry. The entry may be resent only with the same log-in. */
@@ -73,19 +73,24 @@ export interface State {
   readonly pause: (ms: number) => Promise<void>
   /** The network's answer about the key on this device. */
   status?: VoterStatus | undefined
-  /** An earlier key of this browser that is on the roll, while the latest one is not. */
+  /**
+   * A key that this browser sent earlier and that is on the roll. Set only if the latest key is not on the
+   * roll.
+   */
   earlierKey?: Key
   /** Whether voters with letters get keys in an exchange. */
   readonly hasExchange: boolean
   /** The exchange that the voter's letter names. */
   readonly exchange?: string | undefined
-  /** The state of the exchanges. Set only while letters can still matter. */
+  /** The state of the exchanges. Set only while the election is a draft and has an exchange. */
   letters?: Letters | undefined
-  /** The polling station as typed. */
+  /** The name of the polling station, as the voter has typed it. */
   station?: string
   /** Whether every exchange to which the key was handed in was abandoned. */
   isVoid?: boolean
-  /** Whether the page has just enrolled the key. Otherwise the key can be that of another person. */
+  /**
+   * Whether the page has just enrolled the key. If not, the key may belong to another user of this device.
+   */
   hasJustEnrolled?: boolean
   /**
    * The person for whom the desks stored the key with this nonce. Kept only in memory, because others may use
@@ -102,13 +107,16 @@ export function keyOf({ keys, election }: Pick<State, 'keys' | 'election'>): Key
 /** Returns the key if it can still be sent after its log-in, or if the voter can vote with it. */
 export function usableKey(state: State): Key | undefined {
   const key = keyOf(state)
-  // A desk that has seen the entry could hand it in ahead of the voter, and then replace it
-  // (`apps/enrolment/entries/book.ts`).
+  // A key that was sent without success is unusable: a desk that has seen its entry could submit that entry
+  // ahead of the voter, and then replace it (`apps/enrolment/entries/book.ts`).
   const isSpent = (key?.isSpent ?? key?.contested !== undefined) && key?.receipts.length === 0
   return state.isVoid === true || isSpent ? undefined : key
 }
 
-/** Whether most enrolment desks have the key's entry, the roll has the key, or an exchange may have it. */
+/**
+ * Whether the key counts as enrolled: it has receipts from most enrolment desks, was found on the roll, or
+ * was sent to an exchange in return for a letter.
+ */
 export function isEnrolled(key: Key | undefined): key is Key {
   return key !== undefined && (key.receipts.length > 0 || key.isFound === true || key.letter !== undefined)
 }

@@ -1,4 +1,4 @@
-/** Grades: each answer with all grades as radio buttons, the best one first. */
+/** The question type for grades. Each answer has a radio button for every grade, the best grade first. */
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { element, foreign } from '../../parts/element.ts'
@@ -6,7 +6,7 @@ import type { Choice } from '../choices.ts'
 import type { Asking, Kind, MethodOf } from './kind.ts'
 import { idOf } from './place.ts'
 
-/** Asks for grades. */
+/** Returns the question type in which voters grade each answer. */
 export function gradesKind(texts: () => Texts, methodOf: MethodOf): Kind {
   const gradesOf = (question: Question): readonly string[] => methodOf(question)?.grades ?? []
   return {

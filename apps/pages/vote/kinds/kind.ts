@@ -43,10 +43,13 @@ export type MethodOf = (question: Question) => QuestionMethod | undefined
 
 /** The special kinds of question. */
 export interface Kinds {
-  /** Returns a question with the number of answers and the blank vote that its kind allows. */
+  /** Returns the question with `min`, `max` and `blank` set to the values that its kind allows. */
   allowed(question: Question): Question
-  /** Returns a note on secrecy if some answers will be published without names. */
+  /**
+   * Returns a note on ballot secrecy if the election publishes individual, anonymous answers, as for
+   * rankings.
+   */
   secrecy(questions: readonly Question[]): string | undefined
-  /** Returns the kind of a question, or undefined for an ordinary choice. */
+  /** Returns the kind of a question; undefined for an ordinary question. */
   of(question: Question): Kind | undefined
 }

@@ -1,9 +1,10 @@
 /**
- * The special kinds of question: rankings, grades, points and lists. The page loads this part only if an
- * election has one.
+ * The special kinds of question: rankings, grades, points and lists. The page loads this file only if an
+ * election has such a question.
  */
 import type { Question } from '../../../../client/pages.ts'
-// Without this import, the build would split the file that the page's first script shares with the client.
+// This import only guides the build. Without it, the code that the page's first script shares with the client
+// would be split into more files.
 import '../../parts/problem.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-kinds.ts'
 import type { Translation } from '../../parts/translation.ts'
@@ -25,7 +26,7 @@ export async function openKinds(addTexts: Translation<unknown>['add'], methodOf:
   }
   const nameOf = (question: Question): keyof typeof kinds | undefined => {
     if (question.kind !== 'numbers') return question.kind
-    // Without a known method, 1 is the best number, as in a ranking.
+    // If the counting method is unknown, treat the question as a ranking, in which 1 is the best number.
     const { numbers, most } = methodOf(question) ?? { numbers: 'ranking', most: 0 }
     return numbers === 'points' && most === 1 ? 'approval' : numbers
   }
@@ -39,7 +40,8 @@ export async function openKinds(addTexts: Translation<unknown>['add'], methodOf:
       const name = nameOf(question)
       if (name === undefined) return question
       const max = question.answers.length
-      // Lists need a list and a candidate, grades need every answer, and the other kinds need one answer.
+      // The minimum number of chosen answers: a list and one candidate for lists, every answer for grades,
+      // otherwise one.
       const min = name === 'lists' ? 2 : name === 'grades' ? max : 1
       return {
         ...question,

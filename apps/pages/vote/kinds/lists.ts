@@ -1,4 +1,7 @@
-/** Lists: the voter chooses a list, then at least one of its candidates, who appear below it. */
+/**
+ * The question type for lists of candidates. The voter chooses a list, and then at least one of its
+ * candidates.
+ */
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { button, element, foreign } from '../../parts/element.ts'
@@ -11,7 +14,7 @@ interface List {
   readonly candidates: readonly number[]
 }
 
-/** Asks for a list. */
+/** Returns the question type in which voters choose a list and its candidates. */
 export function listsKind(texts: () => Texts): Kind {
   return {
     hint: () => texts().list,

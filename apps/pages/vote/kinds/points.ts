@@ -6,10 +6,13 @@ import { giveGrade, graded, gradeList, gradeNumbers, gradeOf, showGrades } from 
 import type { Asking, Kind, MethodOf } from './kind.ts'
 import { idOf } from './place.ts'
 
-/** Maximum points that are shown as radio buttons. Above this, a drop-down list is used. */
+/**
+ * Maximum number of points for which radio buttons are shown. A question with more points gets drop-down
+ * lists.
+ */
 const RADIOS_MAX = 10
 
-/** Asks for points. */
+/** Returns the question type in which voters give points to each answer. */
 export function pointsKind(texts: () => Texts, methodOf: MethodOf): Kind {
   const mostOf = (question: Question): number => methodOf(question)?.most ?? 0
   return {
@@ -45,7 +48,7 @@ function pointsField(asking: Asking, answer: string, place: number, points: read
   return element('p', { class: 'points' }, element('label', { for: idOf(place) }, foreign(answer)), field)
 }
 
-/** Asks which answers the voter approves of. */
+/** Returns the question type in which voters tick the answers that they approve of. */
 export function approvalKind(texts: () => Texts): Kind {
   return {
     hint: () => texts().approve,

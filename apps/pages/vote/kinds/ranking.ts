@@ -1,7 +1,7 @@
 /**
- * A ranking. The voter presses the answers in the order of preference. They stay where they are and get
- * numbers, so that nothing moves under the finger. Below them is the order so far, which can be changed with
- * buttons, or by dragging a number.
+ * The question type for rankings. The voter presses the answers in the order of preference. The answers get
+ * numbers but stay in place, so that nothing moves under the voter's finger. A list below shows the order so
+ * far, which the voter can change with buttons or by dragging.
  */
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
@@ -12,7 +12,7 @@ import { idOf, keepInPlace, spoken } from './place.ts'
 /** How long to wait between scroll steps while a number is dragged at the edge of the window. */
 const SCROLL_MS = 150
 
-/** Asks for rankings. */
+/** Returns the question type in which voters rank the answers. */
 export function rankingKind(texts: () => Texts): Kind {
   return {
     hint: () => texts().rank,
@@ -91,7 +91,7 @@ function show(asking: Asking, root: ParentNode, texts: Texts): void {
   for (const [i, item] of itemsOf(list).entries()) {
     item.querySelector('.rank')!.textContent = String(i + 1)
     const [up, down] = item.querySelectorAll('button')
-    // A disabled button would lose the focus.
+    // Use `aria-disabled`, because a really disabled button would lose the focus.
     up!.setAttribute('aria-disabled', String(i === 0))
     down!.setAttribute('aria-disabled', String(i === order.length - 1))
   }

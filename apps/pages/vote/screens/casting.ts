@@ -1,4 +1,6 @@
-/** The screens for a ballot that is being sent, was refused or is in doubt. `done.ts` shows success. */
+/**
+ * The screens for a ballot that is being sent, was refused, or may not have arrived. `done.ts` shows success.
+ */
 import { button, type Child, element } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorDetails, errorText } from '../../parts/problem.ts'

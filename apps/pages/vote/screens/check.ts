@@ -11,8 +11,8 @@ import { custodyPlace } from './custody.ts'
 import { endsSoon } from './ending.ts'
 
 /**
- * Shows the choices. The ballot is encrypted now, because a device must commit to a ballot before it learns
- * whether it is tested.
+ * Shows the voter's choices for review. The ballot is encrypted now, because the device must commit to a
+ * ballot before it learns whether the voter will test or cast that ballot.
  */
 export function checkScreen(visit: Visit): Screen {
   const { memory } = visit
@@ -96,7 +96,7 @@ function deviceTest(visit: Visit): HTMLElement {
 async function openBallot(visit: Visit): Promise<void> {
   const ballot = await prepared(visit)
   const file = ballot.challenge()
-  // An opened ballot is never cast.
+  // Discard the ballot, because a ballot that was opened for the test must never be cast.
   visit.memory.prepared = undefined
   visit.frame.show(() => testedScreen(visit, file, ballot.commitment))
 }

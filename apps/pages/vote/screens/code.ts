@@ -1,4 +1,4 @@
-/** The screens that ask for the voting code, and that say if the code has already voted. */
+/** The screens that ask for the voting code, and that say if somebody has already voted with that code. */
 import { type Attributes, button, type Child, element, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
@@ -46,7 +46,7 @@ export function codeField(
       memory.typed = field.value
       memory.isFromLink = false
       memory.isAdmitted = false
-      // A running look-up of the previous code no longer applies.
+      // Hide the progress of looking up the previous code, because the voter has changed the code.
       document.getElementById('progress')?.setAttribute('hidden', '')
       forgetBallot(memory)
     },
@@ -97,7 +97,7 @@ export function codeScreen(visit: Visit, mistake?: () => string): Screen {
 
 /** Looks up a voting code and goes to the first question. If the code is refused, shows the reason. */
 export async function admit(visit: Visit, typed: string): Promise<void> {
-  // A different code must not inherit the choices and the ballot.
+  // Start afresh if the code has changed, so that it does not inherit the previous code's choices and ballot.
   if (typed !== visit.memory.typed) visit.memory = { ...emptyMemory(), typed }
   const { memory, texts, common, frame } = visit
   const refuse = (mistake: () => string): void => frame.show(() => codeScreen(visit, mistake))
@@ -127,7 +127,7 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
   }
 }
 
-/** Says that this code has already voted, on paper or online. */
+/** Says that somebody has already voted with this code, on paper or online. */
 export function standingScreen(visit: Visit): Screen {
   const { texts, memory } = visit
   const paragraph = (text: string): HTMLElement => element('p', {}, text)

@@ -1,6 +1,6 @@
 /**
- * Tells the voter who can decrypt. The page fetches this while the voter answers, so that the first screen
- * does not wait for it.
+ * Tells the voter who can decrypt the ballots. The page fetches this information while the voter answers the
+ * questions, so that the first screen does not wait for it.
  */
 import { type Child, element } from '../../parts/element.ts'
 import { electionOf, type Visit } from '../visit.ts'
@@ -22,7 +22,7 @@ async function custodyDrawer(visit: Visit): Promise<() => readonly Child[]> {
   return prepareCustody(visit, custody)
 }
 
-/** Returns an element that is filled as soon as the network has answered. */
+/** Returns an element that shows who can decrypt, as soon as the network has answered. */
 export function custodyPlace(visit: Visit): HTMLElement {
   const place = element('div', { id: 'custody' })
   askCustody(visit)

@@ -1,7 +1,7 @@
 /**
- * The screen with the receipt. It is shown again after a reload, because people use it as proof. No other
- * screen is green, and this one only while the ballot counts: a later ballot or a vote on paper may have
- * replaced it.
+ * The screen with the receipt. It is shown again after a reload, because people use it as proof of voting. It
+ * is the only green screen, and is green only while the ballot counts. A later ballot or a vote on paper may
+ * have replaced the ballot.
  */
 import { button, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
@@ -18,7 +18,10 @@ interface Finding {
   readonly error?: unknown
 }
 
-/** Caches the answer while the voter stays on the screen. Each return to the screen is a new step. */
+/**
+ * Caches the network's answer while the voter stays on the screen. Returning to the screen creates a new
+ * `Step`, so the network is asked again.
+ */
 const findings = new WeakMap<Step, Finding>()
 
 /** Says whether the ballot counts, and offers the receipt. */
@@ -69,7 +72,7 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
           button(texts.remove, () => remove(visit), { class: 'secondary' }),
         ),
       ),
-      // In Safari, opening the address again leads back to this screen.
+      // Offer a button to the start, because in Safari opening the address again leads back to this screen.
       element(
         'p',
         {},

@@ -15,17 +15,17 @@ import { endsSoon } from './ending.ts'
 
 type QuestionStep = Extract<Step, { readonly name: 'question' }>
 
-/** The place of the blank vote among the answers. */
+/** The index that stands for the blank vote among the answers. */
 const BLANK = -1
 const idOf = (place: number): string => (place === BLANK ? 'answer-blank' : `answer-${place + 1}`)
 
-/** The message for a mistake, and the id of the control that corrects it. */
+/** An error message, and the id of the control that the voter must correct. */
 interface Mistake {
   readonly say: Say
   readonly field: string
 }
 
-/** Asks a question. A mistake is shown only after the voter has tried to continue. */
+/** Draws a question. An error message is shown only after the voter has tried to continue. */
 export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mistake): Screen {
   const texts = visit.texts()
   const { questions } = electionOf(visit)
@@ -116,7 +116,7 @@ function choose(visit: Visit, step: QuestionStep, place: number, isChosen: boole
   else visit.frame.say(countText(visit, question, after))
 }
 
-/** Returns the choice after an answer was chosen or taken back. A blank vote excludes all others. */
+/** Returns the choice after an answer was ticked or unticked. A blank vote excludes all answers. */
 function chosen(question: Question, { answers }: Choice, place: number, isChosen: boolean): Choice {
   if (place === BLANK) return { answers: [], isBlank: isChosen }
   const others = isSingle(question) ? [] : answers.filter((one) => one !== place)
@@ -128,12 +128,12 @@ function keep(visit: Visit, step: QuestionStep, choice: Choice): void {
   memory.choices = electionOf(visit).questions.map((_, place) =>
     place === step.place ? choice : (memory.choices[place] ?? NO_CHOICE),
   )
-  // The prepared ballot was encrypted for the earlier choices.
+  // Discard the prepared ballot, which was encrypted for the previous choices.
   forgetBallot(memory)
   show(visit, step, document)
 }
 
-/** Makes the controls show the choice in the memory. */
+/** Updates the controls to show the stored choice. */
 function show(visit: Visit, step: QuestionStep, root: ParentNode): void {
   const question = electionOf(visit).questions[step.place]!
   const choice = choiceFor(visit, step)
@@ -155,7 +155,7 @@ function countText(visit: Visit, { max }: Question, { answers }: Choice): string
 
 function takeBack(visit: Visit, step: QuestionStep): void {
   keep(visit, step, NO_CHOICE)
-  // The button is hidden now, so move the focus.
+  // The button that cleared the choice is hidden now, so move the focus to the first answer.
   document.getElementById(idOf(0))?.focus()
   visit.frame.say(visit.texts().cleared)
 }

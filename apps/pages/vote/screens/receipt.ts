@@ -1,6 +1,6 @@
 /**
  * The screens that check whether a ballot has arrived and counts, by its receipt, its tracking number or the
- * voting code. Each answer says what to do next.
+ * voting code. Each result tells the voter what to do next.
  */
 import type { Standing } from '../../../../client/pages.ts'
 import { button, type Child, element, form } from '../../parts/element.ts'
@@ -11,7 +11,7 @@ import { typoIn, typoText } from '../typing.ts'
 import type { Say, Visit } from '../visit.ts'
 import { codeField, codeLabel } from './code.ts'
 
-/** A mistake, and the field where it is. */
+/** An error message, and the field that it belongs to. */
 interface Wrong {
   readonly field: 'receipt-text' | 'code'
   readonly say: Say
@@ -90,7 +90,7 @@ async function checkReceipt(visit: Visit, text: string): Promise<void> {
   if (text.trim() === '') return refuse((texts) => texts.giveReceipt)
   const { step } = visit
   try {
-    // A number that was copied from paper may contain spaces.
+    // A tracking number that was copied from paper may contain spaces.
     const tracker = text.replace(/\s/g, '')
     const standing = /^[A-Za-z0-9+/]{43}=?$/.test(tracker)
       ? await searchVotes(visit, async (voter, election) => {

@@ -1,4 +1,4 @@
-/** The first screens: which vote, until when, and what the voter needs. */
+/** The first screens: the choice of election, its closing time, and what the voter needs in order to vote. */
 import type { Election, ListedElection } from '../../../../client/pages.ts'
 import { button, type Child, element, foreign } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
@@ -39,11 +39,12 @@ export function failureScreen({ texts, common, begin }: Visit, error: unknown, a
   }
 }
 
-/** Lets the voter choose among several votes, or says that there is none. */
+/** Lets the voter choose among several elections, or says that there is none. */
 export function listScreen(visit: Visit): Screen {
   const { elections, texts } = visit
   const open = (uuid: string): Promise<void> => {
-    // The start of the election replaces this second entry, so that Back leads to the list.
+    // Duplicate the history entry. The election's start screen replaces the copy, so that Back leads to the
+    // list.
     history.pushState(history.state, '')
     return visit.begin(uuid)
   }
@@ -64,7 +65,7 @@ export function listScreen(visit: Visit): Screen {
       }
 }
 
-/** Shows the start of one vote, in any phase. */
+/** Shows the start screen of one election, in any phase. */
 export function startScreen(visit: Visit): Screen {
   const election = electionOf(visit)
   const { name, description } = election
@@ -160,7 +161,7 @@ function openState(visit: Visit, until: string): readonly Child[] {
 
 const panel = (...content: readonly Child[]): HTMLElement => element('div', { class: 'panel' }, ...content)
 
-/** Whether the voter came with the link of a code, while this device has the key of another voter. */
+/** Whether the voter's link contains a voting code that differs from the key stored on this device. */
 function hasOtherLink({ election, enrolment, memory }: Visit): boolean {
   if (election?.phase !== 'open' || !memory.isFromLink) return false
   const key = enrolment?.voting().code
@@ -168,8 +169,8 @@ function hasOtherLink({ election, enrolment, memory }: Visit): boolean {
 }
 
 /**
- * Offers the key on this device instead of the link's code. Anybody can make a link, so it must not hide the
- * key.
+ * Offers to use the key on this device instead of the link's code. Anybody can make a link, so a link must
+ * not hide the stored key.
  */
 function keyInstead(visit: Visit): HTMLElement {
   const { otherLink, useKey } = visit.texts()

@@ -1,5 +1,5 @@
 /**
- * The key of a voter who has enrolled: where it is, how to keep it in a second place, and how to remove it.
+ * The screen with an enrolled voter's key: where the key is stored, how to make a copy, and how to remove it.
  */
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
@@ -16,7 +16,10 @@ function linkOf({ election, code }: Key): string {
   return `${location.origin}${location.pathname}#${election}/${code}`
 }
 
-/** Shows the key. The screen says that the voter has enrolled only right after the enrolment. */
+/**
+ * Shows the key. The heading says "enrolled" only right after the enrolment, because later the reader may be
+ * another person.
+ */
 export function keyScreen(state: State, key: Key): Screen {
   const { visit, election } = state
   const texts = state.texts()

@@ -58,7 +58,10 @@ export function lettersOf(state: State): readonly Child[] {
   }
 }
 
-/** Asks for the code of the letter. It is filled in if the voter has scanned it. */
+/**
+ * Asks for the code in the voter's letter. The field is already filled in if the voter has scanned the
+ * letter.
+ */
 export function letterScreen(state: State, mistake?: () => string): Screen {
   const { visit } = state
   const { code, codeHint, codeFromLink, mistakes, back } = visit.texts()
@@ -117,9 +120,9 @@ async function exchange(state: State): Promise<void> {
 }
 
 /**
- * Explains why a code was refused. The code may be a stranger's, from a link, and an exchange that is not
- * open may have no roll to check it against. So the text promises a later date only if the code matches the
- * voter's letter.
+ * Explains why a letter's code was refused. If the exchange is not open, the code may be unchecked, because
+ * there may be no roll yet. And a code from a link may be a stranger's. So the text promises a later date
+ * only on condition that the code matches the voter's own letter.
  */
 export async function mistakeOf({ visit, election }: State, error: unknown): Promise<() => string> {
   if (codeOf(error) === 'unknown-credential') return () => visit.texts().notOnRoll

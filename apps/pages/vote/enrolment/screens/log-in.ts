@@ -15,9 +15,10 @@ export function logInScreen(state: State, arrival: Arrival): Screen {
       body: [element('p', { class: 'waiting lead' }, texts.entryUnderWay)],
     }
   const { code, message, token } = arrival
-  // A desk can send any code, such as that of a later release, or `constructor`.
+  // A desk can send any error code, even one from a later release, or `constructor`.
   const isKnown = Object.hasOwn(texts.refusals, code)
-  // The code comes from the address, so make sure that it cannot carry a stranger's text or telephone number.
+  // The error code comes from the address, so restrict it. Otherwise a link could show a stranger's text or
+  // telephone number.
   const name = /^[a-z-]{1,24}$/.test(code) ? code : 'unknown'
   const contact = keyOf(state)?.contact
   return {

@@ -1,6 +1,6 @@
 /**
- * The start of an election whose voters log in: whether they can enrol, whether they have, and whether they
- * are on the roll.
+ * The start screen of an election whose voters log in. It says whether the voter can enrol, has enrolled, or
+ * is on the roll.
  */
 
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
@@ -39,7 +39,7 @@ export function startOf(state: State): readonly Child[] | undefined {
       if (isEnrolled(key)) return enrolled(state, key)
       if (state.letters === undefined || (exchange === undefined && desks.kind !== 'none'))
         return enrolling(state)
-      // Anybody can make the link of a letter, so it must not hide the log-in.
+      // Offer the log-in too, because anybody can forge a letter's link to hide it.
       return [...lettersOf(state), ...(mayLogIn(state) ? (deskContent(state) ?? []) : [])]
     case 'frozen':
       return isEnrolled(key) ? onRoll(state, key) : withoutKey(state)
@@ -52,7 +52,8 @@ export function startOf(state: State): readonly Child[] | undefined {
 }
 
 /**
- * Whether a log-in is possible now or later. A desk can still be open when the network takes no more entries.
+ * Whether a log-in is possible now or later. An open enrolment desk is not enough, because the network may
+ * have ended enrolment.
  */
 function mayLogIn({ desks, prepared, failure }: State): boolean {
   if (desks.kind !== 'there') return false
@@ -60,7 +61,10 @@ function mayLogIn({ desks, prepared, failure }: State): boolean {
   return prepared !== undefined || (failure !== undefined && codeOf(failure) !== 'not-enrolling')
 }
 
-/** Offers an earlier key. The voter must decide, because the page cannot know whose key it is. */
+/**
+ * Offers a key that this browser sent earlier. The voter must decide, because the page cannot know whose key
+ * it is.
+ */
 function earlierOffer({ visit, election, keys, texts }: State, earlier: Key): readonly Child[] {
   const { earlierKey, earlierKeyHelp, useEarlierKey } = texts()
   const use = async (): Promise<void> => {
@@ -84,8 +88,8 @@ const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<State['status']>): bo
   isOnRoll && !isStruckOff
 
 /**
- * Returns the button for typing a code. A key that cannot vote may rest on a single desk's receipt, so it
- * must not block a voter who has a letter.
+ * Returns the button for typing a voting code instead of using the stored key. The stored key may have only
+ * one desk's receipt and be unable to vote, and must not then block a voter who has a letter.
  */
 function otherCode({ visit }: State): HTMLElement {
   const begin = (): void => {
@@ -97,7 +101,8 @@ function otherCode({ visit }: State): HTMLElement {
 }
 
 /**
- * Shows the ways to enrol. Letters depend only on the network, so they are offered whatever the desks say.
+ * Shows the ways to enrol. Exchanging a letter needs only the network, so it is offered whatever the
+ * enrolment desks answer.
  */
 function enrolling(state: State): readonly Child[] | undefined {
   const said = deskContent(state)
@@ -189,7 +194,8 @@ function over(state: State): readonly Child[] {
 function withoutKey(state: State): readonly Child[] | undefined {
   const { visit, election, desks, hasExchange, exchange } = state
   if (desks.kind !== 'there' && !hasExchange) return undefined
-  // The desks may have closed for good.
+  // Enrolment desks that do not answer may have shut down after enrolment, so still assume that voters log
+  // in.
   const isForLogIns = desks.kind !== 'none' && exchange === undefined
   const { letterOver, letterOverHelp } = state.texts()
   const opening = visit.texts().opensAt({ time: writeTime(visit.language(), election.opensAt) })
@@ -199,7 +205,8 @@ function withoutKey(state: State): readonly Child[] | undefined {
 }
 
 /**
- * Says that a person has enrolled on this device, before there is a roll. The reader may be another person.
+ * Says that somebody has enrolled on this device, while there is no roll yet. The reader may be a different
+ * person.
  */
 function enrolled(state: State, key: Key): readonly Child[] {
   const { visit, election, isVoid, exchange } = state
@@ -213,7 +220,7 @@ function enrolled(state: State, key: Key): readonly Child[] {
       : [panel(texts.void, texts.letterVoidKey), ...lettersOf(state)]
   if (letter !== undefined && letter.receipt === undefined)
     return [panel(texts.notExchanged, texts.exchangeAgain), ...lettersOf(state)]
-  // A device keeps one key for an election, so the key of a letter would overwrite this one.
+  // A device stores one key per election, so exchanging a letter would overwrite the current key.
   const removeKeyOffer = (): readonly Child[] => [
     element('p', {}, element('strong', {}, texts.onlyCopy)),
     element('p', {}, removeButton(state)),
@@ -227,7 +234,8 @@ function enrolled(state: State, key: Key): readonly Child[] {
     showKey(state),
     element(
       'details',
-      // A letter that was scanned now is probably that of the next person.
+      // Open the section if a letter was just scanned, because that letter probably belongs to the next
+      // person.
       { open: exchange !== undefined && visit.memory.isFromLink },
       element('summary', {}, texts.notYou),
       paragraph(texts.notYouHelp),

@@ -1,6 +1,6 @@
 /**
- * The start of an open election for enrolled voters. They use the key on this device, or a copy in a file or
- * on paper.
+ * The start screen of an open election for enrolled voters. They vote with the key on this device, or with a
+ * copy of the key from a file or a printout.
  */
 
 import { element } from '../../../parts/element.ts'
@@ -10,12 +10,15 @@ import type { Voting } from '../part.ts'
 import { isEnrolled, keyOf, type State } from '../state.ts'
 import { paperInstead } from './paper.ts'
 
-/** Says that the voter needs nothing else, or warns that a desk may have swapped the key's log-in. */
+/**
+ * Says that the voter needs nothing else to vote. If the key is on the roll without enough receipts, warns
+ * instead that a desk may have enrolled it with another person's log-in.
+ */
 export function readyText({ texts }: State, { isFound, letter }: Key): string {
   return isFound === true && letter === undefined ? texts().foundKey : texts().ready
 }
 
-/** Returns what the start of an open election says about the code. */
+/** Returns the start screen's text and controls about the key that the voter needs in an open election. */
 export function votingOf(state: State): Voting {
   const { visit, election } = state
   const texts = state.texts()

@@ -1,7 +1,10 @@
 /** Converts errors of libp2p from starting and dialling to NetworkErrors that say what to do. */
 import { NetworkError, type NetworkErrorCode } from './types.ts'
 
-/** Patterns for an error's text, each with a code and advice for the operator. The first match counts. */
+/**
+ * Patterns for an error's text, each with a code and advice for the operator. The first matching pattern
+ * applies.
+ */
 type Faults = readonly (readonly [shown: RegExp, code: NetworkErrorCode, advice: string])[]
 
 const START_FAULTS: Faults = [

@@ -1,7 +1,7 @@
 /**
  * The limits of the network, each with its reason. Everything that a peer sends is treated as hostile until
- * it has passed them (T32). This folder does not know the content of messages. The sizes of ballots and
- * blocks follow from the ledger's own limits, and a test compares the two.
+ * it has been checked against these limits (T32). This folder does not know the content of messages. The
+ * sizes of ballots and blocks follow from the ledger's own limits, and a test compares the two.
  */
 
 const KIB = 1024
@@ -16,11 +16,14 @@ export const MAX_TRANSACTION_BYTES: number = 512 * KIB
  */
 export const MAX_ACCELERATOR_BYTES: number = 512 * KIB
 /**
- * Maximum transactions in a batch: enough for 500 ballots a second, gossiped several times a second, and for
- * bursts.
+ * Maximum number of transactions in a batch: enough for 500 ballots a second, gossiped several times a
+ * second, and for bursts.
  */
 export const MAX_BATCH_TRANSACTIONS = 4096
-/** Maximum bytes of a batch: enough for the largest transaction, but too few to delay consensus messages. */
+/**
+ * Maximum bytes of a batch: large enough for the largest transaction, but small enough not to delay consensus
+ * messages.
+ */
 export const MAX_BATCH_BYTES: number = MIB + 16 * KIB
 /**
  * Maximum bytes of a consensus message. With 100 validators, a proposal carries 67 round changes and 67
@@ -30,8 +33,8 @@ export const MAX_CONSENSUS_MESSAGE_BYTES: number = 256 * KIB
 /** Maximum bytes of a block: twice the ledger's own limit. */
 export const MAX_BLOCK_BYTES: number = 2 * MIB
 /**
- * Maximum bytes of a certificate. With 100 validators, a quorum's signatures have 5 KiB; there is room for
- * 300.
+ * Maximum bytes of a certificate. With 100 validators, a quorum's signatures have 5 KiB; the limit is enough
+ * for 300 validators.
  */
 export const MAX_CERTIFICATE_BYTES: number = 64 * KIB
 /** Maximum bytes of a block header, which always has about 200. */
@@ -51,95 +54,111 @@ export const MAX_PROOF_BYTES: number = MAX_RECORD_BYTES + MIB + 8 * KIB
  */
 export const MAX_SMALL_PROOF_BYTES: number = 64 * KIB
 /**
- * Maximum bytes of an election's uuid. Belenios' have 14 characters or more, and the ledger's limit is
+ * Maximum bytes of an election's uuid. Belenios' uuids have at least 14 characters, and the ledger's limit is
  * stricter.
  */
 export const MAX_UUID_BYTES = 64
-/** Maximum bytes of an outcome's code. */
+/** Maximum bytes of the code in a submission's outcome, such as `accepted`. */
 export const MAX_CODE_BYTES = 64
-/** Maximum bytes of a sentence for people. Longer ones are cut. */
+/**
+ * Maximum bytes of an explanation for people, such as the reason for a refusal. Longer texts are truncated.
+ */
 export const MAX_DETAIL_BYTES = 512
 /**
- * Maximum heights in one answer of `acts`: 32 kB. This covers days of an election that gets votes all the
- * time.
+ * Maximum number of heights in one answer to `acts`, or 32 kB. This covers several days of an election that
+ * receives ballots continuously.
  */
 export const MAX_ACT_HEIGHTS = 4096
-/** Maximum blocks in one request. A node that catches up asks in steps, so that no answer is endless. */
+/**
+ * Maximum number of blocks in one request. A node that catches up sends several requests, so that each answer
+ * has a bounded size.
+ */
 export const MAX_BLOCKS_PER_REQUEST = 256
-/** Maximum transaction ids in one request: as many as fit into a batch. */
+/** Maximum number of transaction ids in one request: as many as fit into a batch. */
 export const MAX_IDS_PER_REQUEST: number = MAX_BATCH_TRANSACTIONS
-/** Maximum keys of a validator set that is sent with a header, as in the ledger. */
+/** Maximum number of keys in a validator set that is sent with a header. The ledger has the same limit. */
 export const MAX_VALIDATOR_KEYS = 256
 /**
- * Maximum light blocks in one answer: more changes of the validator set than a network has in years. A client
- * asks again for the rest.
+ * Maximum number of light blocks in one answer. A network needs years for this many changes of its validator
+ * set. If there are more, the client asks again.
  */
 export const MAX_LIGHT_BLOCKS = 64
 
 // ---- connections ----------------------------------------------------------------------------------------------------------
 /**
- * Maximum open connections: 100 validators, observers and a few hundred clients. Above this, `room.ts`
- * chooses one to close.
+ * Maximum number of open connections: enough for 100 validators, observers and a few hundred clients. Above
+ * this number, `room.ts` chooses a connection to close.
  */
 export const MAX_CONNECTIONS = 512
 /**
- * A host's fair share of the connections. If connections are scarce, a host with more loses its connections
- * first. Otherwise it keeps them, as a whole network on one machine or a school behind one address must.
+ * A host's fair share of the connections. If connections run out, a host above its share loses connections
+ * first. Until then a host may exceed its share, which a whole network on one machine or a school behind one
+ * address needs.
  */
 export const CONNECTIONS_SHARE_OF_HOST: number = MAX_CONNECTIONS / 4
 /**
- * Maximum connections of a kept peer that `room.ts` never closes. Both sides may dial at once, and again
- * after a restart.
+ * Maximum number of a kept peer's connections that `room.ts` protects from closing. There can be several,
+ * because both sides may dial at once, and again after a restart.
  */
 export const MAX_KEPT_CONNECTIONS_PER_PEER = 4
 /**
- * Maximum connections that one host may open in a second. Many voters may share one address, and a whole
- * network may run on one machine.
+ * Maximum number of connections that one host may open in a second. Many voters may share one address, and a
+ * whole network may run on one machine.
  */
 export const MAX_CONNECTIONS_PER_HOST_AND_SECOND = 128
 /**
- * Maximum extra connections while others close, which may take CLOSE_TIMEOUT_MS. One host may open 128 in
- * that time.
+ * Maximum number of extra connections allowed while displaced connections are closing. Closing may take
+ * CLOSE_TIMEOUT_MS, in which one host may open 128 connections.
  */
 export const MAX_LEAVING_CONNECTIONS: number = 2 * MAX_CONNECTIONS_PER_HOST_AND_SECOND
 /**
- * Maximum connections that have not proved their peer id yet. Each costs a key exchange of a few
+ * Maximum number of connections that have not proved their peer id yet. Each costs a key exchange of a few
  * milliseconds.
  */
 export const MAX_PENDING_CONNECTIONS = 256
 /**
- * Maximum pending connections of one host. So its silent connections leave room for others, and many users
- * behind one address still get through within a second.
+ * Maximum number of one host's connections that have not proved their peer id yet. A host's silent
+ * connections then leave room for other hosts, and many users behind one address still get through within a
+ * second.
  */
 export const MAX_PENDING_CONNECTIONS_PER_HOST: number = MAX_PENDING_CONNECTIONS / 4
-/** Maximum sockets at a port for WebSockets, including those that libp2p has not seen or has refused. */
+/**
+ * Maximum number of sockets at a port for WebSockets, including those that libp2p has not seen or has
+ * refused.
+ */
 export const MAX_WEBSOCKET_SOCKETS: number =
   MAX_CONNECTIONS + MAX_LEAVING_CONNECTIONS + MAX_PENDING_CONNECTIONS
 /** How long a connection may take to prove its peer id. */
 export const UPGRADE_TIMEOUT_MS = 10_000
-/** How long a dial may take, including name lookup and key exchange. On two busy cores it takes seconds. */
+/**
+ * How long a dial may take, including name lookup and key exchange. On two busy cores, a dial takes seconds.
+ */
 export const DIAL_TIMEOUT_MS = 10_000
 /**
- * How long a dial waits before it also tries the peer's next address. Even another continent answers sooner.
+ * How long a dial waits before it also tries the peer's next address. Even a peer on another continent
+ * answers within this time.
  */
 export const NEXT_ADDRESS_MS = 1_000
 /** How long a new connection may take to identify as a member of our network. */
 export const IDENTIFY_TIMEOUT_MS = 10_000
 /** How long a closing connection may take to send its remaining data. */
 export const CLOSE_TIMEOUT_MS = 1_000
-/** Maximum peers whose addresses are remembered for redialling. The oldest are forgotten first. */
+/** Maximum number of peers whose addresses are remembered for redialling. The oldest are forgotten first. */
 export const MAX_KNOWN_PEERS = 1024
-/** Maximum addresses of one peer that are remembered from dials, or shown from its own report. */
+/**
+ * Maximum number of addresses kept for one peer. It applies both to dialled addresses and to the addresses
+ * that the peer reports.
+ */
 export const MAX_ADDRESSES_PER_PEER = 8
 /**
- * How long a peer may take to answer a ping. A live one manages that even while it verifies ballots on all
- * cores.
+ * How long a peer may take to answer a ping. A running peer answers within this time even while it verifies
+ * ballots on all cores.
  */
 export const PING_TIMEOUT_MS = 20_000
 export const PING_INTERVAL_MS = 10_000
 /**
- * Maximum concurrent pings on one connection. Older releases send the next ping before the last one is
- * answered.
+ * Maximum number of concurrent pings on one connection. Older releases send the next ping before the last one
+ * is answered.
  */
 export const MAX_PINGS_PER_CONNECTION = 8
 /** How long a host first waits before it redials a kept peer. The wait doubles up to `REDIAL_CAP_MS`. */
@@ -149,56 +168,65 @@ export const REDIAL_CAP_MS = 5_000
 /** How often the connections to kept peers are checked. */
 export const CONNECTION_CHECK_MS = 1_000
 /**
- * How often gossip streams are checked. If a stream is broken at two checks in a row, its connection is
- * closed and opened again.
+ * How often gossip streams are checked. If a stream is broken at two consecutive checks, the host closes its
+ * connection and dials again.
  */
 export const GOSSIP_CHECK_MS: number = 5 * CONNECTION_CHECK_MS
 
 // ---- streams -----------------------------------------------------------------------------------------------------------------
 /** Maximum unread bytes of an answer before the sender is paused. */
 export const READ_AHEAD_BYTES: number = MIB
-/** The size up to which small pieces of an answer are sent together. */
+/** Small pieces of an answer are combined into one write of up to this many bytes. */
 export const GATHERED_BYTES: number = 64 * KIB
 /** Maximum bytes that a sender may send before the receiver asks for more (the yamux window). */
 export const STREAM_WINDOW_BYTES: number = 2 * MIB
 /**
- * Maximum bytes that a paused stream may hold before it is cut: room for a window granted before the pause.
+ * Maximum bytes that a paused stream may buffer before it is aborted. It leaves room for a whole window that
+ * was granted to the sender before the pause.
  */
 export const STREAM_BUFFER_BYTES: number = 4 * MIB
 /** Maximum bytes of a WebSocket frame. The encryption layer sends pieces of 64 KiB, each in its own frame. */
 export const MAX_WEBSOCKET_FRAME_BYTES: number = 256 * KIB
-/** Maximum streams of one connection, for all protocols together. */
+/** Maximum number of streams of one connection, for all protocols together. */
 export const MAX_STREAMS_PER_CONNECTION = 256
 
 // ---- agreement ---------------------------------------------------------------------------------------------------------------
-/** Maximum bytes of a validator's signed statement, which has 116. */
+/** Maximum bytes of a validator's signed statement. A statement has 116 bytes. */
 export const MAX_STATEMENT_BYTES = 128
 
 // ---- gossip --------------------------------------------------------------------------------------------------------------------
 /**
- * Maximum size of a received gossip frame. A peer that exceeds it loses its connection for a moment.
- * Gossipsub itself sends at most 4 MiB, and drops a larger answer to an IWANT request whole.
+ * Maximum size of a received gossip frame. A peer that exceeds it loses its connection for a moment. Honest
+ * peers stay below it: gossipsub sends at most 4 MiB, and discards an answer to an IWANT request that would
+ * be larger.
  */
 export const MAX_GOSSIP_FRAME_BYTES: number = 16 * MIB
 /**
- * Maximum fields of a frame, at all depths. Gossipsub sends at most about 40,000: 5,000 messages and 20,000
- * ids.
+ * Maximum number of protobuf fields in a gossip frame, at all depths. Gossipsub sends at most about 40,000,
+ * for 5,000 messages and 20,000 ids.
  */
 export const MAX_GOSSIP_FRAME_FIELDS = 50_000
-/** Maximum bytes of a topic's name in a frame. Ours have about 100. */
+/** Maximum bytes of a topic's name in a frame. Our topic names have about 100 bytes. */
 export const MAX_TOPIC_NAME_BYTES = 1024
 /** Maximum unread bytes of a gossip stream. Above this, the stream is cut without a penalty. */
 export const MAX_GOSSIP_UNREAD_BYTES: number = 2 * MAX_GOSSIP_FRAME_BYTES
-/** Maximum frames that are still read after their stream has closed. The rest is dropped. */
+/**
+ * Maximum number of gossip frames that are still read after their stream has closed. Further frames are
+ * dropped.
+ */
 export const MAX_FRAMES_AFTER_CLOSE = 16
 /**
- * Maximum bytes of gossip that wait for a slow peer. Further batches are dropped. If other messages exceed
- * the limit, the peer is disconnected, and starts with empty buffers when it comes back.
+ * Maximum bytes of gossip that wait for a slow peer. Batches of transactions beyond the limit are dropped. If
+ * other messages exceed the limit, the peer is disconnected, and starts with empty buffers when it comes
+ * back.
  */
 export const MAX_GOSSIP_OUTBOUND_BYTES: number = 32 * MIB
 /** How long a peer may take to accept our gossip stream. */
 export const GOSSIP_OPENING_TIMEOUT_MS: number = IDENTIFY_TIMEOUT_MS
-/** The target number of peers in a mesh. In a network with no more peers, each message takes only one hop. */
+/**
+ * The target number of peers in a gossip mesh. If a node has at most this many peers, each message takes only
+ * one hop.
+ */
 export const MESH_PEERS = 8
 /**
  * With at most this many bootstrap peers, a host sends its own messages to all peers and not only to the
@@ -206,96 +234,108 @@ export const MESH_PEERS = 8
  */
 export const FLOOD_PUBLISH_PEERS = 16
 /**
- * How long a removed peer must wait to rejoin a mesh. It is short, so that a validator is back after about a
- * round.
+ * How long a peer that was removed from a mesh must wait to rejoin. The wait is short, so that a validator is
+ * back after about one consensus round.
  */
 export const PRUNE_BACKOFF_MS = 5_000
 /**
- * A peer that asks to rejoin a mesh within this time after its removal is penalised twice. gossipsub measures
- * the time from the start of the back-off. Its default is longer than our back-off, and would make every
- * early request count twice.
+ * A peer that asks to rejoin a mesh within this time after its removal is penalised twice. Gossipsub's
+ * default is longer than PRUNE_BACKOFF_MS, so it would double the penalty for every early request.
  */
 export const GRAFT_FLOOD_MS = 1_000
 /**
  * When a message of at least this size arrives, the host tells its neighbours that it needs no further copy.
- * For smaller messages, that costs more than it saves.
+ * For smaller messages, this notice would cost more than the copies.
  */
 export const ANNOUNCED_BYTES = 1024
 /**
- * How long a batch of transactions waits before it is forwarded. Its author has sent it to all its
- * neighbours, and they need this long, between continents, to say that they have it. Without the wait, each
- * of four validators 100 ms apart gets each ballot three times.
+ * How long a batch of transactions waits before it is forwarded. The author has already sent the batch to all
+ * its neighbours, and a neighbour on another continent needs this long to report that it has the batch.
+ * Without the wait, each of four validators 100 ms apart would receive each ballot three times.
  */
 export const FORWARD_DELAY_MS = 300
 /**
- * A forwarded batch also waits this many round trips to its peer, because notices come later on a lossy
- * connection.
+ * Number of round trips to a peer that a forwarded batch also waits. On a lossy connection, the peer's notice
+ * that it already has the batch arrives later than usual.
  */
 export const FORWARD_ROUND_TRIPS = 2
 /**
- * The first and the minimum window of unacknowledged batch bytes. The minimum is what TCP Reno carries in one
- * round trip with 1 % loss.
+ * The initial and the minimum limit on batch bytes that a peer has not acknowledged yet. The minimum is the
+ * amount that TCP Reno carries in one round trip at 1 % packet loss.
  */
 export const FIRST_WINDOW_BYTES: number = 64 * KIB
 export const MIN_WINDOW_BYTES: number = 16 * KIB
 /**
- * How long a vote may wait behind batches, beyond one round trip. With less, the pauses of a busy peer would
- * be mistaken for a slow connection.
+ * How long a vote may wait behind batches, in addition to one round trip. With a lower value, the pauses of a
+ * busy peer would be mistaken for a slow connection.
  */
 export const QUEUE_DELAY_MS = 250
 /**
- * How long a node's own batch waits for a slow connection. By then, its transactions are final or were
- * gossiped again.
+ * How long a node's own batch waits for a slow connection before it is dropped. After this time, its
+ * transactions are either final or have been gossiped again.
  */
 export const OWN_BATCH_LIFETIME_MS = 10_000
 /**
- * How long a forwarded batch waits for a slow connection. Gossipsub remembers only for 5 s that a peer has
- * it.
+ * How long a forwarded batch waits for a slow connection before it is dropped. Gossipsub forgets after 5 s
+ * that a peer already has the batch.
  */
 export const FORWARDED_BATCH_LIFETIME_MS = 4_000
 /**
- * How long a repeated message is recognised. Gossipsub offers a message for 3 s; after this time it can be
- * sent again to a peer that came back.
+ * How long gossipsub recognises a message as a duplicate. It offers a message to peers for only 3 s. Once it
+ * has forgotten the message, a node can send it again to a peer that has reconnected.
  */
 export const SEEN_MS = 15_000
 /**
- * Maximum ids of consensus messages from kept peers that are remembered. A forgotten one may be judged twice.
+ * Maximum number of remembered ids of consensus messages from kept peers. A message whose id was forgotten
+ * may be validated twice.
  */
 export const MAX_KEPT_MESSAGE_IDS = 4096
 /**
- * How long a subscriber may take for a verdict before it counts as `ignore`. Gossipsub forgets the message
- * after 5 s anyway.
+ * How long a subscriber may take to validate a gossip message before the message is ignored. Gossipsub
+ * forgets the message after 5 s anyway.
  */
 export const VERDICT_TIMEOUT_MS = 10_000
 
 // ---- the thread ------------------------------------------------------------------------------------------
-/** How long peers' work may run before timers and sockets get a turn: on an idle node, and on a busy one. */
+/**
+ * How long work for peers may run before timers and sockets get a turn. The minimum applies on an idle node,
+ * the maximum on a busy node.
+ */
 export const MIN_SLICE_MS = 10
 export const MAX_SLICE_MS = 100
 /**
- * Maximum time that is charged for one turn, because an honest vote can complete a quorum and execute a
- * block.
+ * Maximum time that is charged to a peer for one turn on the thread. An honest peer's turn can be long,
+ * because its vote can complete a quorum and so trigger a block's execution.
  */
 export const MAX_CHARGE_MS = 50
-/** Maximum idle lines whose used time is remembered: one for each kind of work and each connection. */
+/**
+ * Maximum number of idle lines (`thread.ts`) whose used time is remembered: one line for each connection and
+ * kind of work.
+ */
 export const MAX_THREAD_LINES: number = 6 * MAX_CONNECTIONS
 
 // ---- scores --------------------------------------------------------------------------------------------------------------------
 /** A peer with this many penalty points is disconnected and refused. */
 export const SCORE_THRESHOLD = 100
-/** How long points take to halve, so that rare faults of an honest peer never add up. */
+/** How long penalty points take to halve. They decay so that rare faults of an honest peer never add up. */
 export const SCORE_HALF_LIFE_MS = 60_000
-/** How long a peer is refused. This makes flooding useless, but a repaired validator can soon come back. */
+/**
+ * How long a peer that reached the score threshold is refused: long enough to make flooding useless, and
+ * short enough for a repaired validator to return soon.
+ */
 export const DENY_MS = 300_000
 /**
- * Maximum remembered peers with points, and maximum refused peers. The fewest points and the oldest refusals
- * are forgotten first.
+ * Maximum number of remembered peers with penalty points, and of refused peers. The peers with the fewest
+ * points and the oldest refusals are forgotten first.
  */
 export const MAX_SCORED_PEERS = 4096
-/** Penalty points for a rejected gossip message. More than five within seconds are no accident. */
+/**
+ * Penalty points for a rejected gossip message. A peer is refused after more than five within seconds, which
+ * do not happen by accident.
+ */
 export const REJECTED_MESSAGE_POINTS = 20
 /**
- * Penalty points for a malformed or oversized frame, which our software never sends. The third gets a peer
- * refused.
+ * Penalty points for a malformed or oversized frame, which our software never sends. A peer is refused at its
+ * third such frame.
  */
 export const BROKEN_FRAME_POINTS = 50

@@ -15,22 +15,35 @@ export interface ProtocolLimits {
   readonly chunks: number
   readonly answerBytes: number
   /**
-   * Whether an oversized answer ends early, so that the peer can ask for the rest. Otherwise it is refused.
+   * Whether an oversized answer is cut short, so that the peer can ask for the rest. If false, an oversized
+   * answer is refused.
    */
   readonly isList: boolean
-  /** Maximum silence: until the request has arrived, between chunks, and until a chunk is taken. */
+  /**
+   * How long a peer may be silent: before its request has arrived, between two chunks, and before it reads a
+   * chunk.
+   */
   readonly idleMs: number
-  /** Maximum concurrent requests: of all peers that are not kept, and of each peer. */
+  /**
+   * Maximum number of concurrent requests. `streams` is the total for all peers that are not kept;
+   * `streamsPerPeer` applies to each peer.
+   */
   readonly streams: number
   readonly streamsPerPeer: number
 }
 
 export interface TopicLimits {
   readonly payloadBytes: number
-  /** Maximum messages that wait or are being judged, and their bytes. One peer may have half of each. */
+  /**
+   * Maximum number and bytes of the messages that are queued or being validated. One peer may use half of
+   * each limit.
+   */
   readonly messages: number
   readonly queuedBytes: number
-  /** Maximum messages that are judged at once. A quarter of these places is a reserve for kept peers. */
+  /**
+   * Maximum number of messages that are validated at once. A quarter of this number is reserved for kept
+   * peers.
+   */
   readonly concurrency: number
 }
 
@@ -45,8 +58,8 @@ function one(requestBytes: number, chunkBytes: number, more: Partial<ProtocolLim
 }
 
 /**
- * Returns the limits for a list of large items from disk: few requests at once, and a peer asks again for the
- * rest.
+ * Returns the limits for a list of large items from disk. Only a few requests run at once, and an oversized
+ * answer is cut short, so that the peer asks again for the rest.
  */
 function list(
   requestBytes: number,
@@ -62,7 +75,7 @@ function list(
 export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   status: one(0, blocks.STATUS.maxBytes),
   statement: one(blocks.STATEMENT_REQUEST.maxBytes, limits.MAX_STATEMENT_BYTES),
-  // Each answer costs a signature, and restored validators need only a few at once.
+  // Few requests at once, because each answer costs a signature and only restored validators ask.
   reached: one(blocks.REACHED_REQUEST.maxBytes, blocks.REACHED.maxBytes, { streams: 8, streamsPerPeer: 2 }),
   blocks: list(
     blocks.BLOCKS_REQUEST.maxBytes,
@@ -70,14 +83,14 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     limits.MAX_BLOCKS_PER_REQUEST,
   ),
   transactions: list(IDS.maxBytes, limits.MAX_TRANSACTION_BYTES, limits.MAX_BATCH_TRANSACTIONS),
-  // The transactions of a block, which has 1 MiB, with accelerators of up to three times their size.
+  // Enough for the transactions of one block (1 MiB), plus accelerators of up to three times that size.
   offered: list(IDS.maxBytes, limits.MAX_BATCH_BYTES, limits.MAX_BATCH_TRANSACTIONS, {
     answerBytes: 8 * MIB,
   }),
   // The answer comes only after the ballots' proofs are verified, so it may take a while.
   submit: one(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
-  // Enough for 1,000 elections at the same time, each with an outline and a branch. A client asks again for
-  // past elections.
+  // Enough for 1,000 live elections, each with its record's outline and a Merkle branch. For past elections,
+  // a client sends further requests.
   elections: list(questions.ELECTIONS_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES, 4096, {
     answerBytes: 16 * MIB,
     idleMs: 10_000,
@@ -90,8 +103,8 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   ballot: one(questions.BALLOT_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES),
   // Heights are read from an index on disk, a limited number at a time.
   acts: one(questions.PAGE_REQUEST.maxBytes, questions.HEIGHTS.maxBytes, { streams: 16, streamsPerPeer: 4 }),
-  // Voters can make an archive grow, so a fixed limit would let them stop a recount. The client limits its
-  // size and its time by the certified record (client/archive/pace.ts).
+  // No limit on size here: voters can make an archive grow, so a fixed limit would let them stop a recount.
+  // The client limits the archive's size and download time by the certified record (client/archive/pace.ts).
   archive: one(questions.UUID.maxBytes, questions.ANSWER.maxBytes, {
     chunks: Number.MAX_SAFE_INTEGER,
     answerBytes: Number.MAX_SAFE_INTEGER,
@@ -108,7 +121,8 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
       streamsPerPeer: 2,
     },
   ),
-  // Each header is read from disk together with its block. A client can verify this many within a moment.
+  // Answers are kept short, because each header is read from disk together with its block. A client verifies
+  // MAX_LIGHT_BLOCKS light blocks within a moment.
   light: one(blocks.LIGHT_REQUEST.maxBytes, blocks.LIGHT_BLOCK.maxBytes, {
     chunks: limits.MAX_LIGHT_BLOCKS,
     answerBytes: limits.MAX_LIGHT_BLOCKS * blocks.LIGHT_BLOCK.maxBytes,
@@ -129,8 +143,8 @@ export const TOPIC_LIMITS: Readonly<Record<Topic, TopicLimits>> = {
     queuedBytes: 32 * MIB,
     concurrency: 20,
   },
-  // A round of 100 validators has 300 messages, and several rounds may arrive at once.
-  // Some of the messages being judged wait for transactions that the node fetches.
+  // A round of 100 validators has 300 messages, and several rounds may arrive at once. The concurrency is
+  // high because validating some messages waits for transactions that the node must fetch.
   consensus: {
     payloadBytes: blocks.ENVELOPE.maxBytes,
     messages: 4096,

@@ -1,14 +1,15 @@
 /**
  * Shares the node's only thread among its peers and web visitors by the time that they use (start-time fair
- * queueing: Goyal, Vin and Cheng, 1996). Work never waits while the thread is free. It is never refused
- * either, so each caller must limit its waiting turns. If a caller frees a place when a request ends, it must
- * pass the request's signal.
+ * queueing: Goyal, Vin and Cheng, 1996). Work never waits while the thread is free. Work is never refused
+ * either, so each caller must limit how many of its turns are waiting. A caller that frees a request's place
+ * when the request ends must pass the request's signal, which removes the waiting turn.
  *
- * Each peer has a line for each kind of work. The line that has used the least time goes next, so costly work
- * delays only its own line. Peer ids cost nothing, so all peers that are not kept share one half of the time.
+ * Each peer has a queue, called a *line*, for each kind of work. The line that has used the least time goes
+ * next, so costly work delays only its own line. Anyone can create many peer ids, so all peers that are not
+ * kept share one half of the time.
  *
- * A turn lasts until no promise is ready to go on. So it covers all that the work causes before it waits for
- * a socket, the disk or another thread. Costly work after such a wait must take another turn.
+ * A turn lasts until no promise is ready to continue. So a turn covers everything that the work does before
+ * it waits for a socket, the disk or another thread. Costly work after such a wait must take another turn.
  */
 import { RecentMap } from '../core/base/index.ts'
 import { abortedBy } from './deadline.ts'
@@ -22,14 +23,14 @@ interface Line {
   readonly waiting: Set<() => void>
 }
 
-/** The lines of the kept peers, or those of all others. */
+/** A group of lines: either the lines of all kept peers, or the lines of all other peers. */
 class Group {
   /** The lines that wait or run, in the order of their last turns. */
   readonly busy = new Map<string, Line>()
   readonly #usedByIdle = new RecentMap<number>(MAX_THREAD_LINES)
   /**
-   * The time that a line would have used if it had always been busy. An idle line rejoins at this level or
-   * above.
+   * The time that a line would have used if it had always been busy. When an idle line gets work again, its
+   * used time is raised to at least this level.
    */
   #level = 0
   #running: Line | undefined
@@ -68,8 +69,8 @@ class Group {
   end(key: string, tookMs: number): void {
     const line = this.busy.get(key)!
     line.used += tookMs
-    // Raise the level. Otherwise a series of new peer ids would always be ahead of a line that has had a
-    // turn.
+    // Raise the level. Otherwise each new peer id would start with less used time than a line that has had a
+    // turn, and a series of new ids could starve that line.
     this.#level += tookMs / this.busy.size
     this.#running = undefined
     this.busy.delete(key)
@@ -79,12 +80,16 @@ class Group {
 }
 
 /**
- * Creates the scheduler of one host. `now` must never go back. If it stands still, lines simply alternate.
+ * Creates the scheduler of one host. `now` must never go back. If `now` stands still, the lines simply
+ * alternate.
  */
 export function shareThread(isKept: IsKept, now: () => number = monotonic): TakeTurn {
   const kept = new Group()
   const others = new Group()
-  /** How much more time the kept peers have used than the others, while both groups have had work. */
+  /**
+   * How much more time the kept peers have used than the other peers, during the period in which both groups
+   * have had work.
+   */
   let leadMs = 0
   /** The time that is left until the event loop must run. */
   let sliceMs = MIN_SLICE_MS
@@ -106,7 +111,8 @@ export function shareThread(isKept: IsKept, now: () => number = monotonic): Take
       sliceMs -= endedAt - begunAt
       if (sliceMs > 0) continue
       await new Promise((resolve) => setImmediate(resolve))
-      // The lines get as much time as the event loop took, so that a busy node still reads its messages.
+      // Give the lines as much time as the event loop just took, so that a node with much other work still
+      // reads its messages.
       sliceMs = Math.min(Math.max(now() - endedAt, MIN_SLICE_MS), MAX_SLICE_MS)
     }
     isRunning = false

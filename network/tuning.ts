@@ -19,7 +19,7 @@ export interface Tuning {
    * default.
    */
   readonly now?: () => number
-  /** The timer for all time limits of a memory transport. The system's timers by default. */
+  /** Sets the timers for all time limits of a memory transport. Default: the system's timers. */
   readonly setTimer?: SetTimer
 }
 

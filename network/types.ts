@@ -30,12 +30,12 @@ export type Protocol =
 export type PeerName = string
 
 /**
- * Whether this host keeps a connection to a peer, as it does to validators. A stranger cannot become such a
- * peer.
+ * Whether a peer is *kept*: this host stays connected to it, as to validators. A stranger cannot become a
+ * kept peer.
  */
 export type IsKept = (peer: PeerName) => boolean
 
-/** The kinds of work that a peer causes. `answers` are its answers to our requests. */
+/** The kinds of work that a peer causes. `answers` is reading the peer's answers to our requests. */
 export type Work = Topic | 'frames' | 'requests' | 'answers'
 /**
  * Resolves when it is this peer's turn on the thread. The peer is charged for the time until the caller next
@@ -48,17 +48,17 @@ export interface Peer {
   readonly addresses: readonly string[]
 }
 
-/** Judges a gossip message. `from` is the peer that delivered it, not its author. */
+/** Validates a gossip message. `from` is the peer that delivered the message, not its author. */
 export type GossipHandler = (from: PeerName, payload: Uint8Array) => Promise<Verdict>
 /**
- * Answers a request with chunks. The peer gets the message of a NetworkError, but not that of other errors.
- * The signal is aborted when the request ends or the host stops.
+ * Answers a request with chunks. If the handler throws a NetworkError, the peer gets its message; other
+ * errors' messages stay hidden. The signal is aborted when the request ends or the host stops.
  */
 export type RequestHandler = (
   from: PeerName,
   request: Uint8Array,
   signal: AbortSignal,
-  /** The asking peer's host, if one host can have many peer names. */
+  /** The host (IP address) of the asking peer. Given on transports where one host can use many peer names. */
   host?: string,
 ) => AsyncIterable<Uint8Array>
 
@@ -73,9 +73,12 @@ export interface Transport {
   start(): Promise<void>
   stop(): Promise<void>
   peers(): readonly Peer[]
-  /** If this is absent, no peer is kept. */
+  /** Tells which peers this host stays connected to. If absent, there are no such peers. */
   readonly isKept?: IsKept
-  /** Handlers begin in a turn. A handler that has waited takes another one before costly work. */
+  /**
+   * Waits for a peer's turn on the thread. A handler starts within a turn; after any wait, it must take a new
+   * turn before costly work.
+   */
   readonly takeTurn?: TakeTurn
   dial(address: string, signal?: AbortSignal): Promise<PeerName>
   subscribe(topic: Topic, handler: GossipHandler): void

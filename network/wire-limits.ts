@@ -1,61 +1,91 @@
 /** The limits of the layers below our protocols: sockets, noise, yamux and multistream-select. */
 
-/** Maximum pieces at the start of a list that are not merged. Most messages have fewer. */
+/**
+ * Number of pieces at the start of a `Uint8ArrayList` that are never merged. Most messages have fewer pieces.
+ */
 export const UNMERGED_PIECES = 8
-/** Maximum size of a merged piece. It may leave as one WebSocket frame, so it must fit into one. */
+/**
+ * Maximum bytes of a merged piece. A piece may be sent as one WebSocket frame, so it must fit into a frame.
+ */
 export const MERGED_PIECE_BYTES: number = 64 * 1024
-/** Maximum fragments of one WebSocket message. Browsers and proxies send a few. */
+/** Maximum number of fragments of one WebSocket message. Browsers and proxies send only a few. */
 export const MAX_WEBSOCKET_FRAGMENTS = 256
-/** Maximum reads from the socket for one WebSocket frame. The smallest TCP segments need 500. */
+/**
+ * Maximum number of socket reads for one WebSocket frame. Even with the smallest TCP segments, a frame needs
+ * only 500.
+ */
 export const MAX_WEBSOCKET_READS = 4096
-/** Maximum work of a connection before it waits for its turn. A piece or a frame counts 1 in each layer. */
+/**
+ * Maximum units of work that a connection may cause before it waits for its next turn. Each piece or frame
+ * counts as one unit in each layer that handles it.
+ */
 export const TURN_WORK = 1024
-/** The work that is counted for each stream that the peer opens. */
+/** Units of work (see `TURN_WORK`) that are counted for each stream that the peer opens. */
 export const STREAM_WORK = 16
-/** Maximum waiting connections that go on in one turn of the event loop. */
+/** Maximum number of waiting connections that resume reading in one turn of the event loop. */
 export const CONNECTIONS_PER_TURN = 4
-/** Maximum messages that we send to set up a connection. An honest peer needs 7. */
+/**
+ * Maximum number of messages that this host sends to set up a connection. With an honest peer, it sends 7.
+ */
 export const MAX_CONNECTION_REPLIES = 16
-/** Maximum messages that we send to agree on the protocol of a stream. An honest peer needs 2 to 5. */
+/**
+ * Maximum number of messages that this host sends to agree on a stream's protocol. With an honest peer, it
+ * sends 2 to 5.
+ */
 export const MAX_STREAM_REPLIES = 8
-/** Maximum bytes on a ping stream. A ping has 32, after about 100 that name the protocol. */
+/** Maximum bytes on a ping stream. A ping has 32 bytes, and naming the protocol takes about 100 more. */
 export const MAX_PING_STREAM_BYTES = 1024
 /**
- * Maximum bytes with which a peer identifies. Our hosts need about 2 KiB, and the library would decode 80
- * KiB.
+ * Maximum bytes of a peer's identify message. Our hosts need about 2 KiB; without this limit, the library
+ * would decode 80 KiB.
  */
 export const MAX_IDENTITY_BYTES: number = 16 * 1024
-/** Maximum bytes of an address that a peer reports. A name in the DNS has at most 253. */
+/** Maximum bytes of an address that a peer reports. A DNS name has at most 253 bytes. */
 export const MAX_REPORTED_ADDRESS_BYTES = 320
 /**
- * Maximum frames queued behind an unsent one. Streams wait while a connection is full, but yamux's replies do
- * not.
+ * Maximum number of frames queued behind an unsent frame. Streams stop sending while a connection is full,
+ * but yamux keeps queueing its replies.
  */
 export const MAX_UNSENT_FRAMES = 16_384
 /** Maximum unsent bytes of a connection: the full windows of 32 streams. */
 export const MAX_UNSENT_BYTES: number = 64 * 1024 * 1024
-/** Maximum pieces of a gossip stream that wait to be read. Above this, it is cut without a penalty. */
+/**
+ * Maximum number of unread pieces of a gossip stream. Above this number, the stream is cut, and the peer gets
+ * no penalty.
+ */
 export const MAX_GOSSIP_UNREAD_PIECES = 100_000
 
-/** Maximum sockets of an HTTP server without a limit of its own. Such a server is for one local person. */
+/**
+ * Maximum number of sockets of an HTTP server that sets no limit of its own. Such a server serves one person
+ * on the same machine.
+ */
 export const MAX_HTTP_SOCKETS = 4096
-/** Maximum requests that wait behind another one on the same connection. Browsers send none. */
+/**
+ * Maximum number of pipelined requests that wait behind another request on the same connection. Browsers
+ * never pipeline.
+ */
 export const MAX_PIPELINED_REQUESTS = 16
-/** Minimum average size of the pieces of a body. A piece of one byte needs about this much memory. */
+/**
+ * Minimum average size of the pieces of an HTTP body. Even a piece of one byte takes about this much memory.
+ */
 export const MIN_BODY_PIECE_BYTES = 256
 /**
- * Maximum total by which a series of pieces may fall short of the minimum. So any body may come in 256
- * pieces.
+ * Maximum total bytes by which a body's pieces may fall short of `MIN_BODY_PIECE_BYTES`. So even a tiny body
+ * may arrive in 256 pieces.
  */
 export const MAX_MISSING_PIECE_BYTES: number = 256 * MIN_BODY_PIECE_BYTES
-/** Maximum bytes before a socket becomes a WebSocket. Node.js allows headers of 16 KiB. */
+/**
+ * Maximum bytes that a socket may receive before it is upgraded to a WebSocket. Node.js allows headers of 16
+ * KiB.
+ */
 export const MAX_UPGRADE_BYTES: number = 32 * 1024
 /**
- * Maximum records of who delivered a message. Gossipsub uses them only to score the senders of later copies.
+ * Maximum number of gossipsub's records of which peers delivered a message. Gossipsub uses the records only
+ * to score the senders of duplicates.
  */
 export const MAX_DELIVERY_RECORDS = 10_000
 /**
- * Maximum ids by which gossipsub recognises a repeated message. Subscribers ignore the repeats that it
- * misses.
+ * Maximum number of message ids that gossipsub remembers to detect duplicates. If it misses a duplicate, the
+ * subscriber ignores that message.
  */
 export const MAX_SEEN_IDS = 100_000

@@ -29,10 +29,13 @@ const OPTIONS = [
   'mutable-globals',
 ]
 
-/** The optimisation level for tests of the source: it compiles in a third of the time, to a slower binary. */
+/**
+ * The optimisation level for tests of the kernel's source. Compiling takes a third of the time of `-O3`, and
+ * gives a slower binary.
+ */
 export const HARDLY_OPTIMISED = '-O1'
 
-/** The entry of the kernel for secrets. */
+/** The entry file of the kernel for secrets. */
 export const SECRETS_ENTRY = 'secret/index.ts'
 
 const FEATURES: Readonly<Record<KernelKind, readonly string[]>> = {
@@ -47,7 +50,7 @@ export async function compileKernel(
   more: readonly string[] = [],
   entry = 'index.ts',
 ): Promise<Uint8Array<ArrayBuffer>> {
-  // Tests and benchmarks run this binary in their own process.
+  // Enable relaxed vectors, because tests and benchmarks run the compiled binary in this same process.
   if (kind === 'fused') allowRelaxedVectors()
   const isQuick = more.includes(HARDLY_OPTIMISED)
   const directory = await mkdtemp(join(tmpdir(), 'psephos-kernel-'))
@@ -57,10 +60,11 @@ export async function compileKernel(
       `core/crypto/kernel/assembly/${entry}`,
       ...OPTIONS,
       ...(isQuick ? [] : ['-O3']),
-      // `--converge` repeats all passes until the code stops shrinking. With passes that add instructions, it
-      // never ends.
+      // `--converge` repeats all passes until the code stops shrinking. Omit it with `--runPasses`, because
+      // it never ends if a pass adds instructions.
       ...(isQuick || more.includes('--runPasses') ? [] : ['--converge']),
-      // Every voter's page loads the kernel for secrets. Shrinking keeps its speed and saves a quarter.
+      // Optimise the kernel for secrets for size, because every voter's page loads it. This makes it a
+      // quarter smaller and no slower.
       ...(entry === SECRETS_ENTRY ? ['--shrinkLevel', '1'] : []),
       ...more,
       ...FEATURES[kind],
@@ -92,7 +96,7 @@ function compile(words: readonly string[]): Promise<void> {
   return new Promise((resolve, reject) => {
     const end = (fault?: string): void => {
       process.off('message', onMessage).off('exit', onExit)
-      // A compiler without work does not keep this program running.
+      // Let this program exit if no compilation is pending.
       if (process.listenerCount('message') === 0) process.channel?.unref()
       if (fault === undefined) resolve()
       else reject(new Error(fault))

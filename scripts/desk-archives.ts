@@ -1,7 +1,7 @@
 /**
- * Makes the archives of the clerk's desk from `dist/` in `archives/`, for people without Node.js:
- * `npm run package:desk`, or with the names of some systems. Prints the SHA-256 of each archive, to be
- * published beside it.
+ * Makes the archives of the clerk's desk, for people without Node.js. It reads `dist/` and writes to
+ * `archives/`. Run `npm run package:desk`, optionally with the names of some systems. Prints the SHA-256 of
+ * each archive, to be published beside the archive.
  */
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'

@@ -1,6 +1,7 @@
 /**
- * The AssemblyScript compiler as a process that `build-kernel.ts` starts and keeps: the first compilation takes three times as long as the next ones. It has a
- * process of its own because it changes global objects such as `Array.prototype.sort`.
+ * Runs the AssemblyScript compiler in a process that `build-kernel.ts` starts and reuses, because the first
+ * compilation takes three times as long as later ones. The compiler needs its own process because it changes
+ * global objects such as `Array.prototype.sort`.
  */
 import { main } from 'assemblyscript/asc'
 

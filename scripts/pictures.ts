@@ -1,7 +1,7 @@
 /**
  * Makes the picture of the README from the real web pages: a question, the end of a vote, and the result, on
- * three telephones side by side. It holds an election on a network of its own, which takes some minutes.
- * `npm run build && npx tsx scripts/pictures.ts`; it needs Chromium.
+ * three telephones side by side. The script holds an election on a temporary network, which takes some
+ * minutes. `npm run build && npx tsx scripts/pictures.ts`; it needs Chromium.
  */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -42,7 +42,7 @@ const ELECTION = {
   ],
 }
 const VOTERS = 420
-/** How many other voters choose each answer, the blank vote first. */
+/** Number of ballots for each answer, the blank vote first, apart from the one ballot cast in the browser. */
 const VOTES = [9, 131, 86, 47]
 /** How long the election is open: enough to cast the ballots on a busy machine. */
 const OPEN_S = 240
@@ -73,7 +73,7 @@ async function vote(page: Page, link: string): Promise<readonly Buffer[]> {
   // Remove the notice that the election ends soon, because voters rarely see it.
   const [notice = ''] = TEXTS.endsSoon({ time: '' }).split(':')
   await page.getByText(notice).evaluate((element) => element.remove())
-  // The page highlights the answer under the mouse, which looks like a choice.
+  // Move the mouse away, because the page highlights the answer under it, which would look like a selection.
   await page.mouse.move(0, 0)
   const question = await page.screenshot()
   await press(TEXTS.next)
@@ -91,7 +91,7 @@ async function compose(browser: Browser, screens: readonly Buffer[]): Promise<Bu
   return Buffer.from(url.replace(/^.*,/, ''), 'base64')
 }
 
-/** Runs in the browser. */
+/** Draws the screenshots on a canvas, and returns the picture as a data URL. Runs in the browser. */
 async function draw({
   sources,
   sizes: { width, height, pixels, gap },

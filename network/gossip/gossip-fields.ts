@@ -1,14 +1,15 @@
 /**
  * Counts the fields of a gossip frame before it is decoded, without allocating. The decoder's own limits
- * apply to each level separately, so within them one frame can take seconds and hundreds of megabytes.
+ * apply to each nesting level separately, so a frame within those limits can still cost seconds and hundreds
+ * of megabytes.
  *
  * The decoder ignores the wire type of a field that it knows, lets a field run past its parent, and reads the
- * padding of a number as further fields. All three are refused here, so that the decoder sees the same fields
- * as this count.
+ * padding of a number as further fields. This module refuses frames with any of these three faults, so that
+ * the decoder sees exactly the fields that were counted.
  */
 import { MAX_GOSSIP_FRAME_FIELDS, MAX_TOPIC_NAME_BYTES } from '../limits.ts'
 
-/** The kinds of a protobuf message's fields, by their numbers. */
+/** The kind of each field of a protobuf message, by field number. */
 interface Shape {
   readonly [field: number]: Shape | 'number' | 'bytes' | 'topic'
 }

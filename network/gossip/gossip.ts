@@ -3,8 +3,9 @@
  * signature at every hop would reduce the throughput to an eighth. The id of a message is the hash of its
  * topic and content.
  *
- * Validation is asynchronous: a message is forwarded when its subscriber accepts it. Subscribers must ignore
- * messages that they already know, because gossipsub recognises a repeated message only for SEEN_MS.
+ * Validation is asynchronous: a message is forwarded when its subscriber accepts it. Subscribers must
+ * themselves ignore messages that they already know, because gossipsub recognises a repeated message only for
+ * SEEN_MS.
  */
 import {
   type GossipSub,
@@ -39,15 +40,15 @@ import { createVerdictQueue } from './verdict-queue.ts'
 
 /** Returns the id of a message: a hash of topic and content, so that no two messages share an id. */
 export function messageId(topic: string, payload: Uint8Array): Uint8Array {
-  // The zero byte marks the end of the topic's name, which contains none.
+  // The zero byte separates topic and payload unambiguously, because no topic name contains one.
   return fromHex(sha256HexOf([utf8(`${topic}\0`), payload]))!
 }
 
 const ID_BYTES = 32
 
 /**
- * Returns the key of an id in gossipsub's tables. A peer can name ids of megabytes, which take seconds to
- * encode.
+ * Returns the key of a message id in gossipsub's tables. An id of the wrong length gets an empty key, because
+ * a peer can send ids of megabytes, which would take seconds to encode.
  */
 function idText(id: Uint8Array): string {
   return id.length === ID_BYTES ? toHex(id) : ''
@@ -75,12 +76,12 @@ const RESULTS: Readonly<Record<Verdict, TopicValidatorResult>> = {
  * Returns the parameters of gossipsub's own scores. Three things lower the score of a peer:
  * - invalid messages (P4): the penalty is squared, so three of them within a few seconds silence a peer;
  * - the points in our own score book (P5);
- * - asking too early for a place in a mesh, or not sending promised messages (P7). A validator that restarts
- *   has forgotten its back-offs and asks once for each topic, so that many requests are free.
+ * - asking to rejoin a mesh before its back-off has ended, or not sending promised messages (P7). One early
+ *   request for each topic is free, because a restarted validator has forgotten its back-offs.
  *
  * Mesh delivery rates (P3) do not count, because quiet topics are normal. Shared addresses (P6) do not count,
- * because a whole network may be behind one address. P6 would not protect a mesh anyway: a dozen peers fill
- * it, and honest neighbours behind one address need a higher limit.
+ * because a whole network may be behind one address. P6 would not protect a mesh anyway: a dozen peers fill a
+ * mesh, and the limit must allow more than a dozen honest peers behind one address.
  */
 function scoreParams(
   topics: readonly string[],
@@ -126,11 +127,12 @@ function gossipOptions(
     batchPublish: true,
     allowPublishToZeroTopicPeers: true,
     ignoreDuplicatePublishError: true,
-    // With these tags, libp2p would close a kept peer's connection before that of a stranger in our meshes.
+    // If mesh peers were tagged, libp2p would close a kept peer's connection before the connection of a
+    // stranger in our mesh.
     tagMeshPeers: false,
     doPX: false,
-    // Never accept addresses from peers. `doPX` only stops us from sending them, so a peer with a good score
-    // could otherwise make us dial any address.
+    // Never accept addresses from peers, or a peer with a good score could make this host dial any address.
+    // `doPX: false` only stops this host from sending addresses.
     scoreThresholds: { acceptPXThreshold: Number.POSITIVE_INFINITY } as GossipsubOpts['scoreThresholds'],
     D: limits.MESH_PEERS,
     Dlo: limits.MESH_PEERS - 2,
@@ -161,7 +163,9 @@ function gossipOptions(
 }
 
 export interface Gossip {
-  /** The scheduler of the thread, which the host also uses for requests and answers. */
+  /**
+   * Waits for a peer's turn on the main thread (`thread.ts`). The host also uses it for requests and answers.
+   */
   readonly takeTurn: TakeTurn
   /** Joins all topics that have a subscriber. After `start`, `subscribe` joins its topic at once. */
   start(): void
@@ -210,8 +214,8 @@ export function createGossip(
     if (isStarted) reportResult(id, from, RESULTS[verdict])
   }
   /**
-   * Forwards a batch after a delay, in which the author's other neighbours can say that they have it. Small
-   * messages are not worth the delay.
+   * Forwards a batch after a delay. During the delay, the author's other neighbours can report that they
+   * already have the batch. Small messages are forwarded at once instead.
    */
   const forwardLater = (id: string, from: PeerName): void => {
     const timer = setTimeout(() => {
@@ -221,8 +225,8 @@ export function createGossip(
     forwarding.add(timer)
   }
 
-  // Report a copy only if it is accepted, because any other verdict would keep the first copy from being
-  // forwarded.
+  // Report the verdict on a duplicate only if it is `accept`. Any other verdict would stop gossipsub from
+  // forwarding the message's first copy.
   const copies = hearKeptCopies(pubsub, votes, isKept, async (id, from, payload) => {
     const verdict = await queues.get('consensus')?.judge(from, payload)
     if (verdict === 'accept' && copies.noteAccepted(id)) report(id, from, verdict)

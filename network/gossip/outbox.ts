@@ -1,11 +1,12 @@
 /**
- * Holds back the batches of transactions for one peer, so that votes can overtake them. Both share a TCP
- * connection, and nothing overtakes bytes that the operating system has accepted. So the connection gets only
- * as many bytes of batches as it delivers within a short time, and the rest waits here.
+ * Holds back the batches of transactions for one peer, so that votes can overtake them. Batches and votes
+ * share one TCP connection, and a vote cannot overtake bytes that the operating system has already accepted.
+ * So the connection gets only as many batch bytes as it can deliver in a short time, and the other batches
+ * wait here.
  *
  * The answer to a ping acknowledges all bytes that were sent before it. The window of unacknowledged bytes
- * grows while answers come quickly and shrinks when they come late, like that of LEDBAT (RFC 6817), but in
- * steps of whole round trips.
+ * grows while answers come quickly and shrinks when they come late, as in LEDBAT (RFC 6817), but in steps of
+ * whole round trips.
  */
 import type { SetTimer } from '../deadline.ts'
 import * as limits from '../limits.ts'
@@ -32,10 +33,10 @@ interface Waiting {
   readonly since: number
 }
 
-/** Maximum factors by which one answer grows or shrinks the window. */
+/** Maximum factors by which the answer to one ping grows or shrinks the window. */
 const GROWTH = 4
 const SHRINKING = 2
-/** Maximum increase of the estimated shortest round trip after one answer. */
+/** Maximum amount by which the answer to one ping raises the estimate of the shortest round trip. */
 const LENGTHENING_MS = 50
 
 export class Outbox {
@@ -46,25 +47,31 @@ export class Outbox {
   #unconfirmedBytes = 0
   #windowBytes = limits.FIRST_WINDOW_BYTES
   #isPinging = false
-  /** The shortest round trip so far. `#usualMs` is the average, in which the last one counts for half. */
+  /**
+   * The shortest round trip so far. `#usualMs` is a moving average of round trips, in which the newest has a
+   * weight of one half.
+   */
   #shortestMs = Number.POSITIVE_INFINITY
   #usualMs = 0
   #timer: ReturnType<SetTimer> | undefined
 
-  /** Measures the round trip at once, before batches lengthen it. */
+  /** Measures the round trip at once, before queued batches slow the connection. */
   constructor(dependencies: OutboxDependencies) {
     this.#dependencies = dependencies
     this.#ping()
   }
 
-  /** Adds a batch of this node. These batches keep their order, and go before forwarded ones. */
+  /**
+   * Adds a batch that this node created. Such batches keep their order, and are sent before forwarded
+   * batches.
+   */
   publish(parcel: Parcel): void {
     this.#add(this.#own, parcel)
   }
 
   /**
-   * Adds a batch of another node. The peer probably gets it from its author, so the batch waits for a moment,
-   * in case the peer says that it has it.
+   * Adds a batch that another node created. The peer probably gets the batch directly from its author, so
+   * forwarding waits a moment in case the peer reports that it has the batch.
    */
   forward(parcel: Parcel): void {
     this.#add(this.#forwarded, parcel)
@@ -131,14 +138,15 @@ export class Outbox {
         this.#confirm(bytes, now() - sentAt)
         this.#send()
       },
-      // The connection has ended, and the next one gets a new outbox.
+      // The connection has ended. Nothing needs to be reset, because the next connection gets a new outbox.
       () => undefined,
     )
   }
 
   #confirm(bytes: number, tookMs: number): void {
     this.#unconfirmedBytes -= bytes
-    // If answers are late even with the smallest window, the route may have become longer.
+    // If pings are answered late even with the smallest window, the route may have become longer, so raise
+    // the estimate of the shortest round trip.
     if (this.#windowBytes === limits.MIN_WINDOW_BYTES) this.#shortestMs += LENGTHENING_MS
     this.#shortestMs = Math.min(this.#shortestMs, tookMs)
     this.#usualMs = (this.#usualMs + tookMs) / 2

@@ -1,11 +1,12 @@
 /**
  * The bounded queue in front of a topic's subscriber. Messages that do not fit are ignored, so that a flood
- * costs its sender more than us.
+ * costs its sender more than it costs this node.
  *
- * Each peer has a line, and the lines take turns for the places of running messages. Peer ids cost nothing,
- * so equal shares are not enough. Kept peers, such as validators, get every second place, a reserve of
- * places, and the space of other peers if needed. A message with a place then waits for its peer's turn on
- * the thread (`thread.ts`).
+ * Only a limited number of messages are validated at once; each takes one *place*. Each peer has its own line
+ * of waiting messages, and the lines take turns for the places. Equal shares are not enough, because anyone
+ * can create many peer ids. So kept peers, such as validators, get every second place and a reserve of
+ * places, and may push other peers' messages out of a full queue. A message that has a place then waits for
+ * its peer's turn on the thread (`thread.ts`).
  */
 import { type CreateDeadline, createDeadline, orAborted } from '../deadline.ts'
 import { VERDICT_TIMEOUT_MS } from '../limits.ts'
@@ -38,13 +39,16 @@ interface Line extends Load {
   readonly from: PeerName
   readonly isKept: boolean
   readonly waiting: Waiting[]
-  /** Whether a message waits for the thread. Only one may, so that a slow line cannot take all places. */
+  /**
+   * Whether a message of this line is waiting for its turn on the thread. Only one message may wait, so that
+   * a slow line cannot take all places.
+   */
   isAtThread: boolean
 }
 
 /**
  * Creates a queue. `onOverflow` gets the sender of each message that does not fit or is pushed out. By
- * default, deadlines use the system's timers, and the queue shares the thread with no other.
+ * default, deadlines use the system's timers, and the queue has its own scheduler for turns on the thread.
  */
 export function createVerdictQueue(
   handler: GossipHandler,
@@ -122,8 +126,8 @@ class Lines {
   }
 
   /**
-   * Takes the next message that may run. The last quarter of the places is for kept peers that have none
-   * running.
+   * Takes the next message that may be validated. The last quarter of the places is reserved for kept peers
+   * that have no message being validated.
    */
   begin(): Waiting | undefined {
     const free = this.#limits.concurrency - this.#all.running
@@ -161,8 +165,8 @@ class Lines {
   }
 
   /**
-   * Drops the newest messages of other lines until `needed` fits. Takes from the longest line first, and from
-   * kept peers last.
+   * Drops the newest messages of other lines until `needed` more messages or bytes fit. Drops from the
+   * longest line first, and from kept peers last.
    */
   #makeSpace(own: Line, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
     const rank = (line: Line): number => line[unit] + (line.isKept ? 0 : limit)

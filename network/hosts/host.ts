@@ -8,8 +8,8 @@ export type HostLogLevel = 'info' | 'debug'
 
 export interface Libp2pTransport extends Transport {
   /**
-   * Replaces the list of kept peers, which began as `bootstrap`. Throws a NetworkError and changes nothing if
-   * an address is malformed.
+   * Replaces the list of kept peers: the peers to stay connected to, initially `bootstrap`. Throws a
+   * NetworkError and changes nothing if an address is malformed.
    */
   keep(addresses: readonly string[]): void
 }
@@ -18,7 +18,8 @@ export interface Libp2pOptions {
   /** The network id. The names of topics and protocols contain it, so that networks never mix. */
   readonly networkId: Uint8Array
   /**
-   * The Ed25519 seed of this host's peer id, 32 bytes. Without it, the host gets a random one (light hosts).
+   * The Ed25519 seed of this host's peer id, 32 bytes. Without it, the host gets a random peer id, as clients
+   * do.
    */
   readonly privateKey?: Uint8Array
   /** Multiaddrs to listen on: TCP, and `/ws` for WebSockets. If empty, the host only dials. */
@@ -28,7 +29,7 @@ export interface Libp2pOptions {
   /** Whether the host takes part in gossip. Clients do not. */
   readonly gossip: boolean
   readonly log?: (message: string, fields: Readonly<Record<string, unknown>>, level: HostLogLevel) => void
-  /** Called for each gossip message that was ignored because too many are waiting. */
+  /** Called for each gossip message that is ignored because its topic's queue is full. */
   readonly onOverflow?: (topic: Topic) => void
   /** Creates libp2p's metrics, which are off by default. */
   readonly metrics?: (components: { readonly logger: ComponentLogger }) => Metrics

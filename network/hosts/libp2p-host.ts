@@ -41,7 +41,7 @@ import { createNode, type Node, pingProtocol, type Resolvers, type Transports } 
 export interface Platform {
   readonly transports: Transports
   readonly resolvers?: Resolvers
-  /** Explains why a host cannot listen. Absent if hosts on this platform only dial. */
+  /** Converts the error of a host that cannot listen. Absent if hosts on this platform only dial. */
   readonly startError?: typeof startError
   /** Absent if hosts on this platform take no part in gossip. */
   readonly gossip?: { readonly service: typeof gossipService; readonly over: typeof createGossip }
@@ -78,7 +78,7 @@ class Libp2pHost implements Libp2pTransport {
   /** The peers to which connections are kept, each with the controller that ends its redialling. */
   readonly #kept = new Map<PeerName, AbortController>()
   readonly isKept: IsKept = (peer) => this.#kept.has(peer)
-  /** A host without gossip is a client, which need not share its thread. */
+  /** A host without gossip is a client. It does not schedule peers' work, so every turn begins at once. */
   readonly takeTurn: TakeTurn = (...turn) => this.#gossip?.takeTurn(...turn) ?? Promise.resolve()
   readonly #members: Membership
   readonly #gossip: Gossip | undefined
@@ -103,7 +103,8 @@ class Libp2pHost implements Libp2pTransport {
     this.#book = book
     for (const peer of bootstrap) if (peer !== this.self) this.#kept.set(peer, new AbortController())
     const { signal } = this.#stopping
-    // Each running request adds a listener. Admission and our callers limit their number.
+    // Each running request adds a listener to this signal. The number of requests is already limited, by
+    // `admission.ts` for incoming and by the callers for outgoing ones.
     setMaxListeners(Number.POSITIVE_INFINITY, signal)
     this.#members = new Membership({
       node,
@@ -207,8 +208,8 @@ class Libp2pHost implements Libp2pTransport {
 
   async dial(address: string, signal?: AbortSignal): Promise<PeerName> {
     this.#assertStarted()
-    // A host without gossip need not wait here, because `request` itself waits until the peer has identified.
-    // So its request can travel during the identification.
+    // A host without gossip does not wait for the peer to identify itself, because `request` waits for that
+    // anyway. The first request can then be sent while identification is still running.
     const waits = this.#gossip !== undefined
     const connection = await this.#members.open([parseAddress(address)], address, signal, waits)
     return connection.remotePeer.toString()
@@ -236,8 +237,8 @@ class Libp2pHost implements Libp2pTransport {
           const displaced = new AbortController()
           const host = hostOf(connection.remoteAddr)
           const holder: Holder = { host, end: (reason) => displaced.abort(reason) }
-          // A request takes its place only when it has arrived, because its sender decides how long that
-          // takes.
+          // Admit a request only once it has fully arrived. Otherwise a peer could hold a place for long by
+          // sending its request slowly.
           const admit: RequestHandler = (_, request, ended) => {
             const isAdmitted = admission.enter(from, holder)
             return inTurns(
@@ -295,7 +296,7 @@ class Libp2pHost implements Libp2pTransport {
       await this.takeTurn(peer, 'answers')
       this.#members.wasOfUse(peer)
     } catch (failure) {
-      // If the peer is not a member of this network, report that as the cause.
+      // If the peer turns out not to belong to this network, report that error instead of the request's.
       const error = await Promise.resolve(isMember).then(
         () => failure,
         (stranger: unknown) => stranger,

@@ -79,7 +79,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     nodeInfo: { name: 'psephos', version: '1', userAgent: 'psephos' },
     addresses: { listen: [...options.listen] },
     transports: [...options.transports],
-    // This is the only hook that gets every connection before its first byte is read.
+    // Pace the connection here, because no other hook gets every connection before its first byte is read.
     connectionProtector: () => ({ protect: async (connection) => paced(connection) }),
     connectionEncrypters: [strictNoise()],
     streamMuxers: [
@@ -93,14 +93,15 @@ export async function createNode(options: NodeOptions): Promise<Node> {
       }),
     ],
     connectionManager: {
-      // Above this number libp2p refuses new connections. Membership closes others before that happens.
+      // Above this number libp2p refuses new connections. `membership.ts` closes existing connections before
+      // the number is reached.
       maxConnections: (options.maxConnections ?? limits.MAX_CONNECTIONS) + limits.MAX_LEAVING_CONNECTIONS,
       inboundConnectionThreshold: limits.MAX_CONNECTIONS_PER_HOST_AND_SECOND,
       maxIncomingPendingConnections: limits.MAX_PENDING_CONNECTIONS,
       inboundUpgradeTimeout: limits.UPGRADE_TIMEOUT_MS,
       dialTimeout: limits.DIAL_TIMEOUT_MS,
       addressDialTimeout: limits.DIAL_TIMEOUT_MS,
-      // bootstrap.ts redials the peers to which connections are kept.
+      // libp2p must not redial, because `bootstrap.ts` redials the kept peers.
       reconnectRetries: 0,
       resolvers: options.resolvers ?? {},
     },

@@ -8,7 +8,10 @@ import { dnsaddrResolvers } from '../peers/dnsaddr.ts'
 import type { Libp2pOptions, Libp2pTransport } from './host.ts'
 import { createHost } from './libp2p-host.ts'
 
-/** Loads gossip only for hosts that take part in it, because it is large and clients do without. */
+/**
+ * Creates a host. The gossip code is large and clients do not need it, so it is loaded only if the host takes
+ * part in gossip.
+ */
 export async function createNodeHost(options: Libp2pOptions): Promise<Libp2pTransport> {
   const gossip = options.gossip ? await import('../gossip/gossip.ts') : undefined
   return createHost(options, {

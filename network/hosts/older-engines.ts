@@ -4,7 +4,7 @@
  * if they are missing, and behave as the standards describe. Import this file before libp2p.
  */
 
-/** Defines a function as an engine does: writable and not enumerable. */
+/** Defines a missing function the way built-in functions are defined: writable and not enumerable. */
 function define(target: object, name: string, value: (...args: never[]) => unknown): void {
   if (!(name in target))
     Object.defineProperty(target, name, { value, writable: true, configurable: true, enumerable: false })

@@ -6,21 +6,21 @@ import { answerFrames, END, inTurns } from '../requests/answers.ts'
 import type { Protocol, RequestHandler, Transport } from '../types.ts'
 import { PREFIX_BYTES, withLengths } from './frames.ts'
 
-/** The protocols that clients use. The others are for nodes. */
+/** The protocols that clients may use over HTTP. All other protocols are only for nodes. */
 export const WEB_PROTOCOLS: readonly Protocol[] = [
   ...(['submit', 'elections', 'election', 'summary', 'growth', 'validators', 'governance'] as const),
   ...(['ballot', 'transactions', 'archive', 'left-out', 'acts', 'blocks', 'light'] as const),
 ]
 
-/** Answers one request with the handler that also answers peers. */
+/** Answers one HTTP request with the same handler that answers libp2p peers. */
 export type Answerer = (
   protocol: Protocol,
   ...request: Parameters<RequestHandler>
 ) => ReturnType<RequestHandler>
 
 /**
- * Makes a transport's handlers callable for requests that arrive another way. These also take turns on the
- * thread.
+ * Makes a transport's handlers callable for requests that arrive over HTTP. Like peers' requests, HTTP
+ * requests take turns on the thread.
  */
 export function withAnswerer<T extends Transport>(
   transport: T,
@@ -34,7 +34,7 @@ export function withAnswerer<T extends Transport>(
   const answer: Answerer = (protocol, from, request, signal) => {
     const handler = handlers.get(protocol)
     if (handler === undefined) throw new Error(`nothing answers ${protocol} yet`)
-    // Submissions use another line, so that a host's questions do not wait behind hundreds of its
+    // Submissions wait in a separate line, so that a host's other requests do not wait behind hundreds of its
     // submissions.
     const work = protocol === 'submit' ? 'transactions' : 'requests'
     return inTurns(
@@ -46,8 +46,8 @@ export function withAnswerer<T extends Transport>(
 }
 
 /**
- * Yields the body of a response, within the protocol's limits. `onFailure` gets our own faults, whose details
- * the client does not get.
+ * Yields the body of a response, within the protocol's limits. `onFailure` receives this node's internal
+ * errors, whose details are hidden from the client.
  */
 export async function* answerBody(
   protocol: Protocol,

@@ -1,11 +1,11 @@
 /**
- * The body of a response over HTTP. It has the frames of `answers.ts`, each after its length (4 bytes,
- * big-endian), so a client sees whether an answer is complete.
+ * The body of a response over HTTP. It consists of the frames of `answers.ts`, each preceded by its length (4
+ * bytes, big-endian), so that a client can tell whether an answer is complete.
  */
 import { concat, concatAll } from '../../core/base/index.ts'
 import { NetworkError } from '../types.ts'
 
-/** Bytes of the length before a frame. */
+/** Size in bytes of the length prefix before each frame. */
 export const PREFIX_BYTES = 4
 
 /** Puts the length before each frame. */
@@ -18,8 +18,8 @@ export async function* withLengths(frames: AsyncIterable<Uint8Array>): AsyncGene
 }
 
 /**
- * Splits bytes into frames again. Throws a NetworkError if a frame is longer than allowed, or if the bytes
- * end within one.
+ * Splits a response body into frames. Throws a NetworkError if a frame is longer than allowed, or if the body
+ * ends inside a frame.
  */
 export async function* framesIn(
   pieces: AsyncIterable<Uint8Array>,

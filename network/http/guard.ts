@@ -1,6 +1,7 @@
 /**
- * The limits that every HTTP server of psephos has, whatever it serves. Node.js itself parses and queues any
- * number of requests and of pieces of a body, and answers some requests before a handler sees them.
+ * The limits that every HTTP server of psephos has, whatever it serves. They are needed because Node.js
+ * parses and queues any number of requests and body pieces, and answers some requests before a handler sees
+ * them.
  */
 import type { IncomingMessage, Server } from 'node:http'
 import type { Server as NetServer, Socket } from 'node:net'
@@ -14,18 +15,22 @@ import {
 
 /** The state of a connection's unanswered requests. */
 interface Held {
-  /** Number of requests that wait behind another one. */
+  /** Number of pipelined requests that wait for an earlier request to be answered. */
   waiting: number
-  /** The total bytes by which the latest pieces of bodies fell short of `MIN_BODY_PIECE_BYTES`. */
+  /**
+   * The total bytes by which recent body pieces fell short of `MIN_BODY_PIECE_BYTES`. Larger pieces reduce
+   * the total.
+   */
   missing: number
 }
 
 /**
- * Limits the sockets and requests of a server that already has its handler. `accepting` is the server that
- * accepts the sockets, if that is a different one.
+ * Limits the sockets and requests of a server that already has its handler. Pass `accepting` if another
+ * server accepts the sockets for `server`.
  *
- * A pipelined request begins only when the earlier ones are answered. On Node.js 20, a waiting response gets
- * no `close` when its connection ends, so its handler would keep its place in a queue forever.
+ * A pipelined request begins only when the earlier ones are answered. The reason is that on Node.js 20 a
+ * waiting response gets no `close` event when its connection ends, so a handler that had started would keep
+ * its place in a queue forever.
  */
 export function guardHttp(
   server: Server,
@@ -33,7 +38,8 @@ export function guardHttp(
   accepting: NetServer = server,
 ): void {
   shareSockets(accepting, maxSockets)
-  // Node.js would queue its own answers to a missing `Host` or an unknown `Expect` outside every limit.
+  // Stop Node.js from answering a missing `Host` or an unknown `Expect` header itself, because those answers
+  // would be queued without any limit.
   Object.assign(server, { requireHostHeader: false })
   server.on('checkExpectation', ({ socket }) => cut(socket))
   const handlers = server.listeners('request')
@@ -44,7 +50,7 @@ export function guardHttp(
     const held = (isFirst ? undefined : connections.get(socket)) ?? { waiting: 0, missing: 0 }
     connections.set(socket, held)
     limitPieces(request, held)
-    // Node.js would discard the rest of an unread body itself, and its pieces would not be counted.
+    // Read the rest of an unread body here. If Node.js discarded it, `limitPieces` would not see its pieces.
     response.prependOnceListener('finish', () => request.resume())
     const begin = (): void => {
       if (!socket.destroyed) for (const handler of handlers) handler.call(server, request, response)
@@ -53,7 +59,7 @@ export function guardHttp(
     if (++held.waiting > MAX_PIPELINED_REQUESTS) return cut(socket)
     response.once('socket', () => {
       held.waiting--
-      // Node.js is still handing over the socket.
+      // Defer the start, because Node.js is still assigning the socket to this response.
       queueMicrotask(begin)
     })
   })
@@ -72,7 +78,7 @@ function limitPieces(request: IncomingMessage, held: Held): void {
 
 /** Closes a socket and stops its parser, which might otherwise go on with thousands of buffered requests. */
 function cut(socket: Socket & { readonly parser?: { onIncoming: () => number } | null }): void {
-  // For llhttp, -1 is an error.
+  // Returning -1 makes llhttp, Node's HTTP parser, stop with an error.
   if (socket.parser) socket.parser.onIncoming = () => -1
   socket.destroy()
 }

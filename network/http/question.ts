@@ -1,5 +1,5 @@
 /**
- * Requests over HTTP, for browsers. A request is a POST whose body is the request. The URL is the base
+ * Requests over HTTP, for browsers. Each is a POST whose body is the encoded request. The URL is the base
  * address of the node, then the protocol's id. The body has no content type, so a browser asks other origins
  * without a preflight request.
  *
@@ -10,7 +10,7 @@ import type { Protocol } from '../types.ts'
 /** Sends a request to an address, as the platform's `fetch` does. */
 export type Fetch = (address: string, request: RequestInit) => Promise<Response>
 
-/** Returns the HTTP request of a question. */
+/** Returns the `fetch` options that post an encoded question. */
 export function post(question: Uint8Array): RequestInit {
   return {
     method: 'POST',
@@ -31,7 +31,8 @@ export function isWebAddress(address: string): boolean {
 }
 
 /**
- * Normalises a web address: ending in /, without query and fragment. Undefined for other kinds of addresses.
+ * Normalises a web address so that it ends in `/` and has no query or fragment. Undefined for other kinds of
+ * addresses.
  */
 export function webAddress(address: string): string | undefined {
   if (!/^https?:\/\//i.test(address)) return undefined
@@ -39,14 +40,14 @@ export function webAddress(address: string): string | undefined {
     const { origin, pathname } = new URL(address)
     return `${origin}${pathname.replace(/\/*$/, '/')}`
   } catch {
-    // `URL.canParse` is missing in Safari 16.
+    // The address is invalid. It is not checked with `URL.canParse`, which Safari 16 lacks.
     return undefined
   }
 }
 
 /**
- * Versions of protocols whose encoding has changed: `status` got a clock, transactions got accelerators, and
- * proofs can show absence.
+ * The versions of the protocols whose encoding has changed; all others have version 1. In version 2, `status`
+ * has a clock, transactions have accelerators, and proofs can show absence.
  */
 const PROTOCOL_VERSIONS: Readonly<Partial<Record<Protocol, number>>> = {
   status: 2,

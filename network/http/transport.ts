@@ -1,7 +1,7 @@
 /**
  * The transport of a client that asks nodes over HTTP. With it, a web page needs no libp2p. A peer's name is
- * its base address. TLS protects the questions; the answers have their own proofs. The client serves nothing
- * and takes no part in gossip.
+ * its base address. TLS protects the requests in transit, and the answers carry proofs. The client serves
+ * nothing and takes no part in gossip.
  */
 
 import { abortedBy, createDeadline, type Deadline } from '../deadline.ts'
@@ -12,7 +12,7 @@ import { NetworkError, type Protocol, type Transport } from '../types.ts'
 import { framesIn } from './frames.ts'
 import { type Fetch, post, webAddress } from './question.ts'
 
-/** The HTTP status of an overloaded server. The client then asks another one. */
+/** The HTTP status of an overloaded server. The client then asks another server. */
 const TOO_BUSY = 503
 /**
  * The HTTP status of a server that is no psephos node, belongs to another network, or runs an older release.
@@ -23,8 +23,8 @@ const NOT_FOUND = 404
 export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch): Transport {
   const known = new Set<string>()
   /**
-   * The functions that end the running questions. Node.js would take an AbortSignal with many listeners for a
-   * leak.
+   * One function for each running request, which ends that request. A shared AbortSignal would have so many
+   * listeners that Node.js would warn of a leak.
    */
   const underWay = new Set<(error: NetworkError) => void>()
   let isStopped = false
@@ -40,7 +40,7 @@ export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch):
       for (const end of underWay) end(new NetworkError('stopped', 'the host stops'))
     },
     peers: () => [...known].map((id) => ({ id, addresses: [id] })),
-    // The first request connects.
+    // Dialling only records the address. The first request opens the connection.
     dial: async (address) => {
       const peer = webAddress(address)
       if (peer === undefined)
@@ -59,7 +59,7 @@ export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch):
         yield* ask(send, `${peer}${webPath(networkId, protocol)}`, protocol, request, deadline)
       } finally {
         underWay.delete(deadline.end)
-        // Ends a response that the caller does not want to read to its end.
+        // Abort the response, in case the caller stopped reading before its end.
         deadline.end(new NetworkError('aborted', 'the answer is not read further'))
         deadline.stop()
       }
@@ -91,7 +91,8 @@ async function* ask(
       throw new NetworkError('refused', `${protocol}: the server answers with HTTP status ${response.status}`)
     const reader = response.body.getReader()
     yield* readAnswer(framesIn(piecesOf(reader), maxFrameBytes(limits)), limits, deadline)
-    // The end of the body follows the last frame. Reading it keeps the connection open for the next request.
+    // Read the end of the body, which follows the last frame, so that the connection stays open for the next
+    // request.
     deadline.restart()
     await reader.read()
   } catch (error) {
@@ -101,7 +102,7 @@ async function* ask(
   }
 }
 
-/** Yields the pieces of a body. Safari's streams are not async iterable. */
+/** Yields the pieces of a body. It uses a reader because Safari's streams are not async iterable. */
 async function* piecesOf(reader: ReadableStreamDefaultReader<Uint8Array>): AsyncGenerator<Uint8Array> {
   for (;;) {
     const { done, value } = await reader.read()

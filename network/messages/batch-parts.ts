@@ -1,12 +1,12 @@
 /**
  * Reads a batch of transactions without the SSZ library, which would encode it again to check that it is
- * canonical. Speed matters here, because every ballot arrives in a batch. The bytes are a list of offsets,
- * followed by the records; a record has two offsets, the transaction and its accelerator.
+ * canonical. Speed matters here, because every ballot arrives in a batch. A batch is a list of offsets,
+ * followed by the records. Each record consists of two offsets, then the transaction, then its accelerator.
  */
 import * as limits from '../limits.ts'
 
 /**
- * A transaction, with data beside it that speeds up its verification. These data are not part of the
+ * A transaction and its optional accelerator: data that speeds up verification, but is not part of the
  * transaction.
  */
 export interface OfferedTransaction {

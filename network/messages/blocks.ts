@@ -4,15 +4,15 @@ import * as limits from '../limits.ts'
 import { type Message, message } from './message.ts'
 
 /**
- * Gossip `consensus`: an encoded consensus message. For a proposal or a prepared round change, the encoded
- * block is attached, by reference.
+ * A message of the gossip topic `consensus`. For a proposal or a prepared round change, it also carries the
+ * block, which names its transactions by id.
  */
 export interface ConsensusEnvelope {
   readonly message: Uint8Array
   readonly block?: Uint8Array
   /**
-   * A new number for each repetition. Otherwise gossip would drop the message as seen, but a validator that
-   * was offline needs it. Absent at first.
+   * A counter that changes each time the message is repeated; absent the first time. Without it, gossip would
+   * drop a repeated message as a duplicate, although a validator that was offline needs it.
    */
   readonly repeat?: number
 }
@@ -34,8 +34,8 @@ export const encodeEnvelope: ssz.Encode<ConsensusEnvelope> = ENVELOPE.encode
 export const decodeEnvelope: ssz.Decode<ConsensusEnvelope> = ENVELOPE.decode
 
 /**
- * Gossip `blocks` (by reference) and chunks of the `blocks` response: an encoded block with its encoded
- * certificate.
+ * An encoded block with its encoded certificate. It is a chunk of the `blocks` response, and also the message
+ * of the gossip topic `blocks`, where the block names its transactions by id.
  */
 export interface CertifiedBlock {
   readonly block: Uint8Array
@@ -77,8 +77,8 @@ export const encodeStatus: ssz.Encode<Status> = STATUS.encode
 export const decodeStatus: ssz.Decode<Status> = STATUS.decode
 
 /**
- * Request of `statement`: the latest statement that the peer received from this validator. The response is an
- * encoded signed statement, or nothing.
+ * Request of `statement`: asks for the latest statement that the peer has received from `validator`. The
+ * response is an encoded signed statement, or nothing.
  */
 export interface StatementRequest {
   readonly validator: Uint8Array
@@ -92,8 +92,8 @@ export const encodeStatementRequest: ssz.Encode<StatementRequest> = STATEMENT_RE
 export const decodeStatementRequest: ssz.Decode<StatementRequest> = STATEMENT_REQUEST.decode
 
 /**
- * Request of `reached`: the height that the asked validator has reached, signed together with this random
- * number.
+ * Request of `reached`: asks a validator for the height that it has reached. The validator signs the height
+ * together with the random `nonce`.
  */
 export interface ReachedRequest {
   readonly nonce: Uint8Array
@@ -127,7 +127,10 @@ export const REACHED: Message<Reached> = message(
 export const encodeReached: ssz.Encode<Reached> = REACHED.encode
 export const decodeReached: ssz.Decode<Reached> = REACHED.decode
 
-/** Request of `blocks`: the heights from `from` on, at most `count` (1..MAX_BLOCKS_PER_REQUEST). */
+/**
+ * Request of `blocks`: asks for at most `count` blocks (1..MAX_BLOCKS_PER_REQUEST), starting at height
+ * `from`.
+ */
 export interface BlocksRequest {
   readonly from: number
   readonly count: number
@@ -173,7 +176,7 @@ export interface SentLightBlock {
   readonly certificate: Uint8Array
   /** Public keys of the validators of this height, in order. */
   readonly validators: readonly Uint8Array[]
-  /** Public keys of the validators of the next height; empty if they are the same. */
+  /** Public keys of the validators of the next height; empty if they equal `validators`. */
   readonly nextValidators: readonly Uint8Array[]
 }
 

@@ -7,7 +7,7 @@ export interface Message<T> extends Codec<T> {
   readonly maxBytes: number
 }
 
-/** Makes a message from its format. `what` is the noun for errors. */
+/** Defines a message type from its SSZ schema. `what` names the message in errors. */
 export function message<T>(
   what: string,
   schema: Schema<T>,

@@ -25,7 +25,7 @@ export const ANSWER: Message<CertifiedAnswer> = message(
     proof: ssz.bytesUpTo(limits.MAX_PROOF_BYTES),
   }),
 )
-/** Maximum bytes of an answer without a whole record. */
+/** Maximum bytes of an answer whose proof contains only the outline of an election's record. */
 export const MAX_SMALL_ANSWER_BYTES: number =
   ANSWER.maxBytes - limits.MAX_PROOF_BYTES + limits.MAX_SMALL_PROOF_BYTES
 export const encodeCertifiedAnswer: ssz.Encode<CertifiedAnswer> = ANSWER.encode
@@ -47,7 +47,10 @@ export const UUID: Message<string> = message('uuid', UUID_TEXT)
 export const encodeUuid: ssz.Encode<string> = UUID.encode
 export const decodeUuid: ssz.Decode<string> = UUID.decode
 
-/** Request of `elections`: the elections from this place in the list on, as many as fit into one answer. */
+/**
+ * Request of `elections`: asks for as many elections as fit into one answer, starting at position `from` of
+ * the list.
+ */
 export interface ElectionsRequest {
   readonly from: number
 }
@@ -60,8 +63,8 @@ export const encodeElectionsRequest: ssz.Encode<ElectionsRequest> = ELECTIONS_RE
 export const decodeElectionsRequest: ssz.Decode<ElectionsRequest> = ELECTIONS_REQUEST.decode
 
 /**
- * Request of `ballot`: whether a ballot is on the board, and which ballot counts for a credential. Either
- * part may be absent.
+ * Request of `ballot`: whether a ballot is on the board, and which ballot counts for a credential. `ballotId`
+ * and `credential` are each optional.
  */
 export interface BallotRequest {
   readonly uuid: string
@@ -93,14 +96,17 @@ export const GROWTH_REQUEST: Message<GrowthRequest> = message(
 export const encodeGrowthRequest: ssz.Encode<GrowthRequest> = GROWTH_REQUEST.encode
 export const decodeGrowthRequest: ssz.Decode<GrowthRequest> = GROWTH_REQUEST.decode
 
-/** Request of `acts`: the blocks from this height on that contain a transaction of an election. */
+/**
+ * Request of `acts`: asks for the heights of the blocks that contain a transaction of an election, starting
+ * at height `from`.
+ */
 export interface ActsRequest {
   readonly uuid: string
   readonly from: number
 }
 /**
- * Request of `left-out`: the ballots, from this position in the urn on, of voters who were struck off the
- * roll.
+ * Request of `left-out`: asks for the ballots of struck-off voters, starting at position `from` in the list
+ * of all ballots.
  */
 export type LeftOutRequest = ActsRequest
 
@@ -112,14 +118,14 @@ export const encodeActsRequest: ssz.Encode<ActsRequest> = PAGE_REQUEST.encode
 export const decodeActsRequest: ssz.Decode<ActsRequest> = PAGE_REQUEST.decode
 
 /**
- * Returns the text that replaces the uuid in a request of `acts`, to ask for transactions whose ids begin
- * like `id`.
+ * Returns the text to put in place of the uuid in an `acts` request, to ask for transactions whose ids share
+ * their first 4 bytes with `id`.
  */
 export function idSubject(id: Uint8Array): string {
   return `id:${toHex(id.subarray(0, 4))}`
 }
 
-/** Reads the first bytes of an id from {@link idSubject}; undefined for a uuid. */
+/** Reads the id prefix from a text made by {@link idSubject}. Undefined if the text is a uuid. */
 export function idInSubject(subject: string): Uint8Array | undefined {
   return subject.startsWith('id:') ? fromHex(subject.slice(3), 4) : undefined
 }

@@ -16,8 +16,9 @@ const ACCELERATOR: ssz.Schema<Uint8Array | undefined> = ssz.converted(
   (bytes) => (bytes.length === 0 ? undefined : bytes),
 )
 /**
- * Gossip `transactions`, request of `submit`, and a chunk of the response of `offered`. The caller must
- * respect the limits MAX_BATCH_*. Decoded parts are views of the message.
+ * A batch of transactions: the message of the gossip topic `transactions`, the request of `submit`, and a
+ * chunk of the response of `offered`. The caller must respect the limits MAX_BATCH_*. Decoded transactions
+ * are views into the message's bytes.
  */
 export const BATCH: Message<readonly OfferedTransaction[]> = message(
   'batch of transactions',
@@ -69,7 +70,7 @@ const OUTCOME: ssz.Schema<SubmitOutcome> = ssz.container({
 /** Response of `submit`: one chunk with an outcome for each transaction, in order. */
 export const OUTCOMES: Message<readonly SubmitOutcome[]> = message(
   'list of outcomes',
-  // Nearly all outcomes are the same object, so remember its conversion.
+  // Nearly all outcomes in a list are the same object, so cache its conversion to SSZ.
   ssz.listOf({ ...OUTCOME, toSsz: remembered(OUTCOME.toSsz) }, limits.MAX_BATCH_TRANSACTIONS),
 )
 export const encodeOutcomes: ssz.Encode<readonly SubmitOutcome[]> = OUTCOMES.encode
@@ -77,7 +78,7 @@ export const decodeOutcomes: ssz.Decode<readonly SubmitOutcome[]> = OUTCOMES.dec
 
 /** Cuts a text for people at MAX_DETAIL_BYTES of UTF-8, between two characters. */
 export function cutText(text: string): string {
-  // A code unit takes at most three bytes.
+  // A UTF-16 code unit takes at most three bytes in UTF-8, so a text this short always fits.
   if (3 * text.length <= limits.MAX_DETAIL_BYTES) return text
   const bytes = utf8(text)
   if (bytes.length <= limits.MAX_DETAIL_BYTES) return text

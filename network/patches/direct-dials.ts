@@ -1,4 +1,7 @@
-/** A libp2p service that dials through the internal transport manager, past the queue (`peers/dials.ts`). */
+/**
+ * A libp2p service that dials through the internal transport manager, bypassing libp2p's dial queue (see
+ * `peers/dials.ts`).
+ */
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { internalsOf } from './internals.ts'
@@ -11,6 +14,6 @@ export function directDials(components: object): Direct {
   const { transportManager } = internalsOf<{ transportManager: Direct }>(components, 'components', {
     transportManager: { dial: 'function' },
   })
-  // A new object, because libp2p would start and stop the manager a second time as a service.
+  // Return a wrapper. If the manager itself were the service, libp2p would start and stop it a second time.
   return { dial: (target, options) => transportManager.dial(target, options) }
 }

@@ -1,7 +1,7 @@
 /**
  * Limits the cost of a peer's yamux frames. The library collects a frame of up to 4 GiB before it checks the
- * window, handles all frames without a break, and queues replies for a peer that does not read them.
- * The frames are specified in https://github.com/hashicorp/yamux/blob/master/spec.md.
+ * window, handles all frames without yielding to the event loop, and queues replies for a peer that does not
+ * read them. The frames are specified in https://github.com/hashicorp/yamux/blob/master/spec.md.
  */
 import { type MessageStream, type Stream, StreamMessageEvent, type StreamMuxer } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
@@ -35,7 +35,8 @@ export function withFrameLimits(
   const wire = wireOf(internalsOf<{ stream: object }>(connection, 'noise', { stream: 'object' }).stream)
   const readOn = (): void => void connection.dispatchEvent(new StreamMessageEvent(new Uint8Array()))
   let lastWork = 0
-  // At an orderly close, read one more turn's worth of frames at once. Add this listener before the muxer's.
+  // When the connection closes normally, read one last turn's worth of buffered frames at once. This listener
+  // must be added before the muxer adds its own.
   connection.addEventListener('close', ({ error }) => {
     if (error !== undefined || !wire.isWaiting()) return
     lastWork = limits.TURN_WORK
@@ -51,7 +52,7 @@ export function withFrameLimits(
   mergePiecesOfClass(decoder.buffer)
   const isClogged = watchUnsent(inside, connection, wire)
   const read = decoder.readFrame.bind(decoder)
-  // The muxer cuts the connection if this throws.
+  // If `readFrame` throws, the muxer cuts the connection.
   decoder.readFrame = () => {
     if (wire.isWaiting() && lastWork <= 0) return undefined
     const frame = read()
@@ -59,7 +60,8 @@ export function withFrameLimits(
     wire.spend(work)
     lastWork -= work
     if (isClogged()) throw new NetworkError('too-large', 'the peer does not read our frames')
-    // Only a frame of data can be incomplete after its header.
+    // If a whole header is buffered but no frame was read, the frame is a data frame whose body is
+    // incomplete.
     const isIncomplete = frame === undefined && decoder.buffer.byteLength >= HEADER_BYTES
     if (isIncomplete && decoder.buffer.getUint32(LENGTH_AT) > STREAM_WINDOW_BYTES)
       throw new NetworkError('too-large', 'a frame is larger than any window')
@@ -83,13 +85,14 @@ export function withFrameLimits(
   return muxer
 }
 
-/** Returns a function that tells whether too much waits to be sent. */
+/** Returns a function that tells whether too many frames or bytes are waiting to be sent. */
 function watchUnsent(muxer: Muxer, connection: MessageStream, wire: Wire): () => boolean {
   const unsent = (): number => connection.writeBufferLength + wire.unsentBytes()
   const send = muxer.send.bind(muxer)
   let total = 0
   /**
-   * The offset in `total` at which a marked frame ends. When that frame is sent, the newest one is marked.
+   * The offset in `total` at which the marked frame ends. `behindMark` counts the frames queued after that
+   * frame. Once the marked frame has been sent, the next frame is marked.
    */
   let mark = 0
   let behindMark = 0
@@ -103,10 +106,13 @@ function watchUnsent(muxer: Muxer, connection: MessageStream, wire: Wire): () =>
   return () => behindMark > limits.MAX_UNSENT_FRAMES || unsent() > limits.MAX_UNSENT_BYTES
 }
 
-/** Limits the library's own readers of a stream that the peer has opened. */
+/**
+ * Limits how much libp2p's own protocol negotiation and ping handler process on a stream that the peer has
+ * opened.
+ */
 function limited(stream: Stream): Stream {
   limitReplies(stream, limits.MAX_STREAM_REPLIES, () => stream.protocol !== '')
-  // The handler of pings queues all bytes that it cannot send back yet.
+  // Limit ping streams, because libp2p's ping handler queues all bytes that it cannot send back yet.
   return limitBytes(stream, limits.MAX_PING_STREAM_BYTES, () => stream.protocol.endsWith('/ping/1.0.0'))
 }
 

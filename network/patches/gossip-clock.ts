@@ -1,6 +1,7 @@
 /**
- * Clears gossipsub's timed tables when the wall clock is set back, because gossipsub measures time with it.
- * After a step of an hour, no vote could otherwise be sent a second time for that hour.
+ * Clears gossipsub's timed tables when the wall clock is set back, because gossipsub expires their entries by
+ * that clock. Otherwise, after the clock was set back by an hour, no vote could be sent a second time during
+ * that hour.
  */
 import { internalsOf } from './internals.ts'
 
@@ -15,7 +16,10 @@ interface Tables {
   readonly score: { readonly deliveryRecords: Table }
 }
 
-/** How often the clock is checked, and the smallest step that counts. NTP corrects smaller ones gradually. */
+/**
+ * How often the clock is checked, and also the smallest backward step that clears the tables. NTP corrects
+ * smaller errors gradually.
+ */
 const CHECK_MS = 1000
 
 /** Returns a watch that checks the clock between `start` and `stop`. */

@@ -1,5 +1,5 @@
 /**
- * Checks each gossip frame, and has it handled in its peer's turn on the thread (`thread.ts`).
+ * Checks each gossip frame, and delays handling it until its peer's turn on the thread (`thread.ts`).
  *
  * Gossipsub handles all frames that have arrived without returning to the event loop, and a single zero byte
  * is a valid frame. So one stranger could stall a node.
@@ -14,7 +14,7 @@ import { internalsOf } from './internals.ts'
 type Frames = AsyncIterable<{ subarray(): Uint8Array }>
 
 export interface Reading {
-  /** Gossipsub adds a peer before it reads from the peer's stream. */
+  /** The peers that gossipsub knows. It adds a peer here before it reads from the peer's stream. */
   readonly peers: ReadonlyMap<PeerName, object>
   readonly streamsInbound: ReadonlyMap<PeerName, object>
   /** Calls `pipePeerReadStream` before it returns, unless the peer has left. */
@@ -23,14 +23,14 @@ export interface Reading {
 }
 
 /**
- * Maximum streams of a peer that wait for a turn. It has only one, but replaced ones can leave a frame
- * behind.
+ * Maximum number of one peer's gossip streams that wait for a turn. A peer has only one current stream, but a
+ * replaced stream can still have a frame waiting.
  */
 const MAX_WAITING_STREAMS = 4
 
 /**
- * Applies the patch. `onBroken` gets a peer whose stream was cut for a bad frame. The rate of frames is no
- * fault, because others can make an honest node send many, such as IDONTWANT.
+ * Applies the patch. `onBroken` is called with a peer whose stream was cut for a bad frame. A high rate of
+ * frames is not penalised, because other peers can make an honest node send many frames, such as IDONTWANT.
  */
 export function meterFrames(
   service: object,
@@ -53,17 +53,20 @@ export function meterFrames(
     }
     let unread = 0
     let isWaiting = false
-    /** The number of queued pieces that arrived during waits, since the reader last caught up. */
+    /**
+     * Number of pieces that arrived while the stream waited for a turn. It is reset when everything has been
+     * read.
+     */
     let pieces = 0
     const isFull = (): boolean => unread > limits.MAX_GOSSIP_UNREAD_BYTES || pieces > MAX_GOSSIP_UNREAD_PIECES
-    // The library queues all that arrives, however slowly it is read.
+    // Limit the unread data, because the library queues everything that arrives, however slowly it is read.
     stream.addEventListener('message', ({ data }) => {
       unread += data.byteLength
       if (isWaiting) pieces += 1
       if (isFull()) cut('too much unread gossip', false)
     })
-    // Limit the frames that are read after a stream has closed. Otherwise a series of peers could each leave
-    // minutes of work behind.
+    // Limit the frames that are read after a stream has closed. Otherwise each of many short-lived peers
+    // could leave minutes of work queued.
     let framesLeft = Number.POSITIVE_INFINITY
     stream.addEventListener('close', () => {
       framesLeft = limits.MAX_FRAMES_AFTER_CLOSE
@@ -106,7 +109,7 @@ export function meterFrames(
         ),
       )
     create(peer, stream)
-    // Gossipsub closes only its own half, and would read on.
+    // Abort the replaced stream. Gossipsub only closes its own sending half, and would keep reading.
     replaced?.abort(new NetworkError('unreachable', 'a newer gossip stream replaces this one'))
   }
 }
@@ -116,7 +119,10 @@ export function rawStreamOf(stream: object): Stream {
   return internalsOf<{ rawStream: Stream }>(stream, 'gossip stream', { rawStream: 'object' }).rawStream
 }
 
-/** Hides the errors of a replaced stream, because gossipsub would remove the peer despite its newer one. */
+/**
+ * Suppresses the errors of a replaced stream. Otherwise gossipsub would remove the peer, although the peer
+ * has a newer stream.
+ */
 async function* withoutLateErrors(frames: Frames, isCurrent: () => boolean): Frames {
   try {
     yield* frames

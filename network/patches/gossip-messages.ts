@@ -9,7 +9,10 @@ interface Receiving {
   validateReceivedMessage(from: object, message: { data?: Uint8Array }): Promise<unknown>
 }
 
-/** Returns the function that reports a verdict. Gossipsub documents it, but omits it from its types. */
+/**
+ * Returns gossipsub's function for reporting whether a message is valid. Gossipsub documents this function,
+ * but omits it from its types.
+ */
 export function reporterOf(service: object): Report {
   const pubsub = internalsOf<{ reportMessageValidationResult: Report }>(service, 'gossipsub', {
     reportMessageValidationResult: 'function',
@@ -30,7 +33,7 @@ export function detachMessages(service: object): void {
   }
 }
 
-/** Copies a view into a connection's buffer, unless it nearly fills that buffer. */
+/** Copies a message out of the buffer that it is a view into, unless the message nearly fills that buffer. */
 function ownBytes(message: Uint8Array): Uint8Array {
   const { buffer, byteOffset, length } = message
   return buffer.byteLength > 1.25 * length

@@ -1,8 +1,8 @@
 /**
- * Opens the gossip stream to each peer independently of those to other peers.
+ * Opens the gossip stream to each peer independently, so that no peer waits for another.
  *
- * Gossipsub opens all of them in one queue, and adds an entry for each stream that it receives. So a stranger
- * that never answers could keep a validator waiting for ever.
+ * Gossipsub opens all outbound streams through one queue, and adds a queue entry for each inbound stream that
+ * it receives. So a stranger that never answers could keep a validator waiting for ever.
  */
 import type { Connection } from '@libp2p/interface'
 import { GOSSIP_OPENING_TIMEOUT_MS } from '../limits.ts'
@@ -17,8 +17,8 @@ interface Opening {
 }
 
 /**
- * Applies the patch. The connections of one peer take turns, because gossipsub keeps only one stream to a
- * peer.
+ * Applies the patch. If a peer has several connections, they are tried one after the other, because gossipsub
+ * keeps only one stream to a peer.
  */
 export function separateOpenings(service: object): void {
   const pubsub = internalsOf<Opening>(service, 'gossipsub', { createOutboundStream: 'function' })

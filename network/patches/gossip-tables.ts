@@ -28,7 +28,7 @@ export interface Tables {
   }
 }
 
-/** Applies the patch. */
+/** Patches a gossipsub service so that its tables of peers and messages stay bounded. */
 export function limitTables(service: object): void {
   const pubsub = internalsOf<Tables>(service, 'gossipsub', {
     peers: 'map',
@@ -48,10 +48,14 @@ export function limitTables(service: object): void {
   capMessageTables(pubsub)
 }
 
-/** Lets only connected peers make entries, and removes the entries that gossipsub would leave behind. */
+/**
+ * Lets only connected peers create entries in gossipsub's tables, and removes the entries that gossipsub
+ * would keep after a peer has left.
+ */
 function forgetLeavers(pubsub: Tables): void {
   const { peers, score } = pubsub
-  // Libp2p tells gossipsub only about peers that list its protocol, and a peer can withdraw that.
+  // Remove every peer that disconnects. libp2p notifies gossipsub only about peers that list the gossip
+  // protocol, and a peer can stop listing it.
   pubsub.components.events.addEventListener('peer:disconnect', (event) =>
     pubsub.removePeer((event as CustomEvent<object>).detail),
   )
@@ -60,7 +64,8 @@ function forgetLeavers(pubsub: Tables): void {
     if (connection.status === 'open') take(stream, connection)
     else stream.abort(new NetworkError('unreachable', 'the connection has ended'))
   }
-  // The reader of frames checks this too, but the peer can be removed before the frame gets here.
+  // `gossip-frames.ts` also checks that the peer is known, but the peer can be removed before its frame gets
+  // here.
   const handle = pubsub.handleReceivedRpc.bind(pubsub)
   pubsub.handleReceivedRpc = async (peer, rpc) => {
     if (peers.has(String(peer))) await handle(peer, rpc)
@@ -70,11 +75,12 @@ function forgetLeavers(pubsub: Tables): void {
     remove(peer)
     score.scoreCache.delete(peer)
   }
-  // Addresses do not count in our scores, and gossipsub would keep the old one of a peer that comes back.
+  // Record no IP addresses. They do not count in our scores, and gossipsub would keep the old address of a
+  // peer that reconnects.
   score.addIP = () => undefined
 }
 
-/** Drops the oldest entries of the tables that outlast a message. */
+/** Caps gossipsub's tables of seen ids and delivery records, by dropping the oldest entries. */
 function capMessageTables({ seenCache, score: { deliveryRecords } }: Tables): void {
   const { records, queue } = deliveryRecords
   const ensure = deliveryRecords.ensureRecord.bind(deliveryRecords)
@@ -87,7 +93,8 @@ function capMessageTables({ seenCache, score: { deliveryRecords } }: Tables): vo
   const put = seenCache.put.bind(seenCache)
   seenCache.put = (id) => {
     if (entries.size < MAX_SEEN_IDS) return put(id)
-    // Drop a tenth at once, because each search for a map's oldest key has to skip the deleted ones.
+    // Drop a tenth of the entries at once, because each search for a map's oldest key has to skip the keys
+    // deleted before.
     for (const oldest of entries.keys()) {
       if (entries.size <= 0.9 * MAX_SEEN_IDS) break
       entries.delete(oldest)

@@ -12,12 +12,15 @@ const KEY_BYTES = 36
 const SIGNATURE_BYTES = 64
 /** The tags of the payload's fields, in their order. The extensions are optional. */
 const TAGS = { key: 0x0a, signature: 0x12, extensions: 0x22 }
-/** A protobuf writes a length below this in one byte. */
+/** Protobuf encodes a length below this value in one byte. */
 const ONE_BYTE_LENGTH = 128
-/** In the pattern XX, each side decrypts the other's static key, and then its payload. */
+/**
+ * The number of the decryption that yields the payload. In Noise's XX pattern, each side first decrypts the
+ * other side's static key, and then its payload.
+ */
 const PAYLOAD_DECRYPTION = 2
 
-/** The encrypter's `crypto`, which it reads once for each handshake. */
+/** The `crypto` member of libp2p's encrypter. The encrypter reads this member once for each handshake. */
 interface Crypto {
   decrypt(...values: unknown[]): { subarray(): Uint8Array }
 }
@@ -27,7 +30,7 @@ export function isEd25519Key(bytes: Uint8Array): boolean {
   return bytes.length === KEY_BYTES && KEY_PREFIX.every((byte, i) => bytes[i] === byte)
 }
 
-/** Returns libp2p's encrypter, which ends a handshake whose payload has another form than ours. */
+/** Returns libp2p's Noise encrypter, patched to end a handshake whose payload fails `isPlainPayload`. */
 export function strictNoise(): ReturnType<typeof noise> {
   return (components) => {
     const encrypter = noise()(components)
@@ -50,8 +53,8 @@ function checkingPayload(crypto: Crypto): Crypto {
 }
 
 /**
- * Whether a payload has our form. Each field may occur only once, because a later key would replace the
- * first.
+ * Whether a handshake payload is exactly an Ed25519 key, a signature and optional extensions. Each field may
+ * occur only once, because a second key would replace the checked one.
  */
 function isPlainPayload(payload: Uint8Array): boolean {
   const key = fieldAt(payload, 0, TAGS.key)

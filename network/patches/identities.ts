@@ -1,6 +1,6 @@
 /**
- * Trims a peer's identity before libp2p decodes it. The library writes peer ids in base58, which takes
- * quadratic time: one address of 8,000 bytes would block the thread for 0.4 seconds.
+ * Trims a peer's identify message before libp2p decodes it. The library writes peer ids in base58, which
+ * takes quadratic time: one address of 8,000 bytes would block the thread for 0.4 seconds.
  */
 import type { Identify } from '@libp2p/identify'
 import { MAX_ADDRESSES_PER_PEER } from '../limits.ts'
@@ -19,7 +19,10 @@ interface Service {
   _identify(...values: unknown[]): Promise<Identity>
 }
 
-/** Makes the service drop unsafe fields, and unused ones such as signed records and observed addresses. */
+/**
+ * Makes the identify service drop unsafe fields, and also unused fields such as signed records and observed
+ * addresses.
+ */
 export function limitIdentities(service: Identify): void {
   const inside = internalsOf<Service>(service, 'identify', { _identify: 'function' })
   const read = inside._identify.bind(inside)

@@ -1,7 +1,8 @@
 /**
  * The one way in which the patches in this folder reach private members of libp2p and its packages. A patch
- * declares an interface of the members that it uses, and the compiler demands a check for each of them. So an
- * upgrade that renames a member fails with its name, and cannot silently switch a limit off.
+ * declares an interface of the members that it uses, and the compiler demands a check for each of them. So if
+ * an upgrade of libp2p renames a member, the check fails with the member's name, and no limit is silently
+ * switched off.
  *
  * Members of services are checked when a host is created. Members of listeners, connections and streams are
  * checked when each is created, before the patch changes it.
@@ -11,14 +12,20 @@ import { AssertionFailure } from '../../core/base/index.ts'
 /** The kind of a member. `declared` accepts any value, including undefined, if the property exists. */
 type Kind = 'function' | 'number' | 'object' | 'map' | 'array' | 'declared'
 
-/** The kind of each member of `T`. An object can instead list its own members. */
+/**
+ * The expected kind of each member of `T`. For a member that is an object, its own members can be listed
+ * instead.
+ */
 export type Members<T> = { readonly [Name in keyof T]-?: Kind | Members<T[Name]> }
 
 interface AnyMembers {
   readonly [name: string]: Kind | AnyMembers
 }
 
-/** Asserts that `object` has these members, and returns it with their types. `what` names it in the error. */
+/**
+ * Asserts that `object` has these members, and returns it with their types. `what` names the object in the
+ * error.
+ */
 export function internalsOf<T extends object>(object: unknown, what: string, members: Members<T>): T {
   check(object, what, members as AnyMembers)
   return object as T

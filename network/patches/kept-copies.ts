@@ -1,8 +1,8 @@
 /**
- * Lets the node judge each kept peer's copy of a consensus message, until one copy is accepted.
+ * Lets the node validate each kept peer's copy of a consensus message, until one copy is accepted.
  *
- * Gossipsub drops each later copy of a message, whatever the verdict on the first one. So a stranger or a
- * faulty validator could deliver an honest vote first, have it ignored, and so hide it.
+ * Gossipsub drops all later copies of a message, even if the first copy was not accepted. So a stranger or a
+ * faulty validator could suppress an honest vote by delivering it first in a way that gets it ignored.
  */
 import { RecentMap } from '../../core/base/index.ts'
 import { MAX_KEPT_MESSAGE_IDS } from '../limits.ts'
@@ -16,12 +16,18 @@ interface Receiving {
   ): Promise<{ code: string; msgIdStr?: string }>
   msgIdToStrFn(id: Uint8Array): string
   readonly seenCache: { readonly entries: Map<string, unknown> }
-  /** The ids that we have published. They are kept as long as the ids in `seenCache`. */
+  /**
+   * The ids of the messages that this node has published. Gossipsub keeps them as long as the ids in
+   * `seenCache`.
+   */
   readonly publishedMessageIds: { has(id: string): boolean }
 }
 
 export interface KeptCopies {
-  /** Notes that a message was accepted, so that its copies are dropped. Returns false if that was known. */
+  /**
+   * Records that a message was accepted, so that further copies are dropped. Returns false if the message was
+   * already recorded.
+   */
   noteAccepted(id: string): boolean
   /**
    * Notes a message before this node publishes it, so that gossipsub sends it even if a peer delivered a copy
@@ -30,7 +36,10 @@ export interface KeptCopies {
   noteOwn(id: Uint8Array): void
 }
 
-/** Calls `onCopy` with each kept peer's first copy of a message on this topic that gossipsub drops. */
+/**
+ * Calls `onCopy` when gossipsub drops a kept peer's message on this topic as a duplicate, once for each peer
+ * and message.
+ */
 export function hearKeptCopies(
   service: object,
   topic: string,

@@ -1,4 +1,4 @@
-/** Applies the patches of each encrypted connection and of its multiplexer, yamux. */
+/** Creates the yamux multiplexer, and applies our patches to it and to each encrypted connection. */
 import { yamux } from '@chainsafe/libp2p-yamux'
 import type { NewStreamOptions, StreamMuxer, StreamMuxerFactory } from '@libp2p/interface'
 import { withFrameLimits } from './frame-limits.ts'

@@ -1,7 +1,7 @@
 /**
  * Limits libp2p's store of peers. The library keeps up to 80 KiB of what each peer id says about itself,
- * forever. It also decodes, sorts and compares all of that for each new stream, outside all turns on the
- * thread.
+ * forever. It also decodes, sorts and compares that data for each new stream, and this work bypasses the
+ * scheduler in `thread.ts`.
  */
 import type { Libp2p, PeerId } from '@libp2p/interface'
 
@@ -11,14 +11,16 @@ import type { Libp2p, PeerId } from '@libp2p/interface'
 export function limitPeerStore(libp2p: Libp2p, maxGone: number): void {
   const { peerStore } = libp2p
   const patch = peerStore.patch.bind(peerStore)
-  // Only the protocols that we speak matter. Addresses come from the address book.
+  // Store only a peer's key and the protocols that this host also speaks. Addresses are not needed, because
+  // they come from the address book.
   peerStore.patch = (peer, data, options) => {
     if (peer.equals(libp2p.peerId)) return patch(peer, data, options)
     const { publicKey } = data
     const protocols = data.protocols && libp2p.getProtocols().filter((one) => data.protocols!.includes(one))
     return patch(peer, { ...(publicKey && { publicKey }), ...(protocols && { protocols }) }, options)
   }
-  // A peer is not deleted at once, because libp2p reads its protocols to tell gossipsub that it has left.
+  // A disconnected peer is not deleted at once, because libp2p still reads the peer's protocols to tell
+  // gossipsub that the peer has left.
   const gone = new Map<string, PeerId>()
   libp2p.addEventListener('peer:connect', ({ detail }) => gone.delete(detail.toString()))
   libp2p.addEventListener('peer:disconnect', ({ detail }) => {

@@ -1,10 +1,10 @@
 /**
- * Keeps the lists of received bytes short, however the sender cuts them.
+ * Keeps libp2p's lists of received bytes short, even if the sender splits its data into tiny pieces.
  *
- * Every layer of libp2p collects bytes in a `Uint8ArrayList`, with one array a piece. A piece of one byte
- * costs a hundred bytes of memory, and removing n pieces takes n * n steps. Most of these lists are hidden in
- * closures, so this file changes their class. The bytes of a list never change, and a short list also keeps
- * its pieces.
+ * Every layer of libp2p collects bytes in a `Uint8ArrayList`, with one array for each piece. A piece of one
+ * byte costs a hundred bytes of memory, and removing n pieces takes n * n steps. Most of these lists are
+ * hidden in closures, so this file patches their class to merge pieces. Merging never changes a list's bytes,
+ * and short lists are not merged.
  */
 import { concatAll } from '../../core/base/index.ts'
 import { MERGED_PIECE_BYTES, UNMERGED_PIECES } from '../wire-limits.ts'
@@ -17,7 +17,10 @@ interface List {
 
 const changed = new WeakSet<List>()
 
-/** Makes all lists of the same class merge small pieces. An installation has several copies of the class. */
+/**
+ * Makes all lists of the class of `sample` merge small pieces. It needs a sample because an installation has
+ * several copies of the class.
+ */
 export function mergePiecesOfClass(sample: object): void {
   const prototype: List = Object.getPrototypeOf(sample)
   if (changed.has(prototype)) return
@@ -32,8 +35,8 @@ export function mergePiecesOfClass(sample: object): void {
 }
 
 /**
- * Appends a piece. Merges it only with pieces of at most twice the size, so that each byte is copied fewer
- * than 30 times.
+ * Appends a piece and merges it with the preceding pieces. It merges only with pieces at most twice as large,
+ * so that each byte is copied fewer than 30 times.
  */
 function pushMerged(pieces: Uint8Array[], piece: Uint8Array): void {
   let start = pieces.length

@@ -30,7 +30,7 @@ interface Sending {
   msgIdToStrFn(id: Uint8Array): string
   /** Sends a message that this node publishes. */
   sendRpcInBatch(peers: ReadonlySet<PeerName>, rpc: Rpc): void
-  /** Sends a forwarded message, or an answer with `control`. */
+  /** Sends a forwarded message, or an answer that carries control messages. */
   sendRpc(peer: PeerName, rpc: Rpc): boolean
 }
 
@@ -40,11 +40,11 @@ interface Connection {
 
 interface Muxer {
   readonly activePing: unknown
-  /** Sends a ping, or waits for the one that is under way. */
+  /** Sends a ping or, if a ping is already pending, waits for that ping. */
   ping(): Promise<unknown>
 }
 
-/** Changes how a gossipsub service sends the messages of a topic. */
+/** Patches a gossipsub service to send the messages of `topic` through each peer's outbox. */
 export function sendVotesFirst(service: object, topic: string): void {
   const pubsub = internalsOf<Sending>(service, 'gossipsub', {
     streamsOutbound: 'map',
@@ -70,7 +70,7 @@ export function sendVotesFirst(service: object, topic: string): void {
     control === undefined && messages.length === 1 && messages[0]!.topic === topic ? messages[0] : undefined
   const parcelOf = (peer: PeerName, rpc: Rpc, batch: Message): Parcel => ({
     bytes: batch.data.length,
-    // A copy, because gossipsub adds its notes for one peer to it.
+    // Send a copy of the frame, because gossipsub adds control messages for this one peer to it.
     send: () => pubsub.idontwants.get(peer)?.has(idOf(batch)) !== true && send(peer, { ...rpc }),
   })
 
@@ -85,7 +85,8 @@ export function sendVotesFirst(service: object, topic: string): void {
   pubsub.sendRpc = (peer, rpc) => {
     const batch = batchIn(rpc)
     const stream = pubsub.streamsOutbound.get(peer)
-    // Peers do not say that they have a small batch, so waiting would gain nothing.
+    // Send small batches at once. Peers never report that they have a small batch, so waiting would gain
+    // nothing.
     if (batch === undefined || batch.data.length < ANNOUNCED_BYTES || stream === undefined)
       return send(peer, rpc)
     outboxOf(stream).forward(parcelOf(peer, rpc, batch))
@@ -99,7 +100,10 @@ function muxerOf(connection: Connection): Muxer {
   }).muxer
 }
 
-/** Sends a new ping. Joining an earlier one would acknowledge too many bytes, and seem too fast. */
+/**
+ * Sends a new ping after any pending ping is answered. The answer to the pending ping would not cover the
+ * bytes sent since, and would make the round trip seem too short.
+ */
 async function pingAnew(muxer: Muxer): Promise<void> {
   while (muxer.activePing !== undefined) await muxer.ping()
   await muxer.ping()

@@ -1,7 +1,7 @@
 /**
  * Dials WebSockets in Node.js with the package ws, and with the limits of the listener. libp2p would use
- * Node's own client, which inflates and keeps messages of any size, cannot be cut, and throws on a wrong
- * header.
+ * Node's own client, which inflates and keeps messages of any size, cannot be terminated, and throws on a
+ * wrong header.
  */
 import { once } from 'node:events'
 import type { ClientRequest } from 'node:http'
@@ -21,7 +21,10 @@ const OPTIONS = {
   finishRequest: sendWithLimit,
 }
 
-/** Sends the request, and cuts an endless answer. Node.js would parse any number of interim answers. */
+/**
+ * Sends the upgrade request, and aborts it if the response exceeds `MAX_UPGRADE_BYTES`. Node.js would parse
+ * any number of interim responses.
+ */
 function sendWithLimit(request: ClientRequest): void {
   request.once('socket', (socket) => {
     const count = (): void => {
@@ -35,7 +38,7 @@ function sendWithLimit(request: ClientRequest): void {
 
 interface Dialling {
   readonly signal: AbortSignal
-  /** The socket of this dial, once there is one. */
+  /** The socket of this dial, once it has been created. */
   opened?: WebSocket
 }
 
@@ -45,7 +48,7 @@ interface Transport {
   _connect(address: Multiaddr, options: Dialling): Promise<WebSocket>
 }
 
-/** Changes how a WebSocket transport dials. */
+/** Patches a WebSocket transport to dial with the package ws and our limits. */
 export function dialWithLimits(transport: object): void {
   const inside = internalsOf<Transport>(transport, 'WebSocket transport', {
     dial: 'function',
@@ -67,7 +70,7 @@ export function dialWithLimits(transport: object): void {
     try {
       return await dial(address, own)
     } catch (error) {
-      // The package leaves the socket of a failed handshake open.
+      // Close the socket, because libp2p's transport leaves it open after a failed handshake.
       own.opened?.terminate()
       throw error
     }

@@ -24,7 +24,7 @@ type Listener = ReturnType<Transport['createListener']>
 
 interface Inside {
   readonly server: Server
-  /** `listen` creates one of these two, which parses the requests of `server`. */
+  /** `listen` creates either `http` or `https`, which parses the requests that `server` accepts. */
   readonly http: HttpServer | undefined
   readonly https: HttpServer | undefined
   httpRequestHandler(request: unknown, response: ServerResponse): void
@@ -69,7 +69,7 @@ function limited(listener: Listener, upgradeMs: number): Listener {
   wsServer.options.maxBufferedChunks = MAX_WEBSOCKET_READS
   // Limit the time for closing, because a refused WebSocket is read without limits until it has closed.
   wsServer.options.closeTimeout = CLOSE_TIMEOUT_MS
-  // A request that is no upgrade, such as a proxy's health check, gets one answer.
+  // Answer a request that is not an upgrade, such as a proxy's health check, and then close the connection.
   const refuse = inside.httpRequestHandler.bind(inside)
   inside.httpRequestHandler = (request, response) =>
     refuse(request, response.setHeader('connection', 'close'))
@@ -97,10 +97,13 @@ function limited(listener: Listener, upgradeMs: number): Listener {
   return listener
 }
 
-/** Ends a socket whose request never ends. Node.js does not count empty lines and spaces as headers. */
+/**
+ * Destroys a socket whose request head exceeds `MAX_UPGRADE_BYTES`. Node's own header limit does not count
+ * empty lines and spaces.
+ */
 function limitHead(socket: Socket & { readonly parser?: unknown }): void {
   const count = (): void => {
-    // Node.js takes the parser away at an upgrade.
+    // Stop counting after the upgrade, when Node.js removes the socket's parser.
     if (!socket.parser) socket.off('data', count)
     else if (socket.bytesRead > MAX_UPGRADE_BYTES) socket.destroy()
   }

@@ -4,7 +4,7 @@
  * - The TCP transport writes each piece of a frame by itself. So the two bytes of a frame's length cost a
  *   system call and a packet, and wake the peer for nothing. Here all pieces leave in one write.
  * - The decoder of frames finds the end of its input by an exception, whose stack trace costs more than
- *   decrypting a vote. Here it stops without one.
+ *   decrypting a vote. Here the decoder stops without an exception.
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
@@ -27,11 +27,12 @@ const LENGTH_BYTES = 2
 const TAG_BYTES = 16
 
 /**
- * Reads a frame's length. Throws for an empty frame, which the library never sends and no limit would count.
+ * Reads a frame's length. Throws for an empty frame, because the library never sends one and empty frames
+ * would escape all other limits.
  */
 function lengthOf(data: Uint8ArrayList): number {
-  // If the length is incomplete, return 0. The decoder then waits, because it lacks the bytes even for an
-  // empty frame.
+  // If the length prefix is incomplete, return 0. The decoder then waits for more bytes, because even a frame
+  // of length 0 needs the whole prefix.
   if (data.byteLength < LENGTH_BYTES) return 0
   const length = data.getUint16(0)
   if (length <= TAG_BYTES) throw new NetworkError('malformed', 'an encrypted frame is empty')

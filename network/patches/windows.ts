@@ -1,7 +1,7 @@
 /**
  * Sends fewer window updates on yamux streams. The library answers each frame of data with an update, so
  * every gossip message costs two frames. But the peer needs an update only before its window is used up. Here
- * it gets one when half of it is used, as other implementations of yamux do.
+ * the peer gets an update when half of its window is used, as other implementations of yamux do.
  */
 import type { Stream, StreamMuxer } from '@libp2p/interface'
 import { internalsOf } from './internals.ts'
@@ -16,13 +16,16 @@ interface Windowed {
 }
 
 interface Muxer {
-  /** Gets each stream that the peer opens, before anything is read. An event listener would come too late. */
+  /**
+   * Called with each stream that the peer opens, before anything is read from it. An event listener would be
+   * called too late.
+   */
   onRemoteStream(stream: Stream): void
 }
 
 /**
- * The library's number for the state of a stream whose opening both sides have acknowledged. Before that, an
- * update carries the acknowledgement.
+ * The library's number for the state of a stream whose opening both sides have acknowledged. In earlier
+ * states no window update may be skipped, because the update carries the acknowledgement.
  */
 const ESTABLISHED = 3
 

@@ -1,8 +1,8 @@
 /**
- * Shares the thread between connections. Node.js hands over up to 2 MiB of a socket at once, which may be
- * 170,000 frames. Here a connection that has caused TURN_WORK stops reading and waits in a line, which slows
- * its sender down. Hosts take turns, because one of them may have hundreds of connections.
- * The standard WebSocket of browsers cannot pause, so a page never waits.
+ * Shares the thread between connections. Node.js delivers up to 2 MiB from a socket at once, which may be
+ * 170,000 frames. So once a connection has caused TURN_WORK units of work, it stops reading and waits for its
+ * next turn, which slows its sender down. Turns go to hosts rather than connections, because one host may
+ * have hundreds of connections. A browser's WebSocket cannot pause, so connections in a page never wait.
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -25,7 +25,7 @@ interface WebSocketConnection {
   sendReset(): void
 }
 
-/** A socket of TCP, of the package ws or of a browser. */
+/** A TCP socket, a WebSocket of the package ws, or a browser's WebSocket. */
 interface Socket {
   readonly bufferedAmount?: number
   pause?(): void
@@ -36,7 +36,7 @@ interface Socket {
   close?(): void
 }
 
-/** The connection of a transport, as the multiplexer sees it. */
+/** The controls with which the multiplexer paces a transport's connection. */
 export interface Wire {
   isWaiting(): boolean
   spend(work: number): void
@@ -49,10 +49,10 @@ export interface Wire {
 }
 
 const wires = new WeakMap<object, Wire>()
-/** The waiting connections of each host. The host that was served last comes last. */
+/** The waiting connections of each host. The most recently served host is last in the map. */
 const lines = new Map<string, (() => void)[]>()
 
-/** Returns the wire of a connection that has passed {@link paced}. */
+/** Returns the `Wire` of a connection that {@link paced} has patched. */
 export function wireOf(connection: object): Wire {
   const wire = wires.get(connection)
   assert(wire !== undefined, 'each connection is paced from its start')
@@ -94,12 +94,13 @@ export function paced<C extends MessageStream>(connection: C): C {
   const take = inside.onData.bind(inside)
   inside.onData = (data) => {
     take(data)
-    // The frames of the handshake are not counted, so each two bytes count as a frame.
+    // During the handshake the multiplexer does not count frames yet, so count every two bytes as one frame.
     spend(onTurn === undefined ? 1 + data.byteLength / 2 : 1)
   }
   if (web !== undefined) {
     for (const event of ['ping', 'pong'] as const) socket.on?.(event, () => spend(1))
-    // The library closes with a code that is not allowed, so the socket would stay open.
+    // Reset the socket ourselves. The library would use a close code that WebSockets forbid, so the socket
+    // would stay open.
     web.sendReset = () => (socket.terminate ?? socket.close)?.call(socket)
   } else cutAfterEnd(socket)
   limitReplies(connection, MAX_CONNECTION_REPLIES, () => onTurn !== undefined)
@@ -122,8 +123,9 @@ function webSocketInternals(connection: object): WebSocketConnection {
 }
 
 /**
- * Destroys a TCP socket soon after the peer has closed its half. libp2p then forgets the connection. If the
- * peer does not read, the socket and its unsent data would stay forever, outside all limits.
+ * Destroys a TCP socket soon after the peer has closed its sending half, because libp2p forgets the
+ * connection at that point. Otherwise, if the peer never reads, the socket and its unsent data would stay
+ * forever, outside all limits.
  */
 function cutAfterEnd(socket: Socket): void {
   socket.on?.('end', () => {
@@ -134,7 +136,7 @@ function cutAfterEnd(socket: Socket): void {
 
 function nextTurn(): void {
   const turns: (() => void)[] = []
-  // The loop also visits a host that it has put back.
+  // A host with more waiting connections is put back at the end of the map, where this loop visits it again.
   for (const [host, line] of lines) {
     lines.delete(host)
     turns.push(line.shift()!)
@@ -145,7 +147,10 @@ function nextTurn(): void {
   for (const goOn of turns) goOn()
 }
 
-/** Ends a negotiation that needs too many replies. Multistream-select would answer all proposals. */
+/**
+ * Ends a protocol negotiation that needs more than `max` replies. Multistream-select would answer any number
+ * of proposals.
+ */
 export function limitReplies(stream: MessageStream, max: number, isAgreed: () => boolean): void {
   const send = stream.send.bind(stream)
   let replies = 0

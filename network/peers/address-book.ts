@@ -1,6 +1,6 @@
 /**
- * Stores the addresses of kept peers, and the addresses that have answered a dial. Only the latter are
- * limited: a full book forgets the oldest peer. A kept address is never evicted, because a cheat can list
+ * Stores the addresses of kept peers, and the addresses that have answered a dial. The number of dialled
+ * peers is limited: a full book forgets the oldest. A kept address is never evicted, because a cheat can list
  * many addresses under an honest peer's id. Addresses that peers report are not stored.
  */
 
@@ -10,11 +10,14 @@ import { peerAt } from './addresses.ts'
 
 export interface AddressBook {
   add(peer: PeerName, address: string): void
-  /** Replaces the kept addresses and returns their peers. Throws and changes nothing if one is malformed. */
+  /**
+   * Replaces the addresses of the kept peers, and returns these peers. Throws and changes nothing if an
+   * address is malformed.
+   */
   keep(addresses: readonly string[]): ReadonlySet<PeerName>
   /**
-   * Returns a peer's addresses: those that have answered, newest first, and then the kept ones in their
-   * order.
+   * Returns a peer's addresses: first the addresses that have answered a dial, newest first, then the kept
+   * addresses in their given order.
    */
   of(peer: PeerName): readonly string[]
 }

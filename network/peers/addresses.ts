@@ -31,7 +31,10 @@ export function peerAt(address: string): PeerName {
 /** Matches the protocols of a dialable address: TCP or WebSockets on a host, or a `dnsaddr` name. */
 const DIALLED = /^(?:(?:ip6zone\/)?(?:ip[46]|dns[46]?)\/tcp(?:\/(?:tls|sni|wss?|http-path))*|dnsaddr)\/p2p$/
 
-/** Returns the peer id of a dialable address in its usual spelling, or undefined for any other address. */
+/**
+ * Returns the peer id of a dialable address. Undefined if the address is not dialable, or does not spell the
+ * peer id in its usual form.
+ */
 export function usablePeerAt(address: string): PeerName | undefined {
   try {
     const parts = multiaddr(address).getComponents()
@@ -44,7 +47,8 @@ export function usablePeerAt(address: string): PeerName | undefined {
 }
 
 /**
- * Returns a validator's dialable addresses. Keeps only those with the first peer id, so that it is one peer.
+ * Returns a validator's dialable addresses. Keeps only the addresses with the same peer id as the first
+ * dialable one, so that a validator cannot pose as several peers.
  */
 export function usableAddresses(addresses: readonly string[]): readonly string[] {
   const peers = addresses.map(usablePeerAt)
@@ -78,7 +82,7 @@ export function listenSocket(address: string): Socket | undefined {
   }
 }
 
-/** Whether an address uses WebSockets, encrypted or not. Browsers can dial no others. */
+/** Whether an address uses WebSockets, encrypted or not. Browsers can dial only such addresses. */
 export function isWebSocket(address: string): boolean {
   try {
     return multiaddr(address)
@@ -90,7 +94,8 @@ export function isWebSocket(address: string): boolean {
 }
 
 /**
- * Removes WebSocket addresses, because Node.js works better with TCP. If there are no others, returns all.
+ * Removes WebSocket addresses, because Node.js works better with TCP. If all addresses are WebSockets, keeps
+ * them.
  */
 export function withoutWebSockets(addresses: readonly string[]): readonly string[] {
   const others = addresses.filter((address) => !isWebSocket(address))

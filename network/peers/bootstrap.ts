@@ -1,6 +1,6 @@
 /**
- * Keeps a connection to a peer in the settings or the genesis file. Redials a lost one for ever, with growing
- * waits.
+ * Keeps a connection to a peer that the settings or the genesis file name. If the connection is lost, redials
+ * for ever, with growing pauses.
  */
 import { CONNECTION_CHECK_MS, REDIAL_CAP_MS, REDIAL_FIRST_MS } from '../limits.ts'
 

@@ -1,7 +1,8 @@
 /**
- * Dials addresses independently of each other. libp2p's own queue joins all dials with the same peer id and
- * tries their addresses in turn. So a cheat could list a silent address under an honest peer's id, and use up
- * that peer's time. The key exchange checks the peer id, so a dial fails if another peer answers.
+ * Dials addresses independently of each other. libp2p's own queue merges all dials with the same peer id and
+ * tries their addresses in turn. With that queue, a cheat could list a silent address under an honest peer's
+ * id, and use up the time allowed for dialling that peer. The key exchange checks the peer id, so a dial
+ * fails if another peer answers.
  */
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -19,8 +20,8 @@ interface Attempt {
 }
 
 /**
- * Creates the function that dials. Concurrent dials of one address share an attempt, until the last caller
- * gives up.
+ * Creates the function that dials. Concurrent dials of one address share one attempt, which is cancelled only
+ * when all its callers have given up.
  */
 export function createDial({ libp2p, direct }: Node): Dial {
   const attempts = new Map<string, Attempt>()
@@ -34,7 +35,8 @@ export function createDial({ libp2p, direct }: Node): Dial {
   return async (target, signal) => {
     signal.throwIfAborted()
     const address = `${target}`
-    // Only libp2p's queue resolves /dnsaddr, and finds duplicate connections to an address without a peer id.
+    // Use libp2p's queue for two cases that only it handles: resolving /dnsaddr, and finding an existing
+    // connection to an address without a peer id.
     if (peerOf(target) === undefined || address.startsWith('/dnsaddr/'))
       return libp2p.dial(target, { signal })
     const attempt = attempts.get(address) ?? begin(target)

@@ -14,7 +14,7 @@ const PREFIX = 'dnsaddr='
 /** Reads the TXT records of a name. Each is a list of strings. */
 type ReadTexts = (name: string, signal?: AbortSignal) => Promise<readonly (readonly string[])[]>
 
-/** Returns a resolver that takes the first few addresses of a name, and follows no reference. */
+/** Returns a resolver that takes the first few addresses of a name, and ignores references to other names. */
 export function dnsaddrResolvers(readTexts: ReadTexts = readTextsFromDns): Resolvers {
   const resolve = async (address: Multiaddr, options?: { signal?: AbortSignal }): Promise<Multiaddr[]> => {
     const peer = peerOf(address)

@@ -1,12 +1,13 @@
 /**
- * Tries several addresses of one peer, some of which may be dead. Each attempt starts a moment after the
- * previous one, or as soon as that has failed, and the first success wins, as RFC 8305 does for the addresses
- * of a name. A silent address costs only that moment, and a slow one keeps its full time.
+ * Tries several addresses of one peer, some of which may be dead, as RFC 8305 does for the addresses of a
+ * name. Each attempt starts `headStartMs` after the previous attempt, or as soon as the previous attempt
+ * fails. The first success wins. So a silent address delays the next by only `headStartMs`, and a slow
+ * address still gets its full time.
  */
 
 /**
- * Resolves to the first result and aborts the other attempts. If all fail, rejects with an AggregateError, or
- * with the only error.
+ * Resolves to the first successful result and aborts the other attempts. If all attempts fail, rejects with
+ * an AggregateError or, for a single target, with its error.
  */
 export function firstAnswer<A, T>(
   targets: readonly A[],

@@ -2,8 +2,8 @@
  * The connected peers. Every new connection must identify as a member of the same network, otherwise it is
  * closed; the name of the identify protocol contains the network id. Peers that scores.ts denies are refused.
  * A connection whose gossip stream broke is closed and opened again, because gossipsub does not reopen a
- * stream by itself. Silent peers are disconnected (pings.ts), and idle ones too if there are too many
- * connections (room.ts).
+ * stream by itself. Silent peers are disconnected (pings.ts). Idle peers are disconnected if there are too
+ * many connections (room.ts).
  */
 import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -48,9 +48,11 @@ export class Membership {
     this.#dial = createDial(options.node)
     const { libp2p } = options.node
     libp2p.addEventListener('connection:open', ({ detail }) => {
-      // libp2p does not report the end of a connection that closed right after its handshake.
+      // Record only open connections. libp2p reports no disconnect for a connection that closed right after
+      // its handshake, so its entry would never be removed.
       if (detail.status === 'open') this.#usedAt.set(detail.remotePeer.toString(), monotonic())
-      // libp2p lists the connection only after it has sent this event to all listeners.
+      // Defer the check, because libp2p lists the new connection only after it has sent this event to all
+      // listeners.
       queueMicrotask(() => this.#makeRoom())
       this.#identify(detail).catch(() => undefined)
     })
@@ -69,7 +71,7 @@ export class Membership {
     this.#members.clear()
   }
 
-  /** Records that a peer was useful just now: it asked, answered, or sent new gossip. */
+  /** Records that a peer was useful just now: it sent a request, an answer or new gossip. */
   wasOfUse(peer: PeerName): void {
     if (this.#usedAt.has(peer)) this.#usedAt.set(peer, monotonic())
   }
@@ -84,7 +86,10 @@ export class Membership {
     for (const connection of this.#connectionsTo(peer)) hangUp(connection, 'the peer is let go')
   }
 
-  /** Tells libp2p whether a peer is important now. */
+  /**
+   * Tells libp2p whether a peer is important, so that libp2p does not pick its connections first when it
+   * closes some.
+   */
   weigh(peer: PeerName): void {
     const { node, isImportant } = this.#options
     const id = toPeerId(peer)
@@ -127,7 +132,7 @@ export class Membership {
     const dial = async (target: Multiaddr, ended: AbortSignal): Promise<[Connection, Multiaddr?]> => {
       const open = peer === undefined ? undefined : this.#connectionsTo(peer).find(isOpen)
       if (open !== undefined) return [open]
-      // Each address has the full time, counted from its own start.
+      // Restart the deadline, so that each address gets the full time from the start of its own attempt.
       deadline.restart()
       return [await this.#dial(target, ended), target]
     }
@@ -148,7 +153,8 @@ export class Membership {
   /** Closes connections whose gossip stream broke. Runs until the host stops. */
   async watchGossip(): Promise<void> {
     const { stopping, gossipCheckMs, log } = this.#options
-    // A stream must be missing at two checks in a row, because it may just be opening.
+    // The peers whose gossip stream was missing at the last check. A stream must be missing twice in a row,
+    // because it may just be opening.
     const suspects = new Set<PeerName>()
     while (!stopping.aborted) {
       await sleep(gossipCheckMs, stopping).catch(() => undefined)
@@ -246,8 +252,8 @@ export class Membership {
 }
 
 /**
- * Describes a peer. Keeps only usable addresses with its own id, because the peer chooses them and operators
- * read them.
+ * Describes a peer from its identify message. Keeps only usable addresses with the peer's own id, because the
+ * peer can report any text and operators read these addresses.
  */
 function peerFrom({ listenAddrs, connection }: IdentifyResult): Peer {
   const id = connection.remotePeer.toString()
@@ -272,7 +278,10 @@ function isRequest({ protocol }: Stream): boolean {
   return (protocol.split('/')[3] ?? '') in PROTOCOL_LIMITS
 }
 
-/** Whether a peer supports gossip but we cannot write to it. Gossipsub closes only our half of a stream. */
+/**
+ * Whether a peer supports gossip, but this host has no writable gossip stream to it. A broken stream may
+ * still exist, because gossipsub closes only our half.
+ */
 function hasBrokenGossip(connections: readonly Connection[], identity: IdentifyResult): boolean {
   const isGossip = (protocol: string): boolean => protocol.startsWith('/meshsub/')
   if (!identity.protocols.some(isGossip)) return false

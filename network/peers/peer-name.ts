@@ -1,7 +1,7 @@
 /**
- * Computes the peer id of an Ed25519 key without libp2p, for programs that need only the name. By libp2p's
- * specification of peer ids, it is the base58 form of the identity multihash (0x00, length) of the key's
- * protobuf (type 1: Ed25519; 32 bytes).
+ * Computes the peer id of an Ed25519 key without libp2p, for programs that need only the name. libp2p
+ * specifies three steps: encode the key as a protobuf (type 1 for Ed25519, then 32 bytes), prefix it with
+ * 0x00 and its length (the identity multihash), and write the result in base58.
  */
 
 import { assert, bigEndian, concat } from '../../core/base/index.ts'

@@ -1,9 +1,11 @@
 /**
- * Finds connections whose peer is silent. libp2p's own monitor also closes good connections: all of them if
- * the wall clock is set back by an hour, and any whose peer pauses for ten seconds, because it sends a second
- * ping but allows only one.
+ * Finds connections whose peer is silent. This replaces libp2p's own monitor, which also closes good
+ * connections. That monitor closes all connections if the wall clock is set back by an hour. It also closes a
+ * connection whose peer pauses for ten seconds, because it then sends a second ping although only one is
+ * allowed.
  *
- * Silence is counted in checks, not in time, so that a node that was suspended does not blame its peers.
+ * Silence is measured by the number of checks, not by the clock, so that a node that was suspended does not
+ * blame its peers.
  */
 import type { Connection, Libp2p } from '@libp2p/interface'
 import { randomBytes } from '@noble/hashes/utils.js'
@@ -24,7 +26,7 @@ export interface Pinging<C extends object> {
 const LOOKS_BEFORE_PING: number = PING_INTERVAL_MS / CONNECTION_CHECK_MS
 const LOOKS_BEFORE_END: number = LOOKS_BEFORE_PING + PING_TIMEOUT_MS / CONNECTION_CHECK_MS
 
-/** Checks all connections every CONNECTION_CHECK_MS. Returns a function that ends this. */
+/** Checks all connections every CONNECTION_CHECK_MS. Returns a function that stops the checks. */
 export function watchSilence<C extends object>({ connections, ping, onSilent }: Pinging<C>): () => void {
   const silences = new WeakMap<C, number>()
   const pinged = new WeakSet<C>()
@@ -86,7 +88,7 @@ async function ping(
     onAnswer(performance.now() - startedAt)
     return true
   } catch (error) {
-    // A peer that refuses the stream is alive too.
+    // A peer that refuses the ping stream has responded, so it is alive.
     return error instanceof Error && ['UnsupportedProtocolError', 'StreamResetError'].includes(error.name)
   }
 }

@@ -2,9 +2,9 @@
  * Chooses which connection to close when there are too many, so that idle connections never shut out new
  * ones.
  *
- * Connections to peers with kept addresses, such as validators, stay. Among the rest, a host with more than
- * its share loses a connection first. Otherwise the least recently useful peer is closed. A peer is useful
- * when it asks, answers or sends new gossip.
+ * Connections to kept peers, such as validators, stay open. Among the other connections, a host with more
+ * than its share loses one first. Otherwise the least recently useful peer loses its connection. A peer is
+ * useful when it sends a request, an answer or new gossip.
  */
 import type { Connection, MultiaddrConnection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -17,7 +17,8 @@ export interface Candidate {
 }
 
 /**
- * Picks the connection to close, or undefined if all are kept. A host with more than `share` loses one first.
+ * Picks the connection to close; undefined if all belong to kept peers. A host with more than `share`
+ * connections loses one first.
  */
 export function firstToLeave<T extends Candidate>(connections: readonly T[], share: number): T | undefined {
   const others = connections.filter(({ isKept }) => !isKept)
@@ -46,11 +47,11 @@ export function hostOfIp(value: string): string {
 }
 
 /**
- * Limits each host's connections that have not proved their peer id yet, because all hosts share these
- * places.
+ * Limits how many connections of one host may be waiting to prove their peer id, because all hosts share one
+ * limit on such connections.
  */
 export interface PendingLimit {
-  /** Admits a new connection. Returns false if its host has too many. */
+  /** Admits a new connection. Returns false if its host already has too many pending connections. */
   enter(connection: MultiaddrConnection): boolean
   /**
    * Records that the connection has proved its peer id. Connections that close before that are removed

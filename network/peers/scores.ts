@@ -1,6 +1,6 @@
 /**
- * The score book: points for peers that break rules. At the threshold, a peer is refused for a while, and
- * then starts again from zero.
+ * The score book, which records penalty points for peers that break rules. A peer that reaches the threshold
+ * is refused for a while, and then starts again from zero.
  */
 import { DENY_MS, MAX_SCORED_PEERS, SCORE_HALF_LIFE_MS, SCORE_THRESHOLD } from '../limits.ts'
 import type { PeerName } from '../types.ts'

@@ -1,4 +1,4 @@
-/** Limits the sockets of a server, so that one host cannot keep the others out by taking all places. */
+/** Limits the sockets of a server, so that one host cannot keep other hosts out by taking all sockets. */
 import { hostOfIp } from './room.ts'
 
 interface Socket {
@@ -8,9 +8,9 @@ interface Socket {
 }
 
 /**
- * Limits a server to `max` sockets. One host, such as a proxy, may have all of them while no other needs any.
- * On a full server, a new socket replaces the oldest one of the host that has the most. If the new socket's
- * own host has about as many, it is closed instead.
+ * Limits a server to `max` sockets. One host, such as a proxy, may use all of them as long as no other host
+ * needs any. When the server is full, a new socket replaces the oldest socket of the host that has the most.
+ * If that host has at most one socket more than the new socket's host, the new socket is closed instead.
  */
 export function shareSockets(
   server: { on(event: 'connection', listener: (socket: Socket) => void): unknown },

@@ -1,7 +1,7 @@
 /**
  * Limits how many requests of one protocol are answered at once, in total and for each peer (T32). Kept peers
  * do not count towards the total, so that strangers who read slowly cannot keep validators from asking each
- * other. Hosts share the total (`places.ts`).
+ * other. `places.ts` divides the total among hosts.
  */
 
 import type { ProtocolLimits } from '../protocols.ts'
@@ -11,12 +11,13 @@ import { displace, type Holder } from './places.ts'
 export interface Admission {
   enter(peer: PeerName, holder?: Holder): boolean
   /**
-   * Frees the place that `enter` gave for these arguments. Does nothing if the request has lost its place.
+   * Frees the place that `enter` gave for these arguments. Does nothing if another request has taken the
+   * place.
    */
   leave(peer: PeerName, holder?: Holder): void
 }
 
-/** Requests from unknown hosts all count as one host's. */
+/** All requests whose host is unknown count as coming from one host. */
 const UNKNOWN: Holder = { host: '', end: () => undefined }
 
 export function createAdmission(limits: ProtocolLimits, isKept: IsKept = () => false): Admission {

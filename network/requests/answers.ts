@@ -1,7 +1,9 @@
 /**
  * The frames of an answer. The first byte of a frame tells its kind, so that the asking peer can distinguish
- * a complete answer, a refusal and an answer that broke off. 0: a chunk follows. 1: the answer is complete.
- * 2: refused; a text for people follows.
+ * a complete answer, a refusal and an answer that broke off. The kinds:
+ * - 0: a chunk follows
+ * - 1: the answer is complete
+ * - 2: the request is refused, and a text for people follows
  */
 import { concat, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { type Deadline, untilAborted } from '../deadline.ts'
@@ -54,7 +56,7 @@ export async function* answerFrames(
 
 /**
  * Decodes the chunks of an answer. Throws if the answer is incomplete or exceeds the limits. The deadline
- * covers the peer's silence.
+ * runs only while waiting for the peer.
  */
 export async function* readAnswer(
   frames: AsyncIterable<Uint8Array>,
@@ -101,8 +103,8 @@ function printable(bytes: Uint8Array): string {
 }
 
 /**
- * Takes a turn on the thread before each chunk is made and again before it is sent, because making it may
- * wait for the disk, and sending it for the reader.
+ * Takes a turn on the thread before each chunk is made, and again before the chunk is sent. Any wait ends a
+ * turn: making a chunk may wait for the disk, and sending it may wait for the reader.
  */
 export async function* inTurns(
   answer: () => AsyncIterable<Uint8Array>,

@@ -1,13 +1,13 @@
 /**
- * Streams on which a request leaves at once, together with the name of its protocol. Otherwise a host first
+ * *Early streams* send a request at once, together with the name of its protocol. Otherwise a host first
  * waits until the peer agrees to the protocol, which costs one more round trip for each request. libp2p has
  * the option `negotiateFully: false` for this, but version 3.5.2 ignores it unless patched
  * (`patches/muxer.ts`).
  *
  * Such a stream begins with the lines of multistream-select
- * (https://github.com/multiformats/multistream-select), each after its length like a frame of a request: the
- * version, then the protocol. The peer answers with the same lines, or with `na` if it does not speak the
- * protocol. Then its answer follows.
+ * (https://github.com/multiformats/multistream-select): first the version, then the protocol. Like a
+ * request's frame, each line has a length prefix. The peer answers with the same lines, or with `na` if it
+ * does not speak the protocol. The answer to the request follows these lines.
  */
 import type { NewStreamOptions } from '@libp2p/interface'
 import { fromUtf8, utf8 } from '../../core/base/index.ts'
@@ -15,7 +15,10 @@ import { NetworkError } from '../types.ts'
 
 const VERSION = '/multistream/1.0.0'
 
-/** Asks libp2p for a stream that begins with {@link choiceOf}. */
+/**
+ * The option that makes libp2p skip the protocol negotiation. The caller must begin the stream with the
+ * frames of {@link choiceOf}.
+ */
 export const EARLY: Pick<NewStreamOptions, 'negotiateFully'> = { negotiateFully: false }
 
 /** Returns the frames with which an early stream begins. */
@@ -24,8 +27,8 @@ export function choiceOf(protocol: string): readonly Uint8Array[] {
 }
 
 /**
- * Yields the frames after the peer's agreement, and calls `onAgreed` before them. Throws a NetworkError if
- * the peer does not agree.
+ * Reads the peer's agreement to the protocol, calls `onAgreed`, and then yields the remaining frames. Throws
+ * a NetworkError if the peer does not agree.
  */
 export async function* afterAgreement(
   frames: AsyncIterable<Uint8Array>,

@@ -1,6 +1,6 @@
 /**
- * Combines small pieces of an answer that are available at the same time. Each send has a fixed cost, about
- * that of some kilobytes.
+ * Combines small pieces of an answer that are available at the same time. Each send has a fixed overhead,
+ * which is about the cost of sending some kilobytes.
  */
 import { Uint8ArrayList } from 'uint8arraylist'
 import { GATHERED_BYTES } from '../limits.ts'
@@ -8,8 +8,8 @@ import { GATHERED_BYTES } from '../limits.ts'
 const LATER = Symbol('later')
 
 /**
- * Yields the same bytes, gathered until they reach GATHERED_BYTES. Waits at most one turn of the event loop
- * for more.
+ * Yields the source's bytes, combined into pieces of about GATHERED_BYTES. Waits at most one turn of the
+ * event loop for more bytes.
  */
 export async function* gathered(
   source: AsyncIterable<Uint8Array | Uint8ArrayList>,
@@ -33,7 +33,7 @@ export async function* gathered(
       if (pieces.byteLength > 0) yield pieces
     }
   } finally {
-    // Await neither, because the result is no longer needed and the source may hang.
+    // Do not await `next` or `return`, because their results are no longer needed and the source may hang.
     next.catch(() => undefined)
     if (!isDone) iterator.return?.()?.catch(() => undefined)
   }

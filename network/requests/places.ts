@@ -1,10 +1,10 @@
 /**
- * Shares the places of requests among hosts. Limits for each peer are not enough, because peer ids cost
- * nothing and a slow reader keeps its place.
+ * Divides the limited number of concurrent requests (*places*) among hosts. A limit for each peer is not
+ * enough, because anyone can create many peer ids, and a peer that reads slowly keeps its place.
  */
 import { NetworkError } from '../types.ts'
 
-/** A request that has a place. */
+/** A request that occupies one of the places for concurrent requests. */
 export interface Holder {
   readonly host: string
   /** Ends the request, because another host gets its place. */
@@ -12,8 +12,9 @@ export interface Holder {
 }
 
 /**
- * Frees a place for `host` when all are taken: ends and returns the newest request of the host with the most
- * places. Returns undefined if `host` has about as many, so a host never loses its only place.
+ * Frees a place for `host` when all places are taken: ends and returns the newest request of the host with
+ * the most places. Returns undefined if that host has at most one place more than `host`, so a host never
+ * loses its only place.
  */
 export function displace<T extends Holder>(holders: Iterable<T>, host: string): T | undefined {
   const ofHosts = new Map<string, T[]>()

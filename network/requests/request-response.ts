@@ -16,7 +16,7 @@ import { afterAgreement, choiceOf } from './early-streams.ts'
 import { gathered } from './gathered.ts'
 import { bytesOf, send, sendAll } from './stream-bytes.ts'
 
-/** The maximum length of a prefix. 4 bytes are enough for lengths up to 256 MiB. */
+/** Maximum bytes of a frame's length prefix. 4 bytes are enough for lengths up to 256 MiB. */
 const MAX_PREFIX_BYTES = 4
 
 /** Yields the frames of a stream, copied out of the connection's buffers. */
@@ -33,8 +33,8 @@ async function* copies(frames: AsyncIterable<Uint8ArrayList>): AsyncGenerator<Ui
 }
 
 /**
- * Sends a request over a new early stream and yields the chunks of the answer. Any of the signals ends it.
- * Throws only NetworkErrors.
+ * Sends a request over a new early stream and yields the chunks of the answer. Aborting any of the signals
+ * ends the request. Throws only NetworkErrors.
  */
 export async function* ask(
   what: string,
@@ -57,15 +57,16 @@ export async function* ask(
     // Must listen before the request is sent, because the whole answer may arrive before `send` returns.
     const frames = framesOf(stream, maxFrameBytes(limits), signal)
     await send(stream, encode([...choiceOf(protocol), request]), signal)
-    // Older releases lose a request if our end closes before they have agreed to the protocol.
+    // Close our half only after the peer has agreed to the protocol. Older releases lose the request if it
+    // closes earlier.
     const close = (): Promise<void> => stream!.close({ signal })
     yield* readAnswer(afterAgreement(frames, protocol, what, close), limits, deadline)
   } catch (error) {
     throw framingError(error, what) ?? asNetworkError(error, what, deadline.signal)
   } finally {
     deadline.stop()
-    // The answer is complete, broken or no longer wanted. Abort the stream, so that nothing remains whatever
-    // the peer still sends.
+    // The answer is complete, broken or no longer wanted. Abort the stream, so that it is released even if
+    // the peer keeps sending.
     if (stream !== undefined && stream.status !== 'closed')
       stream.abort(new Error('the answer is not read further'))
   }
@@ -77,7 +78,7 @@ export interface Served {
   readonly limits: ProtocolLimits
   /** Aborted when the host stops. */
   readonly signal: AbortSignal
-  /** Aborted when the request loses its place. */
+  /** Aborted when another host's request takes this request's place (`places.ts`). */
   readonly displaced?: AbortSignal
   /** Called if the handler fails, which is our own fault. */
   readonly onFailure: (error: unknown) => void

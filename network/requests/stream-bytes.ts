@@ -2,8 +2,8 @@
  * Reads and writes the bytes of a libp2p stream with back-pressure.
  *
  * The stream's own iterator is not used because it stores all received data in an unbounded list, however
- * slow the reader is. Its `onDrain` is not used because it stays resolved after the first time, so that a
- * second wait would not wait (libp2p 3.5.2).
+ * slow the reader is. The stream's `onDrain` is not used because it stays resolved after the first drain, so
+ * a second wait would end at once (libp2p 3.5.2).
  */
 import type { Stream, StreamCloseEvent, StreamMessageEvent } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
@@ -17,7 +17,7 @@ type Bytes = Uint8Array | Uint8ArrayList
  * closes first, even in an orderly way.
  */
 export function bytesOf(stream: Stream, signal: AbortSignal): AsyncGenerator<Bytes> {
-  // A list merges small pieces (pieces.ts).
+  // Use a `Uint8ArrayList`, because `patches/pieces.ts` makes it merge small pieces.
   const queue = new Uint8ArrayList()
   const state: Arrivals = {
     isEnded: stream.readableEnded || stream.readStatus === 'closed',
@@ -67,8 +67,9 @@ function pauseIfFull(stream: Stream, queue: Uint8ArrayList): void {
 }
 
 /**
- * Resumes a paused stream, and only afterwards pauses it again if needed. `stream.resume` ends by telling the
- * sender to go on, so a pause during it would not stop the sender, and the stream's buffer would overflow.
+ * Resumes a paused stream, and pauses it again only afterwards, if the queue is full. `stream.resume` ends by
+ * telling the sender to continue. A pause during that call would therefore not stop the sender, and the
+ * stream's buffer would overflow.
  */
 function resume(stream: Stream, queue: Uint8ArrayList, state: Arrivals): void {
   state.isResuming = true
@@ -86,7 +87,7 @@ async function* drain(
 ): AsyncGenerator<Bytes> {
   try {
     while (true) {
-      // A paused stream may still hold the last bytes before its end, so read these first.
+      // A paused stream may still hold its last bytes, so resume it before checking whether it has ended.
       if (queue.length === 0 && stream.readStatus === 'paused') resume(stream, queue, state)
       const [next] = queue
       if (next !== undefined) {
@@ -111,7 +112,7 @@ async function* drain(
   }
 }
 
-/** Sends all pieces, each after the one before has left. Calls `onSent` after each piece. */
+/** Sends all pieces, and waits whenever the stream's buffer is full. Calls `onSent` after each piece. */
 export async function send(
   stream: Stream,
   source: AsyncIterable<Bytes> | Iterable<Bytes>,

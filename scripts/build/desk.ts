@@ -1,6 +1,6 @@
 /**
- * Builds what the pages of the clerk's desk load into `dist/desk/`: a style, a script and the icon, and the
- * voters' page for drafts.
+ * Builds `dist/desk/`, the files that the clerk's desk serves: its style, script and icon, and the voters'
+ * page for trying out drafts.
  */
 import { join } from 'node:path'
 import { build } from 'esbuild'

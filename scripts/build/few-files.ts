@@ -1,10 +1,11 @@
 /**
- * Keeps the number of files small that a page loads. esbuild makes a file for each set of modules that some
- * parts of a page share. On a telephone, a further file costs more time than its bytes, because browsers load
- * only six at once from a server.
+ * Reduces the number of files that a page loads. esbuild makes a separate file for each set of modules that
+ * several lazily loaded parts share. On a phone, an extra file costs more time than its bytes do, because
+ * browsers load only six files at once from a server.
  *
- * So each part that is loaded later also imports all that the parts before it import. The page has these
- * modules already, and esbuild puts them into one file for each part.
+ * So this plugin makes each lazily loaded part also import every module that the earlier parts import. The
+ * page has already loaded these modules, so the imports cost nothing, and esbuild then makes one file for
+ * each part.
  */
 import { readFile } from 'node:fs/promises'
 import { dirname, join, relative, sep } from 'node:path'
@@ -14,19 +15,20 @@ import { ROOT } from './settings.ts'
 const IMPORT = /^(?:import|export) (?!type\b)(?:[^']* from )?'(\.[^']+)'/gm
 
 /**
- * Returns the plugin for a page that loads the modules `first` and `next`, and then parts of the folders of
- * the page or of `next`.
+ * Returns the plugin for a page that loads the module `first`, then the module `next`, and further parts on
+ * demand.
  */
 export function fewFiles(first: string, next: string): Plugin {
   return {
     name: 'few-files',
     setup: async ({ initialOptions, onResolve, onLoad, resolve }) => {
-      // Nothing is used of these imports. They only say which parts have which modules.
+      // The added imports bind no names, so silence esbuild's warning. They only steer how modules are
+      // grouped into files.
       initialOptions.logOverride = { 'ignored-bare-import': 'silent' }
       const [ofFirst, ofNext] = await Promise.all([first, next].map(importsOf))
-      // Modules that package.json keeps out of browsers must stay empty.
+      // Modules that `browser` in package.json excludes must stay empty, so they get no added imports.
       const { browser } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'))
-      /** The modules that a part can take for granted. */
+      /** For each lazily loaded part, the modules that the page has already loaded by then. */
       const known = new Map([[join(ROOT, next), ofFirst]])
       onResolve({ filter: /^\./ }, async ({ path, pluginData, ...from }) => {
         if (from.kind !== 'dynamic-import' || pluginData === known) return undefined
@@ -52,14 +54,17 @@ export function fewFiles(first: string, next: string): Plugin {
   }
 }
 
-/** Returns the paths of the modules that a module imports, but not those of types. */
+/** Returns the paths of the modules that a module imports, without type-only imports. */
 async function importsOf(module: string): Promise<readonly string[]> {
   const path = join(ROOT, module)
   const text = await readFile(path, 'utf8')
   return [...text.matchAll(IMPORT)].map(([, imported = '']) => join(dirname(path), imported))
 }
 
-/** Relative paths, because the names of files depend on what they contain before they are bundled. */
+/**
+ * Returns a relative import path. Bundled files are named by a hash of their source text, which must not
+ * contain this machine's paths.
+ */
 function pathFrom(importer: string, module: string): string {
   return `${relative(dirname(importer), module).replaceAll(sep, '/')}`.replace(/^(?!\.)/, './')
 }

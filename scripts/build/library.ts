@@ -39,8 +39,9 @@ const BUILTINS: Plugin = {
 }
 
 /**
- * Adds the kernel to the browser entries for verification, whose functions are synchronous and cannot wait
- * for it. Other pages load it on demand (`core/crypto/kernel/start-in-pages.ts`).
+ * Bundles the kernel into the browser entries that verify, because their functions are synchronous and cannot
+ * wait for the kernel to load. Other pages load the kernel on demand
+ * (`core/crypto/kernel/start-in-pages.ts`).
  */
 const WITH_KERNEL: Plugin = {
   name: 'with-kernel',

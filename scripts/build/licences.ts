@@ -64,7 +64,8 @@ interface Manifest {
 }
 
 /**
- * Writes the licences of all packages to which these files belong. Fails if one is missing or not allowed.
+ * Writes the licences of all packages to which these files belong. Fails if a licence is missing or not
+ * allowed.
  */
 export async function writeLicences(files: readonly string[]): Promise<void> {
   await writeFile(join(ROOT, 'dist/licences.txt'), licencesOf(files))

@@ -25,12 +25,16 @@ const TARGET = `${SOURCE}/compiled`
 const STAMP = `${TARGET}/inputs.txt`
 
 /**
- * The client may import no app, so the type and the English texts of its parts are written into its folder.
+ * The client may import no app, so the types and English texts that it needs are compiled into this folder
+ * inside `client/`.
  */
 const CLIENT_TARGET = 'client/compiled'
 const CLIENT_PARTS = ['counting', 'custody']
 
-/** Parts whose users cannot wait for an import. They export all languages as `ALL_TEXTS`. */
+/**
+ * Parts whose callers cannot wait for a dynamic import. The modules of these parts export all languages as
+ * `ALL_TEXTS`.
+ */
 const EAGER_PARTS = ['letters', 'warnings']
 
 const HEAD = '// Compiled from apps/locales/ by `npm run build:locales`. Do not edit.\n// @ts-nocheck\n'
@@ -51,7 +55,8 @@ export async function buildLocales(
   const stamp = hash.digest('hex')
   if (contentOf(join(root, STAMP)) === stamp && existsSync(join(root, CLIENT_TARGET))) return
 
-  // Every test process checks the stamp, so the compiler is only loaded when it is needed.
+  // Load the message compiler only now, because every test process runs the check above and rarely needs to
+  // compile.
   const { compileMessages } = await import('./messages.ts')
   const modules = new Map<string, string>()
   const problems: string[] = []
@@ -72,7 +77,10 @@ export async function buildLocales(
   writeModules(root, modules.set(STAMP, stamp))
 }
 
-/** Returns the names of the English files. Throws if another language has other files, or is not listed. */
+/**
+ * Returns the names of the English files. Throws if another language has different files, or if a language's
+ * folder is not listed in `languages`.
+ */
 function fileNames(root: string, languages: readonly string[]): readonly string[] {
   const namesIn = (language: string) => filesBelow(join(root, SOURCE, language), /\.json$/)
   const english = namesIn('en')
@@ -133,7 +141,8 @@ function modulesOf(part: string, { type, code }: Compiled): ReadonlyMap<string, 
 }
 
 /**
- * Replaces changed files atomically, because several test processes may start at once. Deletes stale ones.
+ * Writes the compiled modules, and deletes stale ones. Changed files are replaced atomically, because several
+ * test processes may start at once.
  */
 function writeModules(root: string, modules: ReadonlyMap<string, string>): void {
   for (const folder of [TARGET, CLIENT_TARGET])

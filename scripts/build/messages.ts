@@ -1,17 +1,18 @@
 /**
- * Checks ICU messages against the English ones, and compiles them into TypeScript that needs no library.
- * A message without placeholders becomes a string. Any other becomes a function of one object of values.
+ * Checks ICU messages against the English ones, and compiles them into TypeScript that needs no library. A
+ * message without placeholders becomes a string. A message with placeholders becomes a function that takes an
+ * object with their values.
  */
 import core from '@messageformat/core'
 import { parse, type Token } from '@messageformat/parser'
 
-/** The content of a file of messages. Its path is used in complaints. */
+/** The content of a file of messages. Its path is used in error messages. */
 export interface MessageFile {
   readonly path: string
   readonly json: unknown
 }
 
-/** The type of a set of messages, and its code by language. */
+/** The TypeScript type of a set of messages, and the compiled code for each language. */
 export interface Compiled {
   readonly type: string
   readonly code: Readonly<Record<string, string>>
@@ -119,7 +120,10 @@ function compileMembers(entries: readonly Entry[], parent: string, complain: Com
 function compileMessage(entries: readonly Entry[], key: string, complain: Complain): Compiled {
   const code: Record<string, string> = {}
   let english: Uses | undefined
-  /** Values that any language treats as numbers. English may only show a count that Russian declines. */
+  /**
+   * The placeholders that any language treats as numbers. English may only show a count, while Russian needs
+   * the same count to choose a plural form.
+   */
   const numbers = new Set<string>()
   for (const entry of entries) {
     try {
@@ -144,7 +148,10 @@ function compileMessage(entries: readonly Entry[], key: string, complain: Compla
   return { type: values.length === 0 ? 'string' : `(values: { ${values.join('; ')} }) => string`, code }
 }
 
-/** Throws if a translation has a value that English lacks, or never shows a value that English shows. */
+/**
+ * Throws if a translation has a placeholder that English lacks, or never shows a placeholder that English
+ * shows.
+ */
 function checkUses(uses: Uses, english: Uses): void {
   for (const name of uses.keys())
     if (!english.has(name)) throw new Error(`English does not have the placeholder {${name}}`)
@@ -178,7 +185,10 @@ function usesIn(tokens: readonly Token[], uses: Uses = new Map(), count = ''): U
   return uses
 }
 
-/** Returns the code of a message. messageformat joins with `+`, which would add two adjacent numbers. */
+/**
+ * Returns the code of a compiled message, with `"" +` before a leading value. messageformat concatenates with
+ * `+`, which would add two adjacent numbers instead of joining them.
+ */
 function joined(message: unknown): string {
   const textOrFirstValue = /"(?:[^"\\]|\\.)*"|(?<=(?:=>|:) )d[.[]/g
   return String(message).replace(textOrFirstValue, (found) =>
@@ -198,8 +208,8 @@ function formatOf(language: string): MessageFormat {
 }
 
 /**
- * Returns the functions that compiled messages call. Each module has its own copy, because a shared one would
- * be one more file for a page to load. The bundler drops those that a module does not use.
+ * Returns the source of the helper functions that compiled messages call. Each module gets its own copy,
+ * because a shared module would be one more file for a page to load. The bundler drops unused helpers.
  */
 function runtimeOf(language: string): string {
   return `let rules
@@ -223,7 +233,7 @@ function kindOf(value: unknown): 'message' | 'list' | 'group' | undefined {
   return typeof value === 'object' && value !== null ? 'group' : undefined
 }
 
-/** Returns the keys of a list or a group, without those of notes. */
+/** Returns the keys of a list or a group, except the keys of notes, which begin with `@`. */
 function keysOf(value: unknown): readonly string[] {
   return Object.keys(value ?? {}).filter((key) => !key.startsWith(NOTE))
 }

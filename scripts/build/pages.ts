@@ -16,8 +16,8 @@ import { bundledIn, ROOT } from './settings.ts'
 const TARGET = join(ROOT, 'dist/pages')
 
 /**
- * Leaves out the WebAssembly with vectors of `@chainsafe/as-sha256`, which then uses the smaller one without.
- * Only a page that recounts hashes enough to make up for loading and compiling it.
+ * Leaves out the SIMD WebAssembly of `@chainsafe/as-sha256`, which then uses its smaller build without SIMD.
+ * Only a page that recounts an election computes enough hashes to repay loading and compiling the SIMD build.
  */
 const WITHOUT_VECTORS: Plugin = {
   name: 'without-vectors',
@@ -29,8 +29,8 @@ const WITHOUT_VECTORS: Plugin = {
 }
 
 /**
- * The pages: the name of the HTML file, the script it starts with, what that script loads next, its styles,
- * and its title until the script runs.
+ * The web pages. Each has the name of its HTML file, its first script and the script loaded next, its styles,
+ * and the title shown until the first script runs.
  */
 const PAGES = [
   {
@@ -58,7 +58,10 @@ export async function buildPages(): Promise<readonly string[]> {
   return [...new Set(built.flat())]
 }
 
-/** Pages share no scripts: on a slow connection, each further file costs more than its bytes. */
+/**
+ * Builds one page. Pages share no scripts, because on a slow connection an extra file costs more time than
+ * its bytes do.
+ */
 async function buildPage({
   file,
   scripts,
@@ -80,9 +83,10 @@ async function buildPage({
     platform: 'browser',
     // Safari 16.4 and Chrome 110.
     target: ['es2022', 'safari16.4', 'chrome110'],
-    // Paths are part of the hashes. Without this, they would differ if `node_modules` is a link.
+    // Paths affect the hashes in the file names. Without this option, the hashes would differ if
+    // `node_modules` is a symbolic link.
     preserveSymlinks: true,
-    // One of the packages brings an older copy of the same hash function.
+    // One dependency brings an older copy of SHA-256; use the newer copy for it, too.
     alias: { '@noble/hashes/sha256': '@noble/hashes/sha2.js' },
     plugins,
     metafile: true,
@@ -91,7 +95,7 @@ async function buildPage({
   const template = await readFile(join(ROOT, 'apps/pages/page.html'), 'utf8')
   const [script = '', next = ''] = Object.keys(scripts).map((name) => outputOf(metafile, name))
   const first = staticImports(metafile, script)
-  // The last one is the smallest, and browsers load only six files at once.
+  // Preload `next` last, because it is the smallest file and browsers load only six files at once.
   const later = [...staticImports(metafile, next), next].filter((part) => !first.includes(part))
   const values: Readonly<Record<string, string>> = {
     title,
@@ -100,7 +104,8 @@ async function buildPage({
       .map((style) => `<link rel="stylesheet" href="${outputOf(metafile, style)}">`)
       .join('\n'),
     icon: outputOf(metafile, 'icon'),
-    // With a low priority, Chromium would wait for the first script before it asks for the client.
+    // Preload at normal priority. At low priority, Chromium would wait for the first script before it
+    // requests the client's files.
     preloads: [...first, ...later].map((part) => `<link rel="modulepreload" href="${part}">`).join('\n'),
   }
   await writeFile(
@@ -119,7 +124,10 @@ function outputOf({ outputs }: Metafile, name: string): string {
   return found
 }
 
-/** Returns the files that a script needs before it can start, so that the browser loads them at once. */
+/**
+ * Returns the files that a script imports statically. The page preloads them, so that the browser fetches
+ * them in parallel.
+ */
 function staticImports({ outputs }: Metafile, script: string): readonly string[] {
   const found = new Set<string>()
   const visit = (path: string): void => {
@@ -144,7 +152,7 @@ async function writeManifest(): Promise<void> {
 }
 
 /**
- * Writes the files of `dist/pages/` a second time, compressed for browsers and with the ending `.br`. They
+ * Writes a Brotli-compressed copy (`.br`) of each file of `dist/pages/`, if the copy is smaller. The copies
  * are not in the manifest.
  */
 export async function compressPages(): Promise<void> {

@@ -44,7 +44,7 @@ export async function buildProgram(): Promise<readonly string[]> {
     logLevel: 'warning',
     external: EXTERNAL,
   })
-  // The package.json in the desk's archives does not declare a type.
+  // Declare ES modules here, because the package.json in the archives of the clerk's desk does not.
   await writeFile(join(outdir, 'package.json'), '{ "type": "module" }\n')
   await chmod(join(outdir, 'main.js'), 0o755)
   await wideKernel

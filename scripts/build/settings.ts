@@ -7,7 +7,7 @@ export const ROOT: string = join(import.meta.dirname, '../..')
 /** The oldest supported version of Node.js. */
 export const NODE_TARGET = 'node20.19'
 
-/** Packages that remain dependencies, because they contain a binary for each platform. */
+/** Packages that are not bundled, because they contain a native binary for each platform. */
 export const EXTERNAL: string[] = ['classic-level', '@chainsafe/hashtree']
 
 /** Returns the files that have code in a bundle. */

@@ -19,7 +19,10 @@ const ENTRIES = [
   'client/pages',
 ]
 const TARGET = join(ROOT, 'dist/library/types')
-/** The folder for the packages' types. It is not `node_modules`, because npm leaves that out of packages. */
+/**
+ * The folder for the dependencies' types. It is not named `node_modules`, because npm leaves such folders out
+ * when it packs psephos.
+ */
 const PACKAGES = join(TARGET, 'packages')
 
 /** Compiles the types; returns the paths of all files with types that are copied. */
@@ -61,7 +64,7 @@ async function compile(outDir: string): Promise<void> {
   })
 }
 
-/** Replaces the imports of a text. */
+/** Rewrites the path of each import in a source text with `replace`. */
 function withImports(text: string, replace: (specifier: string) => string): string {
   return text.replace(
     /(\bfrom |\bimport |\bimport\()(['"])([^'"\n]+)\2/g,

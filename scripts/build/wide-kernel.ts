@@ -12,7 +12,10 @@ import { ROOT } from './settings.ts'
 
 const execute = promisify(execFile)
 const SOURCES = join(ROOT, 'core/crypto/kernel/wide')
-/** The file that checks for the processor's instructions, and so must not use them itself. */
+/**
+ * The source file that checks whether the processor has AVX-512, and so must be compiled without these
+ * instructions.
+ */
 const BINDING = 'binding.c'
 const INSTRUCTIONS = ['-mavx512f', '-mavx512dq', '-mavx512ifma']
 const OPTIONS = [

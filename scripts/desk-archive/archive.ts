@@ -1,10 +1,10 @@
 /**
- * Makes the archive with which people without Node.js and without a terminal open the clerk's desk: a zip
- * file with a starter, a text to read first, psephos from `dist/`, and Node.js. The same files give the same
- * bytes on every machine: names are sorted, all times are equal, and `fflate` compresses the same everywhere.
+ * Makes the zip file with which people open the clerk's desk without Node.js or a terminal. It contains a
+ * starter, a read-me file, psephos from `dist/`, and Node.js. The same files give the same bytes on every
+ * machine: names are sorted, all times are equal, and `fflate` compresses the same everywhere.
  *
- * The desk uses no package with a binary (`classic-level`, `@chainsafe/hashtree`).
- * `test/e2e/desk-archive.test.ts` makes sure of that.
+ * The desk uses no package with a native binary (`classic-level`, `@chainsafe/hashtree`), which
+ * `test/e2e/desk-archive.test.ts` checks.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -21,7 +21,9 @@ export interface Runtime {
 /** The compression level: 0 for tests, otherwise 6. */
 type Level = 0 | 6
 
-/** The folder in the archive. Its name differs from that of the folder with the clerk's work. */
+/**
+ * The top folder in the archive. Its name differs from the name of the folder that holds the clerk's work.
+ */
 export const FOLDER = 'psephos-program'
 
 const READ_ME = 'Read me first.txt'
@@ -32,7 +34,10 @@ const EXECUTABLE = /(?:\/node|\.sh|\.desktop|\/MacOS\/[^/]+)$/
 const REGULAR_FILE = 0o100000
 /** Zip's code for attributes that are Unix file modes. */
 const UNIX = 3
-/** Zip stores local times without a zone, so this gives the same bytes everywhere. */
+/**
+ * The time of every file in the archive. It is a local time because zip stores no zone, so the bytes are the
+ * same in every time zone.
+ */
 const TIME = new Date(2026, 0, 1)
 
 /** Makes the archive for a system. */
@@ -65,7 +70,7 @@ interface Manifest {
   readonly version: string
 }
 
-/** Returns all files below a directory by their paths in it. */
+/** Returns the relative path and the content of each file below a directory. */
 function filesIn(directory: string): readonly (readonly [string, Uint8Array])[] {
   return readdirSync(directory, { recursive: true, withFileTypes: true }).flatMap((entry) => {
     if (!entry.isFile()) return []

@@ -1,6 +1,6 @@
 /**
- * Downloads Node.js for a system, and keeps the file, so that the next run needs no network. A person can
- * also put the file there, because its hash is checked in each run.
+ * Downloads Node.js for a system, and keeps the download so that the next run needs no network. A person can
+ * also put the file into the downloads folder by hand, because its hash is checked in each run.
  */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
@@ -50,7 +50,7 @@ export async function fetchRuntime(
   }
 }
 
-/** Downloads a file. It gets its final name only when it is complete. */
+/** Downloads a file. The file gets its final name only when it is complete. */
 async function download(file: string, source: Source): Promise<void> {
   const address = `${source.release}/${file}`
   mkdirSync(source.downloads, { recursive: true })
@@ -101,8 +101,8 @@ async function contentAt(
 }
 
 /**
- * Describes why `fetch` failed. The reason is in the error's cause, which has only a code if several
- * addresses failed.
+ * Describes why `fetch` failed. The reason is in the error's `cause`. If several addresses failed, the cause
+ * has a code but no message.
  */
 function reasonOf(error: unknown): string {
   const { message, cause } = error as Error & { cause?: NodeJS.ErrnoException }
@@ -117,8 +117,8 @@ function unpackZip(directory: string, file: string, path: string): Uint8Array {
 }
 
 /**
- * Extracts a file with `tar`. Runs in the directory, because some versions read `C:` as the name of a remote
- * host.
+ * Extracts a file with `tar`. Runs `tar` inside the directory instead of passing a full path, because some
+ * versions read `C:` as the name of a remote host.
  */
 function unpackTar(directory: string, file: string, path: string): Uint8Array {
   return execFileSync('tar', ['-xzOf', file, path], { cwd: directory, maxBuffer: Number.POSITIVE_INFINITY })

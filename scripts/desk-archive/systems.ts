@@ -5,18 +5,16 @@
  */
 
 export interface System {
-  /** The folder with the starter and the text to read first. */
+  /** The folder with this system's starter and read-me file. */
   readonly template: 'linux' | 'windows' | 'mac'
   /** The folder of the program in the archive. */
   readonly program: string
-  /**
-   * The path of the executable in the official download, below its only folder, and its name in our archive.
-   */
+  /** The executable's path inside the top folder of the official download, and its name in our archive. */
   readonly node: { readonly path: string; readonly name: string }
   /** The name of the official download, and its SHA-256. */
   readonly file: string
   readonly sha256: string
-  /** The architecture, by its name in macOS. */
+  /** The processor architecture, as macOS names it. */
   readonly architecture?: string
 }
 

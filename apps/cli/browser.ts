@@ -16,7 +16,10 @@ export function desktopOpener(
   return platform === 'linux' && (DISPLAY || WAYLAND_DISPLAY) ? 'xdg-open' : undefined
 }
 
-/** Opens an address or the file of a page in the browser, and resolves to whether that worked. */
+/**
+ * Opens a web address or an HTML file in the browser. Resolves to whether the program that opens it has
+ * started.
+ */
 export async function openBrowser(page: string): Promise<boolean> {
   const opener = desktopOpener(process.platform, process.env)
   if (opener === undefined) return false

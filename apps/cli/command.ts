@@ -44,8 +44,8 @@ export class Command extends Base {
   }
 
   network(): this {
-    // Only a home without a peer id file needs the passphrase. Every command accepts the option anyway, so
-    // that scripts can always give it.
+    // The passphrase is needed only for a home without a peer id file. Every command accepts the option
+    // anyway, so that scripts can always pass it.
     return this.#peers().addOption(passphrase('of the keys in the home').hideHelp())
   }
 
@@ -67,8 +67,8 @@ export class Command extends Base {
   }
 
   /**
-   * Adds the option that names the file with the passphrase of encrypted keys. Without it, the command asks
-   * at the terminal.
+   * Adds the option `--passphrase-file` for encrypted keys. If the user omits the option, the command asks at
+   * the terminal.
    */
   passphrase(of: string): this {
     return this.addOption(passphrase(of))
@@ -83,8 +83,8 @@ export class Command extends Base {
   }
 
   /**
-   * Adds the options that protect new keys. The user must choose one of them, or type a passphrase at the
-   * terminal.
+   * Adds the options that say how new keys are protected. The user must give one of the two options, or type
+   * a passphrase at the terminal.
    */
   protection(): this {
     return this.passphrase('for the new keys').option('--unencrypted', 'leave the new keys unencrypted')

@@ -13,7 +13,10 @@ import { isAbsolute, join } from 'node:path'
 /** The permission bits that let the group or others write. */
 const OTHERS_WRITE = 0o022
 
-/** Never throws. Leaves the cache to Node.js if one of its environment variables for it is set. */
+/**
+ * Enables the compile cache, and never throws. Does nothing if an environment variable of Node.js already
+ * controls the cache.
+ */
 export function enableCompileCache(): void {
   const { enableCompileCache: enable } = nodeModule as { enableCompileCache?: (directory: string) => unknown }
   const { NODE_COMPILE_CACHE, NODE_DISABLE_COMPILE_CACHE } = process.env
@@ -22,7 +25,7 @@ export function enableCompileCache(): void {
     const folder = privateFolderIn(cacheDirectory())
     if (folder !== undefined) enable(folder)
   } catch {
-    // The cache only saves time.
+    // Ignore errors, because psephos also works without the cache.
   }
 }
 
@@ -33,7 +36,8 @@ function cacheDirectory(): string {
 }
 
 /**
- * Creates the cache's folder. Returns undefined if other users could change it. Throws if it cannot exist.
+ * Creates the cache's folder in `directory`. Returns undefined if other users could write there, and throws
+ * if the folder cannot be created.
  */
 export function privateFolderIn(directory: string): string | undefined {
   if (!isAbsolute(directory) || !isPrivate(directory)) return undefined
@@ -42,7 +46,10 @@ export function privateFolderIn(directory: string): string | undefined {
   return isPrivate(folder) ? folder : undefined
 }
 
-/** Whether only this user can write to a directory. Windows has no such bits, and protects each profile. */
+/**
+ * Whether only this user can write to a directory. Always true on Windows, which has no permission bits and
+ * protects each user's profile.
+ */
 function isPrivate(directory: string): boolean {
   const { uid, mode } = statSync(directory)
   return process.geteuid === undefined || (uid === process.geteuid() && (mode & OTHERS_WRITE) === 0)

@@ -18,7 +18,7 @@ export interface Surroundings extends Pick<Prompter, 'signal'> {
   readonly terminal?: Terminal
   /** Undefined if standard output is not a terminal, or if there is no keyboard. */
   readonly screen?: Screen
-  /** The cost of new keystores (scrypt's n), set by tests that need another cost than the default. */
+  /** The cost of new keystores (scrypt's n). Only tests set it, to override the default. */
   readonly scryptN?: number
   /**
    * Calls `act` at each SIGHUP, which tells a daemon that its settings changed. Undefined on systems without

@@ -13,18 +13,18 @@ export interface Failure {
   readonly exitCode: ExitCode
 }
 
-/** Classes of operating errors: each has a stable code and a message for people. */
+/** The names of the error classes whose errors have a stable code and a message for people. */
 const KNOWN: ReadonlySet<string> = new Set(['OfficeError', 'NodeError', 'StorageError', 'NetworkError'])
 
 /**
- * Errors that a daemon's restart may cure; its exit code tells a supervisor so. After any other error, a
- * person must act first.
+ * The errors that restarting a daemon may cure. The daemon then exits with 75, which tells a supervisor to
+ * restart it. After any other error, a person must act first.
  */
 const TRANSIENT: ReadonlySet<string> = new Set([
   'storage-failed',
   'failed',
   'internal',
-  // Codes of storage and network errors for which a daemon has no code of its own.
+  // These codes come directly from the storage and the network, because the daemon does not translate them.
   'full',
   'closed',
   'unreachable',
@@ -49,8 +49,8 @@ export function failureOf(error: unknown, isDaemon = false): Failure {
 }
 
 /**
- * Describes an uncaught error of a daemon. Includes the place in the code, because the error may not recur.
- * If the cause is permanent, the restarted daemon reports it.
+ * Describes an uncaught error of a daemon. Includes the source location, because the error may be hard to
+ * reproduce. The exit code asks for a restart; if the cause is permanent, the restarted daemon reports it.
  */
 export function crashOf(error: unknown): Failure {
   const [place = ''] = (error instanceof Error && /^ +at .*$/m.exec(error.stack ?? '')) || []

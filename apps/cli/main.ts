@@ -23,7 +23,10 @@ async function run(): Promise<void> {
   await runProcess(version())
 }
 
-/** Writes a line without the streams of Node.js, which take longer to load than the rest. */
+/**
+ * Writes a line without `process.stdout`, because loading Node's streams takes longer than the rest of
+ * `--version`.
+ */
 function print(line: string): void {
   try {
     writeSync(1, line)

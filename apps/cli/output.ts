@@ -7,7 +7,7 @@ import { assert } from '../../core/base/index.ts'
 import type { Prompter } from '../office/prompter.ts'
 import { printable, toJson } from '../office/text.ts'
 
-/** A stream for text: one of the process, or one of a test. */
+/** A stream for text output: the process's stdout or stderr, or a test's buffer. */
 export interface Sink {
   write(text: string): unknown
 }
@@ -16,9 +16,14 @@ export interface Output extends Pick<Prompter, 'progress' | 'warn'> {
   readonly isJson: boolean
   /** Prints lines for people; prints nothing with `--json`. */
   say(...lines: readonly string[]): void
-  /** Takes the result of the command, once, and prints it as JSON if `--json` is set. */
+  /**
+   * Takes the command's result, and prints it as JSON if `--json` is set. A command may call this only once.
+   */
   end(value: object): void
-  /** Prints the line of an error; with `--json` also an object, unless the command has printed one. */
+  /**
+   * Prints an error as one line. With `--json`, also prints it as an object, unless the command has already
+   * printed its result.
+   */
   fail(code: string, detail: string): void
 }
 

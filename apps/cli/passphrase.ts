@@ -19,8 +19,8 @@ export interface ProtectionOptions {
 type Sources = Pick<Context, 'stdin' | 'terminal' | 'warn'>
 
 /**
- * Reads the current passphrase of keys. `of` names the keys in the question, such as `the keys in ./home`.
- * `option` is the option for the file.
+ * Reads the current passphrase of keys. `of` names the keys in the prompt, such as `the keys in ./home`.
+ * `option` is the flag that the error suggests if there is neither a file nor a terminal.
  */
 export async function presentPassphrase(
   file: string | undefined,
@@ -94,7 +94,8 @@ export async function readSecret(file: string, sources: Sources): Promise<string
 
 async function readPassphrase(file: string, sources: Sources): Promise<string> {
   const text = await readSecretText(file, PASSPHRASE_BYTES_MAX, sources)
-  // Only a warning, because containers and service supervisors choose the modes of the files that they mount.
+  // A passphrase file that everybody can read causes only a warning, because containers and service
+  // supervisors choose the modes of the files that they mount.
   const about =
     file === '-' || process.platform === 'win32' ? undefined : await stat(file).catch(() => undefined)
   if (about?.isFile() === true && (about.mode & 0o004) !== 0)

@@ -5,8 +5,8 @@ import { OfficeError } from '../office/error.ts'
 import { FREE_PORTS, MAX_PORT_TRIES } from './limits.ts'
 
 /**
- * Finds distinct free ports. Systems do not use this range for outgoing connections, so the ports stay free
- * while a node restarts.
+ * Finds distinct free ports in {@link FREE_PORTS}. Operating systems do not use that range for outgoing
+ * connections, so the ports stay free while a node restarts.
  */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const held = new Map<number, Server>()

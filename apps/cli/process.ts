@@ -1,11 +1,14 @@
-/** Connects a run of the command line to this process. */
+/** Runs the command line with this process's arguments, streams and signals. */
 import { isatty } from 'node:tty'
 import { createScreen } from './operating/screen.ts'
 import { runCommandLine } from './run.ts'
 import { createTerminal } from './terminal.ts'
 
 let stop: AbortController | undefined
-/** Returns a signal that the first SIGINT or SIGTERM aborts. A second one ends the process at once. */
+/**
+ * Returns an abort signal that fires at the first SIGINT or SIGTERM. A second SIGINT or SIGTERM ends the
+ * process at once.
+ */
 function signal(): AbortSignal {
   if (stop === undefined) {
     const controller = new AbortController()
@@ -36,7 +39,7 @@ function onHangUp(act: () => void): void {
   process.on('SIGHUP', listen)
 }
 
-/** Runs the command line of this process, and ends it. */
+/** Runs the command that this process was started with, and then ends the process. */
 export async function runProcess(version: string): Promise<void> {
   /** Rejects with the first uncaught error or rejection. The run then ends and prints the error. */
   const uncaught = new Promise<never>((_resolve, reject) => {
@@ -52,10 +55,11 @@ export async function runProcess(version: string): Promise<void> {
   const exitCode = await runCommandLine(process.argv.slice(2), {
     stdout: process.stdout,
     stderr: process.stderr,
-    // Create the stream only when needed: that takes some milliseconds, and most commands do not read it.
+    // Open `process.stdin` only when a command reads it. Opening takes some milliseconds, and most commands
+    // do not need it.
     stdin: { [Symbol.asyncIterator]: () => process.stdin[Symbol.asyncIterator]() },
-    // The question goes to stderr, because a program may read stdout. So both stdin and stderr must be
-    // terminals.
+    // Questions go to stderr, because another program may read stdout. So asking needs both stdin and stderr
+    // to be terminals.
     ...(isatty(0) && process.stderr.isTTY ? { terminal: createTerminal(process.stdin, process.stderr) } : {}),
     ...(isatty(0) && process.stdout.isTTY ? { screen: createScreen(process.stdin, process.stdout) } : {}),
     ...(process.stdout.isTTY ? { columns: process.stdout.columns } : {}),
@@ -65,6 +69,7 @@ export async function runProcess(version: string): Promise<void> {
     self: [process.execPath, ...process.execArgv, process.argv[1] ?? ''],
     version,
   })
-  // Exit only after all output is written, and even if something is still open.
+  // Exit after all output is written. Exit explicitly, because an open socket or timer could keep the process
+  // alive.
   process.stdout.write('', () => process.stderr.write('', () => process.exit(exitCode)))
 }

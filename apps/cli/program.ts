@@ -58,8 +58,9 @@ const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
 }
 
 /**
- * Creates the program. When a command starts, it calls `contextOf` with its options. If `wanted` names a
- * command, other commands may be left out, because defining them all takes longer than some commands run.
+ * Creates the program. When a command starts, `contextOf` is called with the command's options. If `wanted`
+ * names a command, the other commands may be left out, because defining all of them takes longer than running
+ * some of them.
  */
 export function createProgram(
   version: string,

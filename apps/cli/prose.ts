@@ -2,7 +2,7 @@
  * Wraps help texts to the width of the terminal, because commander does not wrap the texts that commands add.
  */
 
-/** Minimum and maximum width of help. Lines outside these limits are hard to read. */
+/** Minimum and maximum width of help texts. Shorter or longer lines are hard to read. */
 const COLUMNS_MIN = 60
 const COLUMNS_MAX = 100
 const COLUMNS_USUAL = 80
@@ -13,8 +13,8 @@ export function helpWidth(columns: number | undefined): number {
 }
 
 /**
- * Wraps overlong paragraphs, list items and rows of two columns. Commands and JSON stay as they are, for
- * copying.
+ * Wraps overlong paragraphs, list items and two-column rows. Leaves commands and JSON unwrapped, so that
+ * people can copy them.
  */
 export function wrapParagraphs(text: string, columns: number): string {
   const lines: string[] = []
@@ -46,7 +46,7 @@ function brokenItem(line: string, columns: number): readonly string[] {
 /** Wraps the second column of a row. If the first column is wide, the second starts on a new line. */
 function brokenRow(line: string, indent: string, columns: number): readonly string[] {
   const [, first = '', second = ''] = /^(.*?\S {2,})(.*)$/.exec(line) ?? []
-  // Leave a table with more columns as it is.
+  // Do not wrap a row that has more than two columns.
   if (second.includes('  ')) return [line]
   const isWide = first.length > columns / 2
   const below = isWide ? `${indent}    ` : ' '.repeat(first.length)

@@ -25,7 +25,7 @@ const DAEMONS: ReadonlySet<string> = new Set([
   'psephos enrolment run',
 ])
 
-/** Commands that run a node or work on its data, their subcommands included. */
+/** The commands that run a node or work on its data. Their subcommands count too. */
 const OF_NODES: readonly string[] = [
   ...DAEMONS,
   'psephos demo',
@@ -100,8 +100,8 @@ function createContext(surroundings: Surroundings, output: Output, answers: Answ
 }
 
 /**
- * Refuses a node's commands on Windows, which cannot make a file's name durable. A validator needs that to
- * record its last signature.
+ * Refuses to run a node's commands on Windows. Windows cannot sync a directory to disk, which a validator
+ * needs in order to record its last signature safely.
  */
 export function requirePlatform(command: string, platform: NodeJS.Platform): void {
   if (platform === 'win32' && OF_NODES.some((one) => `${command} `.startsWith(`${one} `)))
@@ -116,7 +116,10 @@ function withInner(command: Command): readonly Command[] {
   return [command, ...command.commands.flatMap(withInner)]
 }
 
-/** Handles an error of commander. Help and version are thrown, too, but succeed; all else is wrong usage. */
+/**
+ * Handles an error of the library commander. It also throws after `--help` and `--version`, which succeed;
+ * every other error is wrong usage.
+ */
 function ofCommander(
   error: CommanderError,
   args: readonly string[],

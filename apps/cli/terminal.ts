@@ -5,7 +5,10 @@ import { OfficeError } from '../office/error.ts'
 import { printable } from '../office/text.ts'
 import type { Terminal } from './context.ts'
 
-/** Creates a terminal from these streams. If `input` has a raw mode, it is on while a question is open. */
+/**
+ * Creates a terminal from two streams. If `input` supports raw mode, raw mode is on while a question waits
+ * for its answer.
+ */
 export function createTerminal(input: NodeJS.ReadableStream, output: NodeJS.WritableStream): Terminal {
   return {
     ask: (question, typing, signal) =>
@@ -32,7 +35,7 @@ function ask(
       resolve(line)
       close()
     })
-    // Ctrl-C and the end of the input both mean no.
+    // Ctrl-C and the end of the input both cancel the question.
     lines.once('SIGINT', close)
     signal?.addEventListener('abort', close, { once: true })
     lines.once('close', () => reject(new OfficeError('interrupted', 'the question was not answered')))

@@ -49,7 +49,7 @@ export async function runExport(
 }
 
 export interface RecordsOptions extends NetworkOptions {
-  /** The path of the report. Without it, the command prints the records. */
+  /** The path of the HTML report. Without this option, the command prints the records as text. */
   readonly html?: string
   readonly language?: Language
 }

@@ -55,8 +55,8 @@ function verifiedText({ result, unproven }: AuditReport): string {
 }
 
 /**
- * Lists the parts of the earlier archive that the later one lacks or has changed. If there are any, fails
- * with `board-changed`. The official tool calls this verify-diff.
+ * Lists the parts of the earlier archive that the later one lacks or has changed. Fails with `board-changed`
+ * if there are differences. In `belenios-tool`, this check is called verify-diff.
  */
 export async function runCompare(
   earlier: string,

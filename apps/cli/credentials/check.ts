@@ -1,7 +1,7 @@
 /**
- * `psephos credentials check`: checks that a voter's credential is on the roll that a quorum certified. If
- * the credential is missing, or a registrar has replaced it, the roll can still be corrected before the
- * election opens. The private credential stays on this machine.
+ * `psephos credentials check`: checks that a voter's credential is on the roll that a quorum certified. A
+ * voter who finds the credential missing or replaced can have the roll corrected before the election opens.
+ * The private credential stays on this machine.
  */
 
 import type { Client } from '../../../client/index.ts'
@@ -79,8 +79,8 @@ function complaintText(file: string, enrolled: EnrolmentFile | undefined): strin
 }
 
 /**
- * Returns the error for an election without an accepted roll. With an exchange, it also looks up the voter's
- * ticket.
+ * Returns the error for an election without an accepted roll. If the election has exchanges, the message says
+ * whether the voter's ticket is on an exchange's roll.
  */
 async function withoutRoll(
   client: Client,

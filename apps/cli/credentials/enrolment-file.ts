@@ -1,6 +1,6 @@
 /**
- * Reads and writes the file beside a voter's credential. The file has the entry that was sent after a log-in,
- * and the receipts of the enrolment servers. It has no secret.
+ * Reads and writes the enrolment file, which is stored beside a voter's credential. It holds the entry that
+ * was sent after a log-in, and the receipts of the enrolment servers. It contains no secret.
  */
 import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -49,14 +49,17 @@ export interface EnrolmentFile extends Pick<PreparedLogIn, 'nonce' | 'hidesWhoVo
   }
   /** The registrar of the enrolment server that the voter chose. The voter asks this registrar for help. */
   readonly registrar: string
-  /** How to reach that registrar. */
+  /** The contact details of `registrar`. */
   readonly contact?: string
   readonly closesAt: number
-  /** The only enrolment server that may see the nonce before the entry is sent. Missing in older files. */
+  /**
+   * The enrolment server at which the log-in began. No other server may see the nonce before the entry is
+   * sent. Missing in files of earlier releases.
+   */
   readonly begunAt?: string
   /**
-   * The enrolment server of the log-in. Set while the entry is sent, and removed once most servers have
-   * stored it. If it is still set, the next log-in needs a new credential.
+   * The enrolment server through which the voter logged in. It is set before the entry is sent, and removed
+   * once most servers have stored the entry. If a later run finds it set, that run needs a new credential.
    */
   readonly failedAt?: string
   /** Whether a refusal may keep the entry off the roll, although most enrolment servers have stored it. */
@@ -91,8 +94,8 @@ export function parseEnrolmentFile(text: string): Result<EnrolmentFile, Refusal<
 }
 
 /**
- * Finds the entry of an earlier try for an election, as JSON. Searches the credential's whole directory,
- * because a refusal can make the voter try again with another file.
+ * Finds the entry of an earlier attempt to enrol for an election, as JSON. Searches the credential's whole
+ * directory, because after a refusal the voter may have tried again with another file name.
  */
 export async function earlierEntry(credential: string, election: string): Promise<string | undefined> {
   const directory = dirname(credential)

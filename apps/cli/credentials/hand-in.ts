@@ -1,5 +1,5 @@
 /**
- * Handles failures of `credentials enrol --log-in` to hand in an entry. Ensures that no credential is sent
+ * Handles failures when `credentials enrol --log-in` sends an entry. Ensures that no credential is sent
  * twice.
  */
 
@@ -50,8 +50,8 @@ export function otherLogIn(server: string): OfficeError {
 }
 
 /**
- * Marks the hand-in as failed before it begins. If the run is then interrupted, the credential is not sent
- * again.
+ * Records the attempt as failed before the entry is sent, so that a run after an interruption does not send
+ * it again.
  */
 export async function markAsSent(out: string, file: EnrolmentFile, server: string): Promise<void> {
   const stored = await readEnrolmentFile(out)
@@ -64,8 +64,8 @@ export async function markAsSent(out: string, file: EnrolmentFile, server: strin
 }
 
 /**
- * Tells the voter that an earlier run has already handed in the credential. The file does not record in whose
- * name.
+ * Tells the voter that an earlier run has already enrolled the credential. The file does not record in whose
+ * name it was enrolled.
  */
 export function sayHandedIn(out: string, file: EnrolmentFile, context: Context): void {
   const { election, hidesWhoVotes, closesAt, receipts } = file
@@ -92,9 +92,10 @@ export function sayHandedIn(out: string, file: EnrolmentFile, context: Context):
 }
 
 /**
- * Renames a credential's files, to make room for a new credential. An enrolment server that has seen an entry
- * could hand it in ahead of the voter and then replace it. A server that has seen a nonce could have an
- * earlier token for it. The old credential stays on the disk, because it may still get onto the roll.
+ * Renames a credential's files, to make room for a new credential. The old credential must not be used again:
+ * an enrolment server that has seen its entry could submit it ahead of the voter and then replace it, and a
+ * server that has seen its nonce could hold an earlier token for that nonce. The old credential stays on the
+ * disk, because it may still get onto the roll.
  */
 export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: Context): Promise<void> {
   const aside = `${out}.unconfirmed-${nonce.slice(0, 8)}`

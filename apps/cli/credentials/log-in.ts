@@ -4,9 +4,9 @@
  *
  * The private credential is on the disk before anything leaves this machine. The same command repeats an
  * interrupted log-in. A credential is handed in only once, because a server that has seen it could hand it in
- * ahead of the voter, and then replace it. If two people have the same nonce, the earlier token gets onto the
- * roll. So only one server gets the nonce at first. The others learn it after the second in which the token
- * was made has passed.
+ * ahead of the voter, and then replace it. If two people log in with the same nonce, the person with the
+ * earlier token gets onto the roll. So at first only one server gets the nonce. The other servers learn it at
+ * least a second after the voter's token was issued.
  */
 
 import { setTimeout as wait } from 'node:timers/promises'
@@ -73,11 +73,15 @@ interface ChosenServer {
 }
 
 /**
- * How long to wait so that any new token has a later time than the voter's. Token times are whole seconds.
+ * How long to wait before sending the entry, so that any token issued afterwards has a later time than the
+ * voter's token. Tokens state their time in whole seconds.
  */
 const TOKEN_SECOND_MS = 1100
 
-/** Maximum addresses taken from a notice. Thousands would use up the connections, and overfill the file. */
+/**
+ * Maximum number of server addresses taken from an enrolment server's notice. Thousands would exhaust the
+ * connections, and make the enrolment file too large.
+ */
 const NAMED_SERVERS_MAX = 64
 
 export async function enrolWithLogIn(options: LogInOptions, context: Context): Promise<void> {
@@ -139,7 +143,7 @@ async function chooseServer(
       requireOpen(notice)
       return { address, notice }
     } catch (error) {
-      // A failure at one enrolment server must not keep the voter from the others.
+      // Go on to the next enrolment server, so that one failing server cannot keep the voter from enrolling.
       if (failure !== undefined) warn(reasonOf(failure))
       failure = error
     }
@@ -160,7 +164,7 @@ function requireOpen({ opensAt, closesAt, contact }: DeskNotice): void {
   }
 }
 
-/** Makes the credential and stores it. Then stores the entry to hand in. */
+/** Makes the credential and writes it to its file. Then writes the enrolment file with the entry to send. */
 async function prepare(
   client: Client,
   { election, out }: LogInOptions,
@@ -186,7 +190,7 @@ async function prepare(
   return file
 }
 
-/** Lets the voter log in until there is a token, and then hands in the entry once. */
+/** Lets the voter try to log in until a token arrives, and then sends the entry exactly once. */
 async function logInAndHandIn(
   { client }: Connection,
   file: EnrolmentFile,
@@ -218,7 +222,10 @@ async function logInAndHandIn(
   }
 }
 
-/** Gets the token for a reference. If the enrolment server no longer has it, the voter logs in again. */
+/**
+ * Fetches the token that a log-in's reference stands for. Returns a refusal if the enrolment server no longer
+ * has the token, so that the voter logs in again.
+ */
 async function withToken(
   result: LogInResult,
   server: string,
@@ -250,7 +257,7 @@ async function showLogInUrl(
 
 /**
  * Waits for the result of the next log-in. If this machine has no browser, the voter can log in on another
- * device and paste the address at which that browser ended.
+ * device, and paste the address that its browser shows at the end.
  */
 async function nextLogIn(
   redirects: RedirectServer,

@@ -25,20 +25,22 @@ export interface RedirectServer {
   close(): void
 }
 
-/** Maximum length of a request's body: a token with many claims, and the name of its field. */
+/** Maximum length of a request's body. It fits a token with many claims, plus the name of its field. */
 const BODY_LENGTH_MAX = 32_768
 
 /** The refusal code for a log-in that was made with another nonce than this device's. */
 export const OTHER_NONCE = 'other-nonce'
 const FOREIGN: LogInResult = { refused: OTHER_NONCE }
 
-/** Reads the result from the fragment of an address, or from a whole address that a person pasted. */
+/**
+ * Reads the result of a log-in from the fragment of an address, or from a whole address that a person pasted.
+ */
 export function logInResultIn(text: string, nonce: string): LogInResult | undefined {
   const [, name, value] = /#(log-in|log-in-reference|log-in-refused)=([\w.~+/=-]+)\s*$/.exec(text) ?? []
   if (value === undefined) return undefined
   if (name === 'log-in-refused') return { refused: value }
-  // A cheating enrolment server can send the voter through an honest server with its own nonce. It must not
-  // get that log-in.
+  // Check the nonce. A cheating enrolment server can redirect the voter to an honest server with a nonce of
+  // the cheat's choice, and must not get the resulting log-in.
   if (name === 'log-in') return nonceIn(value) === nonce ? { token: value } : FOREIGN
   return value.startsWith(`${nonce}.`) ? { reference: value.slice(nonce.length + 1) } : FOREIGN
 }
@@ -56,7 +58,8 @@ function nonceIn(token: string): unknown {
 
 /** Opens the server for log-ins with this nonce; `port` 0 means any free one. */
 export async function openRedirectServer(nonce: string, port = 0): Promise<RedirectServer> {
-  // Other pages in the browser do not know this path, so they cannot send another person's log-in.
+  // Use a random path, so that other websites in the browser cannot post another person's log-in to this
+  // server.
   const path = `/${randomBytes(16).toString('hex')}`
   const results: LogInResult[] = []
   let wake = (): void => {}

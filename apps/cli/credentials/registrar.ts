@@ -109,7 +109,10 @@ function filesText(election: string, roll: string, files?: IssuedFiles): readonl
   ]
 }
 
-/** Warns that the election's file is unchecked. These commands work offline, and cannot tell who wrote it. */
+/**
+ * Warns that the election's file was not checked against the network. The command works offline, and cannot
+ * tell who wrote the file.
+ */
 function warnOfUnchecked(file: string, context: Context): void {
   context.warn(
     `the name and the times in ${file} are not checked against the network. They must come from your own ` +
@@ -155,7 +158,7 @@ export async function runLetters(
   })
 }
 
-/** Says what a telephone does with the QR codes, if the letters have them. */
+/** Says what happens when a voter scans the QR code of a letter, if the letters have QR codes. */
 function codesText({ template, pages }: LetterContent): readonly string[] {
   if (!hasField(template, 'code')) return []
   return [

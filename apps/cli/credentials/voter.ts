@@ -15,13 +15,14 @@ export interface EnrolOptions extends Omit<LogInOptions, 'logIn'> {
   /** The voter's name in the registrar's list. Required without a log-in. */
   readonly name?: string
   readonly logIn?: readonly string[]
-  /** A file for the public part, which is also printed. */
+  /** A file for the credential's public part, which the command also prints. */
   readonly entry?: string
 }
 
 /**
- * Makes a credential. Its private part goes into a file that only its owner can read, before the public part
- * is shown. The voter hands in only the public part, so no registrar can vote in the voter's place.
+ * Makes a credential. The private part is saved, in a file that only its owner can read, before the public
+ * part is shown. The voter gives the registrar only the public part, so no registrar can vote in the voter's
+ * place.
  */
 export async function runEnrol(options: EnrolOptions, context: Context): Promise<void> {
   const { election: uuid, out, entry, logIn } = options

@@ -1,7 +1,7 @@
 /**
  * Starts and stops the daemons of a demo. Each is a process that runs `psephos start`. The demo always stops
- * them: first gracefully, then by force if that takes too long. If the demo's process dies, their standard
- * input ends and they stop by themselves.
+ * its daemons: first gracefully, then by force if that takes too long. If the demo's process dies, each
+ * daemon sees its standard input end, and stops by itself.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { close, openSync } from 'node:fs'
@@ -21,7 +21,7 @@ export interface DaemonToStart {
   readonly home: string
   /** More options of `psephos start`. */
   readonly options?: readonly string[]
-  /** The path of its log; by default the log is in its home. */
+  /** The path of the daemon's log. By default, the log is in the daemon's home. */
   readonly log?: string
 }
 
@@ -70,7 +70,8 @@ function launch(
   const args = [...self, 'start', '--home', home, ...options, '--json', '--stop-with-stdin']
   const child = spawn(executable, args, { stdio: ['pipe', 'pipe', log] })
   close(log, () => {})
-  // The pipe only serves to stop the daemon. An error on it means that the daemon has already ended.
+  // The daemon's standard input is only used to stop it. An error on that pipe means that the daemon has
+  // already ended.
   child.stdin?.on('error', () => {})
   const ended = new Promise<string>((resolve) => {
     child.once('error', (error) => resolve(error.message))

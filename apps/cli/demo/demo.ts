@@ -41,9 +41,9 @@ export interface DemoOptions {
   readonly election?: string
   /** The directory for the demo's files. By default {@link OUT}. */
   readonly out?: string
-  /** Whether people can vote in another election afterwards. */
+  /** Whether a second election follows, in which people vote with a browser. */
   readonly open?: boolean
-  /** How long people can vote in that election. */
+  /** How many minutes people can vote in the election of `--open`. */
   readonly minutes: number
 }
 
@@ -83,7 +83,7 @@ async function runNetwork(
   const testnet = await createTestnet(join(directory, 'network'), founding)
   const signal = context.signal()
   const daemons = await startDaemons(testnet, context.self, (node, how) => {
-    // Ctrl+C at a terminal also reaches the daemons.
+    // Do not warn after Ctrl+C, which the terminal also sends to the daemons.
     if (!signal.aborted) context.warn(`${node} ended (${how})`)
   })
   let outcome: DemoOutcome
@@ -216,8 +216,8 @@ async function electionOfFile(path: string | undefined): Promise<DemoElection> {
 }
 
 /**
- * Calls `use` with the demo's directory. An open demo without `--out` removes the directory at the end. After
- * a failure it keeps the directory, because of the logs.
+ * Calls `use` with the demo's directory. With `--open` and without `--out`, the directory is temporary and is
+ * removed at the end. After a failure it stays, so that the logs can be read.
  */
 async function withDirectory(
   { open = false, out }: DemoOptions,
@@ -235,7 +235,7 @@ async function withDirectory(
   await remove()
 }
 
-/** Returns the directory if it is empty, or else a new one inside it. */
+/** Returns `out` if that directory is empty, or else a new directory inside it. */
 async function freshDirectory(out: string): Promise<string> {
   await makePrivateDirectory(out)
   if ((await readdir(out)).length === 0) return out

@@ -1,6 +1,6 @@
 /**
  * The second election of `psephos demo --open`, in which the person at this machine votes. The nodes of the
- * demo serve the web pages. An election closes only at its set time, so this one is short.
+ * demo serve the web pages. The election is short, because it cannot be closed before its set time.
  */
 import { once } from 'node:events'
 import { letterLink, recordFigures } from '../../../client/index.ts'
@@ -23,14 +23,14 @@ import { createVoters } from './voters.ts'
 const VISITORS = 5
 /** The number of simulated voters. The demo casts their ballots, so that there is a count to watch. */
 const NEIGHBOURS = 20
-/** The fraction of the voting time after which all simulated voters have voted. */
+/** The fraction of the voting period by which all simulated voters have voted. */
 const NEIGHBOURS_UNTIL = 0.6
 
 /** The output of `--json` about the open election. */
 export interface OpenElection {
   readonly election: string
   readonly closesAt: string
-  /** Addresses that open the voters' page, each with another voting code. */
+  /** Addresses that open the voters' page, each with a different voting code. */
   readonly voting: readonly string[]
   /** The address of the page that shows the count. */
   readonly results: string
@@ -102,7 +102,8 @@ async function invite({ voting, results, closesAt, minutes }: Invitation, { cont
 }
 
 /**
- * Casts the simulated voters' ballots one after the other. After an error, only that one ballot is missing.
+ * Casts the simulated voters' ballots one after the other. If casting a ballot fails, warns and continues
+ * with the next.
  */
 async function neighboursVote(
   { context, connection, voters }: Stage,

@@ -1,7 +1,7 @@
 /**
- * Plans the times of a demo. Opening and closing are fixed in the draft, so they are estimated beforehand
- * from the cost of one ballot on this machine, with a margin. All validators share its cores, and each of
- * them verifies every ballot.
+ * Plans the opening and closing times of a demo's election. The draft fixes both times, so they are estimated
+ * beforehand, with a margin, from the cost of one ballot on this machine. All validators share the machine's
+ * cores, and each validator verifies every ballot.
  */
 import { quorum } from '../../../consensus/index.ts'
 import type { Random } from '../../../core/crypto/index.ts'
@@ -32,8 +32,8 @@ export interface DemoTimes {
 }
 
 /**
- * How long at least, and with how many ballots at least, the cost is measured. The first ballots also warm up
- * the JIT compiler.
+ * Minimum duration and minimum number of ballots for measuring the cost. The first ballots also warm up the
+ * JIT compiler.
  */
 const SAMPLE_MS = 200
 const SAMPLE_BALLOTS = 4
@@ -69,35 +69,38 @@ function cpuMs(): number {
 }
 
 /**
- * Estimates the factor by which other programs slow down work that took `elapsedMs` and had a core for
- * `withCoreMs`. A ratio below 1.25 counts as 1, because the demo's own daemons cause that much. Above that,
- * only half of the slowdown counts, because an election spends much time waiting. If an election is still not
- * ready in time, the demo holds another one.
+ * Estimates the factor by which other programs slow this machine down, from work that took `elapsedMs` and
+ * got `withCoreMs` of processor time. If the ratio of the two is below 1.25, the factor is 1, because the
+ * demo's own daemons cause that much. Otherwise the factor is halfway between 1 and the ratio, because an
+ * election spends much of its time waiting. If the estimate is too low, the demo holds another election.
  */
 export function slownessOf(elapsedMs: number, withCoreMs: number): number {
   const ratio = elapsedMs / Math.max(1, withCoreMs)
   return ratio < 1.25 ? 1 : (1 + ratio) / 2
 }
 
-/** The time for agreement, gossip and polling, even if there are only few ballots. */
+/** The fixed time that voting needs for consensus, gossip and polling, however few ballots there are. */
 const BASE_MS = 5000
-/** The margin over the estimate, because the machine also does other work. */
+/** The safety factor on estimated times, because the machine also does other work. */
 const SAFETY = 2.5
-/** Processor time of a daemon in one step of the key ceremony, without its multiplications: a few blocks. */
+/**
+ * A daemon's processor time for the few blocks of one step of the key ceremony, without the group
+ * multiplications.
+ */
 const CEREMONY_STEP_MS = 150
 /**
- * Multiplications that each validator needs for a dealing's signatures and opened shares, apart from its
- * points.
+ * The number of multiplications with which a validator checks a dealing's signatures and opened shares. The
+ * dealing's points are counted separately.
  */
 const DEALING_MULTIPLICATIONS = 20
 /**
- * The margin for dealings. It is smaller than {@link SAFETY}, because their multiplications are counted
- * exactly.
+ * The safety factor for dealings. It is smaller than {@link SAFETY}, because their multiplications are
+ * counted exactly.
  */
 const DEALING_SAFETY = 1.5
 /** The time to check one entry of the roll, on each validator. */
 const PREPARE_VOTER_MS = 3
-/** The time for the draft, and for everything else before the ceremony and the roll. */
+/** The time for publishing the draft, and for all other work before the key ceremony and the roll. */
 const DRAFT_MS = 1000
 
 export interface DemoSize {
@@ -120,10 +123,11 @@ export function planTimes(size: DemoSize, cost: BallotCost): DemoTimes {
 }
 
 /**
- * Returns the time that a key ceremony needs before the opening, so that no trustee is left out. Each step
- * may take a third of the time that is left until the opening. Let each of the four steps take s, and the
- * dealings w more. Then the third step has enough time if the total is at least 2s + 3(s + w), and the
- * fourth, which opens the dealings, if it is at least 6s + 2w.
+ * Returns the time that a key ceremony needs before the opening, so that no trustee misses a deadline. Each
+ * step may take a third of the time that is left until the opening. Let each of the four steps take s, and
+ * let the dealings take an extra w. The third step then needs a total time of at least 2s + 3(s + w). The
+ * fourth step, which opens the dealings, needs a total of at least 6s + 2w. The result, 6s + 3w, covers both
+ * bounds.
  */
 export function ceremonyMs(
   { validators, cores }: Pick<DemoSize, 'validators' | 'cores'>,

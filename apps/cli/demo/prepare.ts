@@ -23,22 +23,22 @@ import { isOver, isTransient, STEP_TIMEOUT_S, type Stage, seconds, withRetries }
 /** Maximum factor by which a demo extends the times of an election before it gives up. */
 const PATIENCE_MAX = 64
 
-/** Factors by which an election gets more time than planned. They are multiplied with each other. */
+/** Factors by which an election gets more time than planned. `slowness` and `patience` are multiplied. */
 export interface Allowance {
-  /** Above 1 if the network is slower than its heartbeat. */
+  /** Greater than 1 if the idle network makes blocks less often than its heartbeat interval says. */
   readonly slowness: number
-  /** Above 1 if an earlier election was not ready in time. */
+  /** Greater than 1 if an earlier election of this demo ran out of time. */
   readonly patience: number
   /**
-   * How long the election is open, whatever the factors are. By default, as long as casting the ballots
-   * takes.
+   * How long the election is open; the factors do not apply to it. Default: the estimated time for casting
+   * the ballots.
    */
   readonly openForMs?: number
 }
 
 /**
- * Drafts an election and calls `hold` with it. If this machine is too busy for the times of the draft, drafts
- * another one with twice the time.
+ * Drafts an election and calls `hold` with the draft. If this machine is too slow to meet the draft's times,
+ * drafts another election with twice the time.
  */
 export async function holdInTime<T>(
   stage: Stage,
@@ -159,8 +159,8 @@ const PARTS = [
 ] as const
 
 /**
- * Returns a function that reports what is new at each call: how many members have published each part, and
- * which trustees are left out.
+ * Returns a function that reports a key ceremony's progress since its last call: how many members have
+ * published each part, and which trustees are left out.
  */
 export function ceremonyWatcher(
   onProgress: (line: string) => void,

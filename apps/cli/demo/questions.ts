@@ -26,7 +26,7 @@ export const DEFAULT_DEMO_ELECTION: DemoElection = {
   ],
 }
 
-/** The election in which the visitors of an open demo vote. */
+/** The election in which people vote with a browser in `psephos demo --open`. */
 export const DEFAULT_OPEN_ELECTION: DemoElection = {
   name: 'The market square',
   description: 'The lime tree is planted. What comes next?',
@@ -57,7 +57,7 @@ const FILE = z.strictObject({
   weights: z.union([z.boolean(), z.array(z.int().min(1)).min(1)]).default(false),
 })
 
-/** Parses the JSON value of a file: a list of questions, or an object that has one. */
+/** Parses the content of the `--election` file: a list of questions, or an object with such a list. */
 export function readDemoElection(json: unknown): Result<DemoElection, Refusal<'election-invalid'>> {
   const parsed = FILE.safeParse(Array.isArray(json) ? { questions: json } : json)
   if (!parsed.success) {

@@ -21,7 +21,7 @@ export interface Stage {
 /** How long a step may take. A step takes seconds on a quiet machine, and minutes on a busy one. */
 export const STEP_TIMEOUT_S = 600
 const RETRY_PAUSE_MS = 500
-/** Errors that a busy machine causes, because an answer comes late or not at all. */
+/** The errors that an overloaded machine causes when an answer comes late or not at all. */
 const TRANSIENT: ReadonlySet<string> = new Set(['no-peer', 'untrusted-answer', 'not-final-in-time', 'busy'])
 
 export function isTransient(error: unknown): boolean {
@@ -32,7 +32,7 @@ export function isOver(phase: ElectionRecord['phase']): boolean {
   return phase === 'sorting' || phase === 'decrypting' || phase === 'tallied' || phase === 'abandoned'
 }
 
-/** Repeats an action until the peers answer in time, or until the time for a step is over. */
+/** Repeats `act` while it fails with a transient error, for at most {@link STEP_TIMEOUT_S}. */
 export async function withRetries<T>(context: Context, act: () => Promise<T>): Promise<T> {
   const deadline = performance.now() + STEP_TIMEOUT_S * 1000
   for (;;) {
@@ -54,15 +54,15 @@ export function seconds(ms: number): string {
 }
 
 /**
- * The number of blocks over which the pace is measured, and the maximum slowness that is taken into account.
+ * The number of blocks over which the network's speed is measured, and the maximum slowness that is reported.
  */
 const PACE_BLOCKS = 2
 const SLOWNESS_MAX = 10
 const HEIGHT_INTERVAL_MS = 100
 
 /**
- * Waits until every daemon has finalised a block. Returns how many times slower than its heartbeat the
- * network is, at least 1.
+ * Waits until every daemon has finalised a block. Returns the measured time between blocks divided by the
+ * heartbeat interval, but at least 1.
  */
 export async function awaitNetwork(
   stage: Pick<Stage, 'context' | 'connection' | 'testnet'>,

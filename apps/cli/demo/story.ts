@@ -1,6 +1,6 @@
 /**
- * Runs a demo's election from its opening to its result. It uses only the means of a real election: signed
- * transactions, certified reads, and exports that must end in the certified board.
+ * Runs a demo's election from its opening to its result. It uses the same means as a real election: signed
+ * transactions, certified reads, and exports that are checked against the certified bulletin board.
  */
 import { type CertifiedElection, trusteeViews } from '../../../client/index.ts'
 import { type AnyBallot, type AnyElection, credentialSecret } from '../../../core/election/index.ts'
@@ -19,7 +19,7 @@ export interface Voting {
   readonly halfWay: Uint8Array
 }
 
-/** Maximum ballots in one submission. The peers verify them before they answer. */
+/** Maximum number of ballots in one submission, because a peer verifies all of them before it answers. */
 const BALLOTS_AT_ONCE = 8
 const LOOK_INTERVAL_MS = 500
 
@@ -88,7 +88,10 @@ function shufflersOf(read: CertifiedElection): readonly string[] {
   return shuffles.map((shuffle) => views.find(({ owner }) => owner === shuffle.owner)?.name ?? '')
 }
 
-/** Makes ballots from the first (0) or second (1) choices of the voters before `upTo`. */
+/**
+ * Makes the ballots of the voters before index `upTo`: their first ballots in round 0, and their second
+ * ballots in round 1.
+ */
 async function prepareBallots(
   { context, voters }: Stage,
   election: AnyElection,

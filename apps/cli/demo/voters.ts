@@ -19,12 +19,15 @@ import {
 } from '../../../core/election/internal.ts'
 import { toInteger, toJson } from '../../office/text.ts'
 
-/** For each question, a 0 or 1 for each answer, or a rank, grade or number of points. */
+/**
+ * The content of one ballot. For each question, it has a number for each answer: 0 or 1, a rank, a grade or
+ * points.
+ */
 export type Choice = readonly (readonly number[])[]
 
 export interface DemoVoter {
   readonly weight: bigint
-  /** One choice, or two. The second replaces the first. */
+  /** The content of the voter's one or two ballots. A second ballot replaces the first. */
   readonly choices: readonly [Choice] | readonly [Choice, Choice]
 }
 
@@ -33,7 +36,7 @@ const TWICE_EVERY = 5
 /** One in this many answers is blank, if blank is allowed. */
 const BLANK_ONE_IN = 8
 
-/** Creates voters with random choices. The first one votes twice, and then every fifth. */
+/** Creates voters with random ballots. Every fifth voter, beginning with the first, votes twice. */
 export function createVoters(
   count: number,
   questions: readonly AnyQuestion[],
@@ -48,8 +51,8 @@ export function createVoters(
 }
 
 /**
- * Computes the result that the election must have: each voter's last choice, multiplied by the weight.
- * Rankings and grades are listed one by one.
+ * Computes the expected result by adding up each voter's last ballot, multiplied by the voter's weight.
+ * Rankings and grades are listed ballot by ballot instead.
  */
 export function countInTheClear(questions: readonly AnyQuestion[], voters: readonly DemoVoter[]): AnyResult {
   return questions.map((question, q) => {
@@ -66,7 +69,10 @@ export function isSameResult(a: AnyResult, b: AnyResult): boolean {
   return toJson(resultJson(a)) === toJson(resultJson(b))
 }
 
-/** Returns the votes for each choice, and the ballots' rankings and grades in ascending order. */
+/**
+ * Converts a result to JSON values: the votes for each answer, or the ballots' rankings and grades in
+ * ascending order.
+ */
 export function resultJson(result: AnyResult): readonly (readonly unknown[])[] {
   return result.map((row) => {
     const counts = row.filter((votes) => typeof votes === 'bigint').map(toInteger)

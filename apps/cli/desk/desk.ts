@@ -68,7 +68,8 @@ async function openInBackground(
   const child = spawn(
     program,
     [...first, 'desk', ...(folder === undefined ? [] : [resolve(folder)]), ...options],
-    // Use the home directory, because the current one could not be removed or ejected while the desk is open.
+    // Run in the home directory. If the desk ran in the current directory, that could not be removed or
+    // ejected while the desk is open.
     { cwd: homedir(), detached: true, windowsHide: true, stdio: ['ignore', 'pipe', 'ignore'] },
   )
   const failed = once(child, 'error').then(([error]) => {

@@ -83,7 +83,9 @@ export async function runShow(id: string, options: NetworkOptions, context: Cont
   })
 }
 
-/** Says who can decrypt. A sentence that is not true of all electorates names those to which it applies. */
+/**
+ * Says who can decrypt in a poll. A sentence that applies to only some electorates begins with their names.
+ */
 function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis): readonly string[] {
   const all = electorates.map(({ name, read }) => ({ name, lines: custodyText(custodyOf(read, genesis)) }))
   return [...new Set(all.flatMap(({ lines }) => lines))].map((line) => {
@@ -149,7 +151,9 @@ const EXCHANGED =
   'The validators verified every shuffle and decryption. ' +
   '`psephos roll exchange` verifies them again, and writes the roll of the election.'
 const VERIFIED = 'This command verified the decryptions and computed the result from them.'
-/** The command cannot verify a mixnet, because its proofs are too large for the election's record. */
+/**
+ * The command cannot verify shuffles, because their proofs are too large to be part of the election's record.
+ */
 const MIXED =
   'The validators verified every shuffle and decryption; ' +
   'this command only verified their signatures, and counted the rankings and grades.'

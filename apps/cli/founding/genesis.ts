@@ -56,8 +56,8 @@ export async function runInit(options: InitOptions, context: Context): Promise<v
 }
 
 /**
- * Refuses addresses that others cannot dial, such as one that means all interfaces. Warns if all addresses
- * are on loopback.
+ * Refuses addresses that other nodes cannot dial, such as 0.0.0.0. Warns if all addresses are loopback
+ * addresses.
  */
 function requireReachable(addresses: readonly string[], context: Context): void {
   const open = addresses.find((address) => /^\/ip4\/0\.0\.0\.0\/|^\/ip6\/::\/|\/tcp\/0(?:\/|$)/.test(address))
@@ -131,8 +131,8 @@ export async function runGenesisShow(path: string, _options: object, context: Co
 }
 
 /**
- * Gives a home its genesis file. The file contains the home's card, or belongs to a running network that the
- * home wants to join.
+ * Installs the genesis file in a home. The file must contain the home's card, unless the home joins a running
+ * network as a newcomer.
  */
 export async function runGenesisJoin(
   path: string,

@@ -33,7 +33,7 @@ export interface TestnetOptions extends Pick<Answers, 'passphraseFile'> {
   readonly basePort?: number
   /** Whether each node also listens on WebSockets, for browsers. */
   readonly websockets?: boolean
-  /** Whether each node also serves the web pages. The pages then ask all nodes. */
+  /** Whether each node also serves the web pages. The pages then query all nodes. */
   readonly pages?: boolean
   readonly name: string
   /**
@@ -59,7 +59,7 @@ export interface TestnetNode {
   /** The address for health, status and metrics. */
   readonly http: string
   readonly websocket?: string
-  /** The address of its web pages. */
+  /** The address of the node's web pages. */
   readonly pages?: string
 }
 
@@ -163,8 +163,8 @@ export async function createTestnet(
 }
 
 /**
- * Creates the home of a node. It listens on its first port for TCP, on its last one for HTTP, and on one in
- * between for WebSockets if there are three.
+ * Creates the home of a node. The first of `ports` is for TCP, and the last for HTTP. If there are three
+ * ports, the middle one is for WebSockets.
  */
 async function createNode(
   home: string,
@@ -194,7 +194,9 @@ function siteAt(listen: string): string {
   return `http://${listen}/`
 }
 
-/** Returns the settings of one site, which name all other sites as its hosts. */
+/**
+ * Returns the settings for the web pages of node `place`. They name the other nodes' sites as hosts to query.
+ */
 function pagesSettings(sites: readonly string[], place: number): PagesSettings {
   const hosts = sites.filter((_, other) => other !== place)
   return { listen: new URL(sites[place] ?? '').host, hosts }

@@ -1,6 +1,6 @@
 /**
- * Checks and prints the addresses in a measure. The ledger checks only their characters, so a validator
- * checks the rest.
+ * Checks and prints the node addresses in a measure. The ledger checks only which characters an address has,
+ * so each validator must check that the address is usable.
  */
 import { equalBytes } from '../../../core/base/index.ts'
 import type { Genesis, Measure } from '../../../core/ledger/index.ts'
@@ -16,7 +16,8 @@ export function addressLines(measure: Measure): readonly string[] {
 }
 
 /**
- * Fails if nodes would skip an address in the measure, or if an address has a remaining validator's peer id.
+ * Fails if the measure has an address that nodes cannot use, or one with the peer id of a validator that
+ * stays.
  */
 export function requireUsableAddresses(measure: Measure, { validators }: Pick<Genesis, 'validators'>): void {
   if (measure.kind !== 'offices') return

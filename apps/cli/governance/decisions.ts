@@ -1,6 +1,6 @@
 /**
- * Describes the validators' decisions as text and as JSON, with names instead of keys, and with the last
- * heights at which validators can act.
+ * Describes the validators' decisions as text and as JSON. Shows names instead of keys, and the deadlines as
+ * heights.
  */
 
 import { type CertifiedGenesis, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
@@ -57,7 +57,7 @@ export function governanceJson(state: GovernanceState): object {
   }
 }
 
-/** Returns the decided measures that are not in force yet, except an upgrade. */
+/** Returns the decided measures that are not in force yet. A protocol upgrade is not included. */
 function comingOf(state: GovernanceState): readonly Decided[] {
   const { amendments, height } = state.read
   return amendments.filter(({ measure }) => measure.from > height).map((one) => decidedView(one, state))
@@ -88,7 +88,7 @@ function motionView({ id, measure, approvals }: OpenMotion, state: GovernanceSta
     convictions.some(({ validator }) => equalBytes(validator, key))
   const named = (isIn: (place: number) => boolean): readonly string[] =>
     keys.flatMap((key, i) => (isIn(i) && !isConvicted(key) ? [nameOf(genesis, 'validator', key)] : []))
-  // A change of the set of validators ends all open motions.
+  // A change of the validator set ends all open motions.
   const next = amendments.find((one) => changesValidators(one.measure) && one.measure.from > height + 1)
   const endOfSet = next === undefined ? Number.POSITIVE_INFINITY : next.measure.from - 1
   return {
@@ -162,7 +162,10 @@ function whoText({ office, leaving, joining }: OfficeChange, { genesis }: Govern
   return before === joining.name ? `${before} gets a new key` : `${joining.name} takes the place of ${before}`
 }
 
-/** Adds the reason if a leaving validator was convicted. Anybody can check a conviction by its evidence. */
+/**
+ * Returns a note that names the evidence if a leaving validator was convicted of equivocation, so that
+ * anybody can check it.
+ */
 function reasonText(changes: readonly OfficeChange[], { convictions }: GovernanceState): string {
   const conviction = convictions.find(({ validator }) =>
     changes.some(({ leaving }) => leaving !== undefined && equalBytes(leaving, validator)),
@@ -172,7 +175,7 @@ function reasonText(changes: readonly OfficeChange[], { convictions }: Governanc
   return ` (the old key contradicted itself at height ${conviction.slot.height}: evidence ${evidence})`
 }
 
-/** Says how long at most the network needs to reach a height, unless it stops making blocks for a while. */
+/** Says how long the network needs at most to reach a height, provided that it keeps making blocks. */
 function inTime(at: number, { genesis }: GovernanceState): string {
   const blocks = at - genesis.height
   return `in ${blocks} blocks, ${durationText(blocks * genesis.next.parameters.heartbeatMs)} at most`
@@ -257,7 +260,7 @@ function convictedText(convicted: ReturnType<typeof convictedView>): string {
   ].join('\n')
 }
 
-/** Describes everything to which a validator agrees by approving the motion. */
+/** Describes everything that a validator agrees to when it approves the motion. */
 export function proposalLines({ measure }: OpenMotion, state: GovernanceState): readonly string[] {
   const changes = measure.kind === 'offices' ? measure.changes : []
   const keys = changes.flatMap(({ office, joining }) =>

@@ -84,8 +84,8 @@ export async function runGovernanceApprove(
 }
 
 /**
- * Warns if a measure applies later than by default, and asks at a terminal. Except for an upgrade, the height
- * cannot be changed afterwards.
+ * Warns if a measure takes effect later than the default height, and asks the operator at a terminal. Only
+ * the height of an upgrade can be changed once it is decided.
  */
 async function confirmDelay(measure: Measure, { genesis }: GovernanceState, context: Context): Promise<void> {
   const { from } = measure
@@ -124,7 +124,7 @@ export async function withValidator(
   })
 }
 
-/** The measure of a motion or an approval, and the number of decisions before it. */
+/** A motion's id and measure, and the number of decisions that the validators had made before it. */
 type MotionAtStake = Pick<OpenMotion, 'id' | 'measure'> & { readonly decisions: number }
 
 /** Sends a motion or an approval, waits until it is final, and reports the state of the motion. */

@@ -34,12 +34,12 @@ export type Intent =
 export type IntentRefusal = Refusal<'measure-invalid' | 'unknown-party' | 'office-missing'>
 type Intended = Result<Intent, IntentRefusal>
 
-/** An institution holds both offices: a validator also holds shares of election keys. */
+/** The two offices that an institution holds: it is a validator, and also a trustee. */
 const INSTITUTION: readonly Office[] = ['validator', 'trustee']
 
 /**
  * Builds the measure by which the owner of a card joins, or replaces the party `inPlaceOf`. `decided` is the
- * genesis file with all decisions.
+ * genesis file as amended by all decisions so far.
  */
 export function joiningOf(card: Card, inPlaceOf: string | undefined, decided: Genesis): Intended {
   const joining = seatsOf(card)
@@ -66,7 +66,9 @@ export function joiningOf(card: Card, inPlaceOf: string | undefined, decided: Ge
   return ok({ kind: 'offices', changes })
 }
 
-/** Quotes a name for a command that people copy into a shell. The shell must run no part of it. */
+/**
+ * Quotes a name for a command that people copy into a shell, so that the shell executes no part of the name.
+ */
 export function shellWord(name: string): string {
   return /["$`\\!]/.test(name) ? `'${name.replaceAll("'", "'\\''")}'` : `"${name}"`
 }
@@ -156,7 +158,10 @@ export function defaultHeight(height: number, next: Genesis): number {
   return height + 1 + (1 + APPROVAL_NOTICES) * noticeBlocks(next)
 }
 
-/** Adds the height to a measure: the given one, or one that leaves the other validators time to approve. */
+/**
+ * Adds the height at which a measure takes effect: `at`, or by default a height that leaves the other
+ * validators time to approve.
+ */
 export function scheduled(
   intent: Intent,
   at: number | undefined,

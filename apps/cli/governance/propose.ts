@@ -20,7 +20,9 @@ import { type DecideOptions, decide, withValidator } from './governance.ts'
 import { type Intent, type IntentRefusal, joiningOf, leavingOf, parameterOf, scheduled } from './intent.ts'
 
 export interface ProposeOptions extends DecideOptions {
-  /** The first height at which the measure holds. By default the other validators have time to approve. */
+  /**
+   * The first height at which the measure applies. The default leaves the other validators time to approve.
+   */
   readonly at?: number
 }
 
@@ -89,8 +91,8 @@ async function propose(
 }
 
 /**
- * Refuses a proposal that differs from an open one only in its height, because the two would split the
- * approvals. Not called with `--at`.
+ * Refuses a proposal that differs from an open motion only in its height, because the two motions would split
+ * the approvals. This check is skipped if the user gives `--at`.
  */
 function requireNew(measure: Measure, motions: readonly OpenMotion[]): void {
   // Ignore motions with a later height. Otherwise a party could propose its own removal for next year, and

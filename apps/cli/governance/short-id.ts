@@ -1,7 +1,8 @@
 /**
- * Guards approvals by the first digits of an id. A validator can make two motions whose ids begin alike, let
- * the others read the harmless one, and replace it when it has expired. The state forgets expired motions, so
- * the command looks for them in the blocks. A person also confirms the measure.
+ * Guards approvals that name a motion by only the first digits of its id. A cheating validator can make two
+ * motions whose ids begin alike, let the other validators read the harmless motion, and propose the second
+ * when the first has expired. The ledger's state forgets expired motions, so the command looks for them in
+ * the blocks. It also asks the operator to confirm the measure.
  */
 
 import type { Client } from '../../../client/index.ts'
@@ -11,7 +12,7 @@ import { OfficeError, orFail } from '../../office/error.ts'
 import type { Context } from '../context.ts'
 import { type GovernanceState, proposalLines } from './decisions.ts'
 
-/** Fails if a short id may mean another motion than this one. */
+/** Fails if the first digits of an id could refer to a motion other than `motion`. */
 export async function requireMeant(
   digits: string,
   motion: OpenMotion,

@@ -1,6 +1,6 @@
 /**
- * `psephos light sync`, `watch`, `show`: follow the chain by its headers, and trust them only for their
- * signatures.
+ * `psephos light sync`, `watch` and `show`: follow the chain by its block headers, and trust a header only if
+ * a quorum has signed it.
  */
 import { readdir } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -30,9 +30,9 @@ import type { Context } from '../context.ts'
 import { LIGHT_WATCH_MS } from '../limits.ts'
 
 export interface LightOptions extends NetworkOptions {
-  /** The directory that keeps verified headers. Without it, nothing is kept. */
+  /** The directory that stores verified headers. Without this option, nothing is stored. */
   readonly store?: string
-  /** How long a head stays trusted, in days. */
+  /** For how many days the client trusts the newest header that it has verified. */
   readonly trustingPeriod?: number
 }
 
@@ -47,7 +47,8 @@ export async function runLightSync(options: LightOptions, context: Context): Pro
     const { head, from, peers, blocks, requests, bytes } = result
     const now = Date.now()
     tellDoubts(result, now, context)
-    // Peers that have sent a head may fail to send the validators' names. Then the output shows keys instead.
+    // Fetching the validators' names can fail even though the sync has succeeded. The output then shows their
+    // keys.
     const genesis = await client.genesis()
     const rows = peers.map(({ peer, height, time }) => [peer, height, durationText(now - time)])
     context.say(
@@ -74,7 +75,7 @@ export async function runLightWatch(options: LightOptions, context: Context): Pr
       if (!followed.ok) {
         await keepFork(client.light.fork(), options, context)
         const { code, detail } = followed.error
-        // After these errors, peers may come back.
+        // Keep watching after `no-peer` and `untrusted-answer`, because the peers may recover.
         if (code !== 'no-peer' && code !== 'untrusted-answer') orFail(followed)
         if (detail !== trouble) context.warn(detail)
         trouble = detail

@@ -1,10 +1,10 @@
 /**
- * The file of ballots that are prepared for a load. A header names their network and election. After it come
- * the encoded transactions, each with the length of the transaction, the length of its accelerator, the
- * transaction and the accelerator. Numbers are little-endian.
+ * The file format of the ballots that are prepared for a load test. A header names the ballots' network and
+ * election. Then follows a record for each ballot: the length of its encoded transaction, the length of its
+ * accelerator, the transaction, and the accelerator. Numbers are little-endian.
  *
- * Any holder of the file can cast the ballots in it. Reading checks everything except the ballots' proofs,
- * which the network verifies.
+ * Anybody who has the file can cast the ballots in it. Reading the file checks everything except the ballots'
+ * proofs, which the network verifies.
  */
 import type { Refusal, Result } from '../../../core/base/index.ts'
 import {
@@ -28,7 +28,7 @@ export interface Purpose {
   readonly electionHash: Uint8Array
 }
 
-/** An array of ballots, or a list that makes each one when it is asked for. */
+/** An array of ballots, or a lazy list that decodes each ballot on demand. */
 export interface BallotList {
   readonly length: number
   at(index: number): OfferedTransaction | undefined
@@ -49,7 +49,7 @@ const HASH_BYTES = 32
 const LENGTHS_BYTES = 8
 
 /**
- * Encodes the file piece by piece from ballots that arrive in batches, because all of them might not fit into
+ * Encodes the file piece by piece from batches of ballots, because all ballots together might not fit into
  * memory.
  */
 export async function* encodeBallotFile(
@@ -94,8 +94,8 @@ export function decodeBallotFile(bytes: Uint8Array): Result<PreparedBallots, Ref
 }
 
 /**
- * Returns a list that decodes the ballot at each offset in `starts` on demand. With an object for each
- * ballot, garbage collection would be a third of a load's work.
+ * Returns a list that decodes the ballot at each offset in `starts` on demand. Keeping an object for each
+ * ballot would make garbage collection a third of the load test's work.
  */
 function listIn(bytes: Uint8Array, view: DataView, starts: Float64Array): BallotList {
   return {

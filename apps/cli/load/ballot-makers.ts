@@ -7,8 +7,8 @@ import { BALLOTS_PER_ORDER } from '../limits.ts'
 import type { Made, Order } from './ballot-worker.ts'
 
 /**
- * Makes a ballot with a random choice for each private credential. Yields encoded transactions in batches, in
- * any order. Tests give a bundle as `program`.
+ * Makes a ballot with random answers for each private credential. Yields encoded transactions in batches, in
+ * any order. Tests pass the path of a bundled worker as `program`.
  */
 export function makeBallots(
   record: ElectionRecord,

@@ -1,6 +1,6 @@
 /**
- * Records what happens to each ballot of a load: when it was due, first submitted, accepted by a peer, and
- * seen in a certified block.
+ * Records what happens to each ballot of a load test: when it was due, first submitted, accepted by a peer,
+ * and seen in a certified block.
  *
  * The hash of its encoding identifies a ballot in blocks, because each ballot has only one encoding.
  */
@@ -21,30 +21,36 @@ export interface NoticedBlock {
 export type Reception = 'taken' | 'busy' | 'refused'
 
 /**
- * The fates of all ballots that were due. A ballot is lost if a peer accepted it and no block had it by the
- * end.
+ * The numbers of due ballots, by outcome. A ballot is lost if a peer accepted it, but it was in no block when
+ * the test ended.
  */
 export interface Fates {
   readonly offered: number
   readonly accepted: number
-  /** Refused ballots by code. `known` means that the ballot was cast before this load. */
+  /**
+   * The number of refused ballots for each error code. `known` means that the ballot was cast before this
+   * load test.
+   */
   readonly refused: Readonly<Record<string, number>>
   readonly finalised: number
   readonly lost: number
-  /** Ballots that no peer has accepted or refused, although they were offered repeatedly. */
+  /** The number of ballots that no peer has accepted or refused, although they were sent repeatedly. */
   readonly untaken: number
 }
 
 export interface WindowFigures {
   readonly offered: number
-  /** Ballots in blocks that were seen in the period, whenever the ballots were due. */
+  /**
+   * The number of ballots in the blocks that were seen during the measured period, regardless of when the
+   * ballots were due.
+   */
   readonly finalised: number
   readonly finalisedPerSecond: number
   readonly blocks: number
   readonly ballotsPerBlock: number
-  /** Ballots that were due by the end of the period and not final then. */
+  /** The number of ballots that were due, but not final, at the end of the measured period. */
   readonly behind: number
-  /** Times to finality of the ballots that were due in the period. */
+  /** The times from being due to being final, for the ballots that were due in the measured period. */
   readonly fromDue: Percentiles
   readonly fromHandingIn: Percentiles
 }
@@ -83,7 +89,8 @@ export function createBook(ballots: BallotList, schedule: Schedule): Book {
       byHash.set(sha256Hex(ballots.at(i)!.bytes), i)
     },
     answered: (i, { code }, at) => {
-      // "Known" counts as accepted if the peer may have the ballot from an earlier request of this load.
+      // `known` counts as accepted if the peer may have got the ballot from an earlier request of this load
+      // test.
       if (code === 'accepted' || (code === 'known' && (isUnsure[i] === 1 || isFinal(i)))) {
         if (Number.isNaN(acceptedAt[i]!)) acceptedAt[i] = at
         return 'taken'
@@ -136,7 +143,7 @@ export function createBook(ballots: BallotList, schedule: Schedule): Book {
         offered++
         if (!isFinal(i)) continue
         fromDue.push(finalAt[i]! - due)
-        // A final ballot was always submitted, even if its peer has not answered yet.
+        // `handedInAt` is set for every final ballot, even if the peer has not answered the request yet.
         fromHandingIn.push(finalAt[i]! - handedInAt[i]!)
       }
       return {
@@ -157,7 +164,7 @@ function never(count: number): Float64Array {
   return new Float64Array(count).fill(Number.NaN)
 }
 
-/** Times are in milliseconds of the load's clock. */
+/** When each ballot is due. Times are in milliseconds on the load test's clock. */
 export interface Schedule {
   readonly total: number
   dueAt(ballot: number): number
@@ -173,7 +180,7 @@ export function evenly(startMs: number, perSecond: number, total: number): Sched
   }
 }
 
-/** Milliseconds; null if there is nothing to measure. */
+/** Percentiles of durations, in milliseconds. They are null if no duration was measured. */
 export interface Percentiles {
   readonly p50: number | null
   readonly p95: number | null
@@ -188,7 +195,10 @@ export function percentilesOf(durations: readonly number[]): Percentiles {
   return { p50: at(0.5), p95: at(0.95), p99: at(0.99), max: at(1) }
 }
 
-/** Returns the smallest value that at least this share of all values does not exceed. */
+/**
+ * Returns a percentile: the smallest of `values` that is greater than or equal to the fraction `share` of
+ * them.
+ */
 export function percentile(values: readonly number[], share: number): number {
   return percentileOf(Float64Array.from(values).sort(), share)
 }

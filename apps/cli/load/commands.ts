@@ -1,4 +1,4 @@
-/** `load prepare`, `load run`. */
+/** Defines the commands `load prepare` and `load run`. */
 import type { Command } from '../command.ts'
 import { LOAD_RATE_MAX, LOAD_S_MAX, MAX_PREPARED_BALLOTS } from '../limits.ts'
 

@@ -9,16 +9,16 @@ import { LOAD_ANSWER_MS, LOAD_QUIET_MS } from '../limits.ts'
 export interface FollowOptions {
   readonly from: number
   /**
-   * The shortest time between two blocks; it is longer after a full block. The client does not poll during
-   * most of it.
+   * The minimum time between two blocks. After a full block, the network waits longer. The client does not
+   * poll during most of this time.
    */
   readonly blockIntervalMs: number
   readonly lookMs: number
 }
 
 /**
- * The share of the time to the next block in which the client does not poll. The rest allows for clocks and
- * intervals that vary.
+ * The fraction of the block interval during which the client does not poll. The remainder allows for varying
+ * clocks and intervals.
  */
 const QUIET_SHARE = 0.6
 
@@ -51,7 +51,7 @@ export async function follow(
     next += blocks.length
     if (blocks.length > 0) newsAt = noticedAt
     else if (peer !== undefined && noticedAt - newsAt >= LOAD_QUIET_MS) {
-      // Peers without new blocks are asked again only when no other peer is left.
+      // Ask a peer that had no new blocks again only after all other peers have been tried.
       if (quiet.has(peer)) quiet.clear()
       quiet.add(peer)
       newsAt = noticedAt

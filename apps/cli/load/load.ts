@@ -18,7 +18,7 @@ import { ballotsNeeded, type LoadOutcome, runLoad } from './run.ts'
 
 export interface LoadRunOptions extends NetworkOptions {
   readonly ballots: string
-  /** Ballots at the start of the file to skip. */
+  /** The number of ballots to skip at the start of the file. */
   readonly skip: number
   /** Ballots per second. */
   readonly rate: number
@@ -33,7 +33,8 @@ export const steadyClock: Clock = { ...systemClock, now: () => performance.timeO
 /** Casts the ballots; fails with `ballots-lost` if an accepted ballot did not become final in time. */
 export async function runLoadRun(uuid: string, options: LoadRunOptions, context: Context): Promise<void> {
   const signal = context.signal()
-  // The client checks the roots of all blocks, and should leave the processors to daemons on this machine.
+  // Use native hashing. The client checks the roots of all blocks, and should leave processor time to daemons
+  // on this machine.
   await hashNatively()
   const { ballots, ...purpose } = await readBallots(uuid, options)
   const { trust, peers } = await networkOf(options, context)

@@ -1,7 +1,7 @@
 /**
  * Submits ballots when they are due. All ballots that are due at one moment go to one peer in one request,
- * and the next ones go to the next peer. Several requests run at once. If a peer is busy or does not answer,
- * its ballots go to another peer.
+ * and the next batch goes to the next peer. Several requests run at once. If a peer is busy or does not
+ * answer, its ballots go to another peer.
  */
 import type { OfferedTransaction, SubmitOutcome, Transport } from '../../../network/index.ts'
 import { decodeOutcomes, encodeTransactionBatch } from '../../../network/index.ts'
@@ -26,7 +26,10 @@ export interface Taker {
   submit(ballots: readonly OfferedTransaction[]): Promise<readonly SubmitOutcome[]>
 }
 
-/** The counts of one peer's answers. A ballot that it got several times counts each time. */
+/**
+ * The numbers of one peer's answers, by kind. A ballot that was sent to the peer several times is counted
+ * each time.
+ */
 export interface Share {
   readonly peer: string
   readonly handedIn: number
@@ -43,7 +46,7 @@ export interface OfferOptions {
   readonly book: Book
 }
 
-/** Places kept free in a request, for ballots that become due while a timer is late. */
+/** The number of places kept free in a request, for ballots that become due if the timer fires late. */
 const FULL_MARGIN = 24
 
 interface Desk {
@@ -55,8 +58,8 @@ interface Desk {
 }
 
 /**
- * Runs until all ballots are accepted or refused, or until the signal is aborted. Returns the state of the
- * shares at that moment.
+ * Submits ballots until all are accepted or refused, or until the signal is aborted. Returns each peer's
+ * numbers of answers.
  */
 export async function offer(
   { ballots, schedule, takers, book }: OfferOptions,
@@ -72,8 +75,8 @@ export async function offer(
     resting.push({ ballot, until: clock.now() + LOAD_REST_MS })
   }
   /**
-   * Pauses a peer, longer after each failure in a row. Ballots return to the queue before the pause is over,
-   * so they go to other peers.
+   * Pauses sending to a peer, for longer after each consecutive failure. Its ballots return to the queue
+   * before the pause ends, so they go to other peers.
    */
   const rest = (desk: Desk): void => {
     if (desk.restsUntil > clock.now()) return
@@ -126,8 +129,8 @@ export async function offer(
     }
     const isOver = next === schedule.total && ready.length === 0 && resting.length === 0
     if (isOver && desks.every(({ underWay }) => underWay === 0)) break
-    // Wake up earlier if a full request is due by then. A longer wait would need a second, small request,
-    // which costs nearly as much.
+    // Wake up as soon as enough ballots are due to fill a request. Sleeping longer would need a second, small
+    // request, which costs nearly as much as a full one.
     const fullInMs = schedule.dueAt(next + LOAD_BATCH_BALLOTS - FULL_MARGIN) - clock.now()
     await sleep(clock, Math.min(LOAD_GATHER_MS, Math.max(LOAD_LOOK_MS, fullInMs)), signal)
   }
@@ -139,7 +142,9 @@ function deskOf(taker: Taker): Desk {
   return { taker, share, underWay: 0, restMs: LOAD_REST_MS, restsUntil: 0 }
 }
 
-/** A queue of ballots that are due. Taking some of them does not move the others. */
+/**
+ * A queue of ballots that are due. Taking ballots from its front does not copy the remaining ones each time.
+ */
 class Waiting {
   #ballots: number[] = []
   #from = 0
@@ -170,7 +175,7 @@ class Waiting {
   }
 }
 
-/** Connects to the addresses, and returns each peer that answers once. */
+/** Connects to the addresses, and returns the peers that answer, without duplicates. */
 export async function reachTakers(
   transport: Transport,
   addresses: readonly string[],

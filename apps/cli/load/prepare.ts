@@ -1,6 +1,6 @@
 /**
- * `psephos load prepare UUID`: makes the ballots of a load beforehand, so that this work does not distort the
- * measurement.
+ * `psephos load prepare UUID`: makes the ballots of a load test beforehand, so that this work does not
+ * distort the measurement.
  */
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'

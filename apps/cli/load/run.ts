@@ -1,4 +1,7 @@
-/** Runs one load: submits ballots when they are due, follows the chain meanwhile, and returns the figures. */
+/**
+ * Runs one load test: submits ballots when they are due, follows the chain meanwhile, and returns the
+ * measurements.
+ */
 import type { Client } from '../../../client/index.ts'
 import { type Clock, sleep } from '../../../node/clock.ts'
 import { LOAD_LOOK_MS, LOAD_PROGRESS_MS } from '../limits.ts'
@@ -40,8 +43,8 @@ export function ballotsNeeded({ rate, warmUp, seconds }: Omit<Load, 'ballots' | 
 const SETTLE_LOOK_MS = 50
 
 /**
- * Runs a load until all ballots are final or refused, or until the time to settle is over. If the signal is
- * aborted, it returns early and without an error.
+ * Runs a load test until all ballots are final or refused, or until `settle` seconds after the last ballot
+ * was due. If the signal is aborted, returns early without an error.
  */
 export async function runLoad(
   load: Load,

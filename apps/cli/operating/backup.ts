@@ -30,7 +30,7 @@ export async function runBackup(
 
 /**
  * Creates a home from a backup, and says when its validator may vote again. The restored node never
- * contradicts what the old one signed.
+ * contradicts the statements that the original node signed.
  */
 export async function runRestore(
   backup: string,

@@ -24,7 +24,10 @@ export interface ObserveOptions {
   readonly name?: string
 }
 
-/** Refuses options that create a home. Only a node without a vote may create its home at the start. */
+/**
+ * Refuses the options that need `--observe`. They create a home, which only an observer may do when it
+ * starts.
+ */
 export function refuseObserveOptions({ genesis, peer, listen, name }: ObserveOptions): void {
   for (const [option, value] of Object.entries({ genesis, peer, listen, name }))
     if (value !== undefined)
@@ -32,8 +35,8 @@ export function refuseObserveOptions({ genesis, peer, listen, name }: ObserveOpt
 }
 
 /**
- * Opens the home of an observer, or creates one with a new network key and the settings from the options.
- * Reads no other key.
+ * Opens an observer's home, or creates one with a new network key and the settings from the options. Reads
+ * only the network key, even in a validator's home.
  */
 export async function openObserver(
   options: ObserveOptions,

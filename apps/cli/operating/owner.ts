@@ -1,5 +1,6 @@
 /**
- * Checks who owns a home. If root writes files into a home, the node cannot read them and no longer starts.
+ * Checks who owns a home. If root writes files into another user's home, that user's node cannot read them
+ * and no longer starts.
  */
 import { stat } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
@@ -15,7 +16,10 @@ export async function requireOwner(home: string): Promise<void> {
   )
 }
 
-/** Returns advice for root after creating a home in another user's directory; undefined if none is needed. */
+/**
+ * Returns advice to change the owner if root has created a home inside another user's directory; otherwise
+ * undefined.
+ */
 export async function ownerAdvice(home: string): Promise<string | undefined> {
   const parent = dirname(resolve(home))
   return (await ownerOtherThanRoot(parent)) === undefined

@@ -70,7 +70,7 @@ export async function runRepair(options: RepairOptions, context: Context): Promi
   }
 }
 
-/** Returns the state of each part for `--json`: sound, missing, damaged or full. */
+/** Returns the state of each part of the home for `--json`: sound, missing, damaged or full. */
 function statesOf({ isRestored: _, ...findings }: Repair['findings']): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(findings).map(([name, { is }]) => [name, is]))
 }

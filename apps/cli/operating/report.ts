@@ -12,7 +12,7 @@ const TEXT = z.string()
 const NUMBER = z.number()
 const FLAG = z.boolean()
 
-/** Gives several fields of `T` the same schema. The compiler checks their names. */
+/** Maps each of the named fields of `T` to the same schema. The compiler checks the field names. */
 function all<T>(type: z.ZodType, ...names: readonly (keyof T & string)[]): Record<string, z.ZodType> {
   return Object.fromEntries(names.map((name) => [name, type]))
 }
@@ -22,8 +22,8 @@ type Validator = One<Report['validators']>
 type Upgrade = NonNullable<Report['protocol']['upgrade']>
 
 /**
- * The form of a peer's report, as far as commands need it. All other fields go into the JSON output
- * unchanged.
+ * The schema of a node's report. It checks only the fields that commands use; the other fields go into the
+ * JSON output unchanged.
  */
 const REPORT = z.looseObject({
   ...all<Report>(TEXT, 'name', 'network', 'networkId', 'peerId', 'blockId', 'stateRoot'),
@@ -94,7 +94,7 @@ const REPORT = z.looseObject({
   waiting: TEXT.optional(),
 })
 
-/** Maximum size of a report: 256 validators, 256 peers, and elections that wait for 256 trustees. */
+/** Maximum size of a report. It fits 256 validators, 256 peers, and elections that wait for 256 trustees. */
 const REPORT_BYTES_MAX = 4 * 1024 * 1024
 
 export async function askReport(transport: Transport, peer: string): Promise<Report> {

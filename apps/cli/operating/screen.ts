@@ -11,13 +11,16 @@ export interface FrameSize {
 }
 
 export interface Screen {
-  /** Takes over the terminal. Calls back at each key and at each change of its size. */
+  /**
+   * Takes over the terminal. Calls `onKey` for each key press, and `onResize` when the terminal's size
+   * changes.
+   */
   open(onKey: (key: string) => void, onResize: () => void): OpenScreen
 }
 
 export interface OpenScreen {
   size(): FrameSize
-  /** Replaces the content with these lines, which must fit. */
+  /** Replaces the screen's content with these lines. The caller must make them fit the terminal. */
   draw(lines: readonly string[]): void
   /** Restores the terminal. Idempotent. */
   close(): void
@@ -54,7 +57,7 @@ export function createScreen(
       input.resume()
       output.write(ENTER)
       return {
-        // Some terminals report 0.
+        // Some terminals report a size of 0, so fall back to 80 by 24.
         size: () => ({ columns: output.columns || 80, rows: output.rows || 24 }),
         draw: (lines) => {
           if (isOpen)

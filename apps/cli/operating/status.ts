@@ -10,8 +10,8 @@ import { askReport, type Report } from './report.ts'
 import { reportText } from './report-text.ts'
 
 /**
- * Asks the home's own node, or the given peers. Asks other nodes only if the home's settings have no listen
- * address, as with a trustee's home.
+ * Prints the report of the home's own node, or of a peer from `--peer`. Falls back to the network's other
+ * nodes only if the home has no listen address, as a trustee's home has none.
  */
 export async function runStatus(options: NetworkOptions, context: Context): Promise<void> {
   const report = await withNode(options, context, (ask) => ask())
@@ -37,8 +37,8 @@ export async function withNode<T>(
 }
 
 /**
- * Fails if the home's node listens, but its address cannot be read from the settings, as with a random port.
- * Otherwise the command would show another node's report as if it were this node's.
+ * Fails if the home's node listens on an address that its settings do not reveal, such as a random port.
+ * Without this check, the command would show another node's report as if it were this node's.
  */
 async function requireNoNode(home: string): Promise<void> {
   const { listen } = (await readHome(home)).settings

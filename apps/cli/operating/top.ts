@@ -138,7 +138,7 @@ function roundLines(report: Report): readonly string[] {
   return [doing, ...(roundsTable(report)?.split('\n') ?? [])]
 }
 
-/** Lists silent validators first, because an operator of a hundred validators looks for them. */
+/** Lists the validators, silent ones first, so that an operator finds them at once even among a hundred. */
 function validatorLines({ validators }: Report): readonly string[] {
   const sorted = [...validators].sort((a, b) => Number(b.isSilent) - Number(a.isSilent) || a.index - b.index)
   const rows = sorted.map(({ name, isSelf, isSilent, lastHeard, standsAt }) => [
@@ -161,7 +161,7 @@ function loadLines(report: Report): readonly string[] {
   ]
 }
 
-/** Wraps a line between words if possible. The row of a table is cut instead. */
+/** Wraps a line, between words if possible. A table's row is cut off instead. */
 function wrap(line: string, columns: number): readonly string[] {
   if (line.length <= columns) return [line]
   if (/ {2}/.test(line)) return [cut(line, columns)]

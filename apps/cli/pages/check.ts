@@ -42,7 +42,7 @@ export async function runPagesCheck(
 function serverText(server: ServerReport, release: string): string {
   const { address, unreachable, differences, site } = server
   if (unreachable !== undefined) return `${address}\n  DOES NOT ANSWER: ${unreachable}`
-  // In another release nearly all files differ, so listing them adds nothing.
+  // If the server has another release, nearly all files differ, so do not list them.
   const isOther = differences.some(({ what }) => what === 'release')
   const shown = differences.filter(({ what }) => !isOther || !['content', 'missing', 'header'].includes(what))
   const lines = shown.flatMap(({ text, header }) => [

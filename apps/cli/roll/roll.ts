@@ -52,7 +52,7 @@ export async function runCheck(file: string, options: RollCheckOptions, context:
   })
 }
 
-/** Says what was compared with the list of voters, and what was not. */
+/** Says which properties of the roll were compared with the list of voters, and which were not. */
 function comparedText(compared: CheckedRoll['compared'], list: string | undefined): readonly string[] {
   switch (compared) {
     case 'nothing':

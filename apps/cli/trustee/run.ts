@@ -34,8 +34,8 @@ export async function runTrustee(
 }
 
 /**
- * Allows the trustee to decrypt a tally for which it asks permission, or lists those tallies. The command and
- * the trustee communicate through files, because the database is locked.
+ * Allows the trustee to decrypt a tally for which it has asked permission, or lists the tallies that wait for
+ * permission. The command talks to the trustee through files, because the running trustee locks the database.
  */
 export async function runAllow(
   election: string | undefined,

@@ -94,8 +94,8 @@ export interface RestoreOptions extends ProtectionOptions {
 }
 
 /**
- * Brings a trustee to this machine, into a new home or into one without a trustee. All checks that need no
- * passphrase come before the first question.
+ * Restores a trustee on this machine, into a new home or a home without a trustee. Checks that need no
+ * passphrase run before the user is asked anything.
  */
 export async function runRestore(file: string, options: RestoreOptions, context: Context): Promise<void> {
   const { home, genesis, peer: peers = [], passphraseFile, backupPassphraseFile } = options
@@ -132,7 +132,8 @@ async function requireOldIsStopped(
 }
 
 /**
- * Chooses the protection of a restored seed. In an encrypted home, it gets the passphrase of the other keys.
+ * Chooses how a restored seed is encrypted. In a home with encrypted keys, the seed gets the same passphrase
+ * as those keys.
  */
 async function protectionAt(
   place: RestorePlace,

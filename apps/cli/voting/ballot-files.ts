@@ -11,8 +11,8 @@ import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 
 /**
- * The ending of complete files. Temporary files of {@link replaceFile}, which a killed command may leave, do
- * not have it.
+ * The file extension of completely written ballots. A killed command may leave temporary files of {@link
+ * replaceFile}, which lack this extension.
  */
 const ENDING = '.ballot'
 
@@ -27,8 +27,8 @@ function ballotDirectory(): string {
 }
 
 /**
- * Opens the shelf in the given directory, or in the user's state directory. The directory is created when the
- * first ballot is kept.
+ * Opens the store of unfinished ballots in the given directory, or in the user's state directory. The
+ * directory is created when the first ballot is stored.
  */
 export function ballotFiles(given?: string): BallotShelf {
   const directoryOf = (): string => given ?? ballotDirectory()

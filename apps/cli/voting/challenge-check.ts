@@ -1,7 +1,7 @@
 /**
  * `psephos challenge check FILE...`: repeats the encryption of a ballot that another device opened, and says
- * whether the device was honest (T39). With a network, it uses the certified election and key, and also
- * checks that the ballot is not on the board.
+ * whether the device was honest (T39). If the network is available, the command uses the certified election
+ * and key, and also checks that the ballot is not on the bulletin board.
  */
 import { type ChallengeContent, type Trust, verifyChallenge } from '../../../client/index.ts'
 import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'
@@ -14,7 +14,7 @@ import type { Context } from '../context.ts'
 import { CHALLENGE_BYTES_MAX, CHALLENGES_MAX } from '../limits.ts'
 
 export interface ChallengeCheckOptions extends NetworkOptions {
-  /** The commitment that the device showed. */
+  /** The commitment that the voting device showed before the ballot was challenged. */
   readonly commitment?: string
 }
 

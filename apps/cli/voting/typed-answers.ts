@@ -24,7 +24,8 @@ export function readChoice(question: Question, text: string): Choice | string {
 }
 
 /**
- * Reads candidates, who are numbered through all lists. The name of a list alone chooses all its candidates.
+ * Parses the chosen candidates of a question with lists. Candidates are numbered consecutively across all
+ * lists. Typing only a list's name chooses all its candidates.
  */
 export function readCandidates({ answers }: Pick<ListsQuestion, 'answers'>, text: string): Choice | string {
   const places = answers.flatMap((list, i) => list.slice(1).map((name) => ({ list: i, name })))
@@ -66,7 +67,10 @@ export function readCandidates({ answers }: Pick<ListsQuestion, 'answers'>, text
   })
 }
 
-/** Reads answers in the voter's order, best first, with `=` between equal ones. The others get no place. */
+/**
+ * Parses a ranking: answers in the voter's order, best first, with `=` between equally ranked answers.
+ * Answers that the voter leaves out are unranked.
+ */
 export function readRanking(
   answers: readonly string[],
   { hasEqualPlaces, isBlankAllowed }: Pick<QuestionMethod, 'hasEqualPlaces' | 'isBlankAllowed'>,
@@ -89,7 +93,10 @@ export function readRanking(
   return parts.length === 0 ? 'Type at least one answer, the best one first.' : places
 }
 
-/** Reads the name or number of a grade, the best one being 1. Without grades, reads a number up to `most`. */
+/**
+ * Parses the name or number of a grade; the best grade is 1. For a question without grades, parses points
+ * from 0 to `most`.
+ */
 export function readGrade(
   { grades, most }: Pick<QuestionMethod, 'grades' | 'most'>,
   text: string,
@@ -111,14 +118,20 @@ export function isBlank(answers: readonly string[], text: string): boolean {
   return nameKey(text) === 'blank' && numberOf(answers, text) === undefined
 }
 
-/** Splits a text at commas, or at blanks if it has only numbers. A text that is a whole name is not split. */
+/**
+ * Splits a text at commas, or at spaces if it has only numbers. A text that is exactly one answer's name is
+ * not split.
+ */
 function partsOf(answers: readonly string[], text: string): readonly string[] {
   if (numberOf(answers, text) !== undefined) return [text]
   const areNumbers = /^[\d\s]*$/.test(text.normalize('NFKC'))
   return text.split(areNumbers ? /\s+/ : /[,;、>，；＞]/).filter((part) => part.trim() !== '')
 }
 
-/** Finds the answer with this name or number. A name that fits several answers finds none. */
+/**
+ * Returns the index of the answer with this name or number. Undefined if no answer matches, or if the name is
+ * ambiguous.
+ */
 function numberOf(answers: readonly string[], text: string): number | undefined {
   const alike = [...answers.keys()].filter((i) => nameKey(answers[i]!) === nameKey(text))
   const named = alike.length > 1 ? alike.filter((i) => answers[i] === text.trim()) : alike

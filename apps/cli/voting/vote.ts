@@ -20,11 +20,11 @@ import { ballotFiles } from './ballot-files.ts'
 
 export interface VoteOptions extends NetworkOptions, Answers {
   /**
-   * A file, or `-` for standard input. The credential itself is not accepted, because other users of the
-   * machine can see arguments.
+   * A file with the credential, or `-` for standard input. The credential itself is not accepted as an
+   * argument, because other users of the machine can see arguments.
    */
   readonly credential: string
-  /** JSON, or `@FILE`. Without it, the command asks at the terminal. */
+  /** The answers as JSON, or `@FILE`. Without this option, the command asks at the terminal. */
   readonly answers?: string
   readonly receipt?: string
   readonly challenge?: string
@@ -50,7 +50,8 @@ export async function runVote(uuid: string, options: VoteOptions, context: Conte
   for (const path of [options.receipt, options.challenge]) if (path !== undefined) await requireFree(path)
   const credential = await readCredential(options.credential, uuid, context)
   const vote = async ({ client, trust }: Connection): Promise<void> => {
-    // If the answers are given, show the trustees while encrypting, which saves a round trip.
+    // If the answers are given as an option, fetch and show the trustees while the ballot is encrypted, which
+    // saves a round trip.
     const telling = tellCustody(client, uuid, context)
     if (given === undefined) await telling
     const answers = given ?? (await askAnswers(await questionsOf(client, uuid), terminal!, context))
@@ -172,8 +173,8 @@ async function endCast(
   const ballotId = fromBase64(tracker) ?? new Uint8Array(32)
   const name = ballotName({ networkId: options.networkId, uuid, ballotId })
   if (options.qr) {
-    // Draw the light modules, for dark terminals. Use medium error correction, because people photograph
-    // screens at an angle.
+    // The text form prints the light squares, which suits dark terminals. Use medium error correction,
+    // because people photograph screens at an angle.
     const code = encodeQR(name, 'ascii', { ecc: 'medium', border: 2 }).trimEnd()
     context.say(
       `\n${code}\n\n${name}\n`,
@@ -222,8 +223,8 @@ async function writeReceipt(path: string, json: string): Promise<void> {
 }
 
 /**
- * Parses answers from JSON: for each question, a list of numbers. The election checks later whether they fit
- * its questions.
+ * Parses answers from JSON: a list of numbers for each question. Whether they fit the election's questions is
+ * checked later.
  */
 export function parseAnswers(text: string): readonly (readonly number[])[] {
   const wrong = (): OfficeError =>

@@ -1,6 +1,6 @@
 /**
- * The Clock port: the only source of time and pauses. Time passes in tests and simulators only when they
- * advance it.
+ * The Clock port: the node's only source of time and pauses. In tests and simulators, time stands still until
+ * the test advances it.
  */
 
 export interface Timer {
@@ -24,7 +24,7 @@ export interface Clock {
   pause(): Promise<void>
 }
 
-/** Waits; resolves early (never rejects) when one of the signals is aborted. */
+/** Waits for `afterMs` milliseconds. Resolves early if one of the signals is aborted, and never rejects. */
 export function sleep(
   clock: Clock,
   afterMs: number,
@@ -44,7 +44,7 @@ export function sleep(
 
 export const systemClock: Clock = {
   now: () => Date.now(),
-  // Whole milliseconds, like the wall clock, because people and programs read these durations.
+  // Rounded to whole milliseconds, like the wall clock, because durations appear in logs and reports.
   monotonic: () => Math.floor(performance.now()),
   setTimer: (afterMs, callback) => {
     const timer = setTimeout(callback, afterMs)

@@ -101,7 +101,8 @@ export async function startDaemon(options: {
   const keepConnected = (): void => {
     const next = bootstrapOf({ ...home, settings, genesis }, logger, options.peers)
     ports.keep(next)
-    // Update them only after `keep`, because the log lines about disconnected peers need the old addresses.
+    // Update `addresses` only after `keep`, because the log lines about disconnected peers need the old
+    // addresses.
     addresses = next
   }
   const followValidators = (state: State): void => {
@@ -129,8 +130,8 @@ export async function startDaemon(options: {
 }
 
 /**
- * Opens all ports, or none if one fails. Without a validator key, the journal and the last-signed record are
- * only in memory.
+ * Opens the node's ports (database, transport and so on). If one fails, closes those already opened. Without
+ * a validator key, the journal and the last-signed record are kept only in memory.
  */
 async function openPorts(
   home: Home,
@@ -185,8 +186,8 @@ async function openPorts(
 }
 
 /**
- * Returns the addresses to stay connected with, the operator's first. Skips unusable addresses of validators,
- * because the ledger does not refuse them.
+ * Returns the addresses to stay connected with: first the operator's peers, then the other validators. Skips
+ * a validator's unusable addresses, which can exist because the ledger does not refuse them.
  */
 function bootstrapOf(
   { genesis, keys, settings }: Pick<Home, 'genesis' | 'keys' | 'settings'>,
@@ -207,8 +208,8 @@ function bootstrapOf(
 }
 
 /**
- * Removes clients from the fields of a network log line and keeps nodes, because no log may link a client's
- * connection to the arrival of a ballot (T38).
+ * Removes the ids of clients from the fields of a network log line, but keeps the ids of nodes. No log may
+ * link a client's connection to the arrival of a ballot (T38).
  */
 export function withoutClients(
   fields: Readonly<Record<string, unknown>>,

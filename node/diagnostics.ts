@@ -1,6 +1,6 @@
 /**
- * The report that `psephos status` shows, as JSON. A node makes it about itself, so other nodes never rely on
- * it.
+ * The report that `psephos status` shows, as JSON. It is a node's own account of itself, so other nodes never
+ * rely on it.
  */
 
 import { awaitedExchanges, missingNames, waitingText } from '../client/index.ts'
@@ -58,7 +58,7 @@ export interface Diagnostics {
   readonly height: number
   readonly blockId: string
   readonly stateRoot: string
-  /** Time of the head's block, milliseconds since 1970. */
+  /** Time of the last block, in milliseconds since 1970. */
   readonly blockTime: number
   readonly now: number
   readonly peers: readonly {
@@ -66,7 +66,7 @@ export interface Diagnostics {
     readonly addresses: readonly string[]
     readonly height?: number
   }[]
-  /** Number of other connections: voters and other clients. The report does not name them (T38). */
+  /** Number of connected peers that are not nodes: voters and other clients. They are not named (T38). */
   readonly clients: number
   /** The validators of the next block. `publicKey` is in hexadecimal. */
   readonly validators: readonly (Presence & {
@@ -89,11 +89,14 @@ export interface Diagnostics {
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
   readonly elections: Readonly<Record<Phase, number>>
   /**
-   * Up to `MAX_WAITING_ELECTIONS` elections that wait for trustees. Those that are being decrypted come
+   * Up to `MAX_WAITING_ELECTIONS` elections that wait for trustees. Elections that are being decrypted come
    * first.
    */
   readonly waitingElections: readonly WaitingElection[]
-  /** Says why no block becomes final, or else what an election waits for. Absent if nothing waits. */
+  /**
+   * A text that says why no block becomes final or, if blocks do, what an election waits for. Absent if
+   * nothing is delayed.
+   */
   readonly waiting?: string
 }
 
@@ -182,8 +185,8 @@ export function diagnose(sources: Sources): Diagnostics {
 }
 
 /**
- * Removes the free disk space from a report, because anyone can connect as a peer. The operator sees it over
- * HTTP.
+ * Removes the free disk space from a report for peers, because anyone can connect as a peer. The operator can
+ * read the free space over HTTP.
  */
 export function reportForPeers(report: Diagnostics): Diagnostics {
   const checks = report.checks.map((check) => {
@@ -194,8 +197,8 @@ export function reportForPeers(report: Diagnostics): Diagnostics {
 }
 
 /**
- * Lists the elections that wait for their trustees. Results come before the keys of future elections, because
- * voters are waiting for them.
+ * Lists the elections that wait for their trustees. Closed elections come before drafts, because voters are
+ * waiting for their results.
  */
 export function waitingElectionsOf(
   state: State,

@@ -1,4 +1,4 @@
-/** Stable codes for programs. `psephos` prints the code before the message. */
+/** Stable error codes for programs. `psephos` prints the code before the message. */
 export type NodeErrorCode =
   | 'home-missing'
   | 'home-exists'
@@ -8,7 +8,7 @@ export type NodeErrorCode =
   | 'genesis-invalid'
   /** This founder's home has no genesis file yet. */
   | 'genesis-missing'
-  /** The genesis file does not contain this home's card, or contains a different version. */
+  /** The genesis file does not contain this home's card, or contains a different version of the card. */
   | 'genesis-foreign'
   | 'card-invalid'
   | 'card-forged'
@@ -27,7 +27,7 @@ export type NodeErrorCode =
   | 'wrong-schema'
   | 'address-in-use'
   | 'address-invalid'
-  /** A trustee without a validator would have to trust a single peer. */
+  /** A trustee without a validator has too few peers: it would have to trust a single one. */
   | 'too-few-peers'
   | 'storage-failed'
   | 'storage-damaged'

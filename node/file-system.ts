@@ -1,8 +1,8 @@
 /**
  * Writes files and directories so that they survive a power cut, on every platform and file system that
  * clerks use. Windows cannot sync a directory, and sometimes refuses to replace a file or an empty directory.
- * FAT and some network drives have no hard links. Only a validator's own records use another writer
- * (`storage/files.ts`).
+ * FAT and some network drives have no hard links. Only a validator's journal and last-signed record use
+ * another writer (`storage/files.ts`).
  */
 import { randomUUID } from 'node:crypto'
 import {
@@ -22,7 +22,7 @@ import { dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { NodeError } from './error.ts'
 
-/** The system's own functions. Tests replace them to produce the errors of other platforms. */
+/** The operating system's file functions. Tests replace them to produce the errors of other platforms. */
 export interface FileSystem {
   readonly platform: NodeJS.Platform
   readonly copyFile: (from: string, to: string) => Promise<void>
@@ -37,7 +37,8 @@ export interface FileSystem {
 const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EISDIR']
 
 /**
- * Error codes of directories that cannot be synced: on some network drives, or without permission to read.
+ * Error codes that mean that a directory cannot be synced. They occur on some network drives, or without
+ * permission to read the directory.
  */
 const NO_DIRECTORY_SYNC = ['EINVAL', 'ENOTSUP', 'EOPNOTSUPP', 'EACCES']
 
@@ -50,11 +51,11 @@ const SYSTEM: FileSystem = {
   sync,
 }
 
-/** Maximum attempts at a rename on Windows, where a virus scanner often has the file open. */
+/** Maximum number of attempts at a rename on Windows, where a virus scanner often has the file open. */
 const RENAME_ATTEMPTS = 20
 const RENAME_WAIT_MS = 100
 
-/** Matches the names of temporary files. One remains if the process is killed while it writes. */
+/** Matches the names of temporary files. A process that is killed while it writes leaves one behind. */
 export const DRAFT_NAME: RegExp = /^\.[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
 
 /** A file that is being written. */
@@ -67,13 +68,13 @@ export interface Draft {
 
 export interface WriteOptions {
   readonly mode: number
-  /** Gives the complete draft its name. By default it replaces an existing file. */
+  /** Moves the complete temporary file to its final path. The default replaces an existing file. */
   readonly place?: (draft: string, path: string) => Promise<void>
-  /** Throws the caller's own error for an error of the system. */
+  /** Called with an error of the operating system, so that the caller can throw its own error instead. */
   readonly failed?: (error: unknown) => never
 }
 
-/** Writes a file under a temporary name, and gives it its name only when it is complete and durable. */
+/** Writes a file under a temporary name, and moves it to `path` only when it is complete and durable. */
 export async function writeAtomically<T>(
   path: string,
   options: WriteOptions,
@@ -134,7 +135,7 @@ export async function createFile(path: string, content: Uint8Array, mode: number
   }
 }
 
-/** Creates or replaces a file durably. At any time the old or the new file exists completely. */
+/** Creates or replaces a file durably. After a crash, the path has the whole old or the whole new file. */
 export async function replaceFile(path: string, content: Uint8Array, mode: number): Promise<void> {
   await writeAtomically(path, { mode }, (draft) => draft.write(content))
 }
@@ -156,7 +157,7 @@ export async function placeNew(draft: string, path: string, system: FileSystem =
   }
 }
 
-/** Renames `draft` to `path`. On Windows it tries again while another program has one of them open. */
+/** Renames `draft` to `path`. On Windows, retries while another program has one of the two files open. */
 export async function placeOver(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
@@ -170,8 +171,8 @@ export async function placeOver(draft: string, path: string, system: FileSystem 
 }
 
 /**
- * Renames the directory `draft` to `path`. Replaces an empty directory there, and fails with `ENOTEMPTY` or
- * `EEXIST` if it is not empty.
+ * Renames the directory `draft` to `path`. Replaces an empty directory at `path`, and fails with `ENOTEMPTY`
+ * or `EEXIST` if that directory is not empty.
  */
 export async function placeDirectory(
   draft: string,
@@ -191,8 +192,8 @@ export async function placeDirectory(
 }
 
 /**
- * Creates a directory that only its owner may read, completely or not at all. Fails with `code` if it exists
- * and is not empty.
+ * Creates and fills a directory atomically. Only its owner may read it. Fails with `code` if the directory
+ * exists and is not empty.
  */
 export async function createDirectory<T>(
   path: string,
@@ -218,8 +219,8 @@ export async function createDirectory<T>(
 }
 
 /**
- * Makes the names in a directory durable. Windows has no such call: it writes names to the file system's
- * journal.
+ * Makes the entries of a directory durable. Does nothing on Windows, which cannot sync a directory and writes
+ * entries to the file system's journal instead.
  */
 export async function syncDirectory(path: string, system: FileSystem = SYSTEM): Promise<void> {
   if (system.platform === 'win32') return

@@ -15,8 +15,8 @@ export interface Lifetime {
 }
 
 /**
- * Creates a lifetime that ends by calling `close`. `name` is for the log, and `directory` is the home for
- * {@link nodeError}.
+ * Creates a lifetime that calls `close` when the service stops or fails. `name` names the service in the log.
+ * `directory` is its home, which {@link nodeError} names in its advice.
  */
 export function createLifetime(
   name: string,

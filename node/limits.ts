@@ -1,8 +1,8 @@
-/** Limits that several parts of a node share. The others are in the `limits.ts` of each folder. */
+/** Limits that several parts of a node share. Other limits are in the `limits.ts` of each folder. */
 
 export const KIB = 1024
 export const MIB: number = 1024 * KIB
 export const GIB: number = 1024 * MIB
 
-/** Maximum peers whose budgets are remembered. A host has fewer connections than this. */
+/** Maximum number of peers whose rate limits are tracked. A host has fewer connections than this. */
 export const MAX_PEER_BUDGETS = 1024

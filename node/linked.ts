@@ -1,6 +1,7 @@
 /**
  * Combines abort signals. In Node.js 20, `AbortSignal.any` leaks memory at every call if a parent signal
- * lives as long as the node. Here the caller prevents that with `letGo`.
+ * lives as long as the node. With `linkedTo`, the caller avoids the leak by calling `letGo`, which removes
+ * the listeners.
  */
 
 export interface Linked {
@@ -9,7 +10,10 @@ export interface Linked {
   letGo(): void
 }
 
-/** Creates a controller that is aborted with any of the parents, immediately if one is already aborted. */
+/**
+ * Creates an abort controller that is aborted as soon as any parent signal is, even if a parent was aborted
+ * before this call.
+ */
 export function linkedTo(...parents: readonly (AbortSignal | undefined)[]): Linked {
   const controller = new AbortController()
   const abort = (): void => controller.abort()

@@ -1,7 +1,7 @@
 /**
  * The Logger port and its adapters. A log line is one constant message with structured fields. It never
- * contains a key, a choice, or a link between a ballot and a connection (T38). Levels: error means that an
- * operator must act; info is about one line a height; debug is about one line a message.
+ * contains a key, a voter's choice, or a link between a ballot and a connection (T38). Levels: error means
+ * that an operator must act; info is about one line a height; debug is about one line a message.
  */
 import { type DestinationStream, type Logger as PinoLogger, pino } from 'pino'
 import { LOG_LEVELS, type LogFormat, type LogLevel } from './log-levels.ts'
@@ -51,7 +51,8 @@ export async function logStream(format: LogFormat): Promise<DestinationStream> {
 }
 
 /**
- * Formats JSON lines for people. Control characters, which a peer may have sent, must not reach the terminal.
+ * Returns a function that formats a JSON log line for people. It replaces control characters, because a peer
+ * may have sent them and they must not reach the terminal.
  */
 export async function prettyLine(hasColors: boolean): Promise<(line: string) => string> {
   // Loaded on demand, because most commands never log.

@@ -15,7 +15,7 @@ export interface VerifiedBatch {
   readonly tookMs: number
 }
 
-/** A bounded queue or collection. If it is counted in bytes, its name says so. */
+/** How full a bounded queue or collection is. If `length` counts bytes, the name in `queue` says so. */
 export interface QueueFill {
   readonly queue: string
   readonly length: number

@@ -1,22 +1,29 @@
 /**
- * Hashes Merkle trees with a native library if it has a build for this machine and gives the same result. It
- * was measured nine times as fast as the portable WebAssembly, and even a small ballot needs 26 hashes in its
- * block's root.
+ * Hashes Merkle trees with a native library, if the library has a build for this machine and gives the same
+ * results as the portable WebAssembly hasher. The library was measured to be nine times as fast. That matters
+ * because even a small ballot adds 26 hashes to the computation of its block's root.
  */
 import { setHasher } from '@chainsafe/persistent-merkle-tree'
 import { hasher as portable } from '@chainsafe/persistent-merkle-tree/hasher/as-sha256'
 import { equalBytes } from '../core/base/index.ts'
 
-/** Test input: more nodes than any instruction processes at once, and an odd number of pairs. */
+/**
+ * Input for testing the native library: an odd number of pairs of tree nodes, and more pairs than any
+ * processor instruction hashes at once.
+ */
 const SAMPLE: Uint8Array = Uint8Array.from({ length: 64 * 37 }, (_, i) => (i * 167 + (i >> 8)) % 256)
 
-/** Switches tree hashing to the native library. Returns false and changes nothing without a working build. */
+/**
+ * Switches tree hashing to the native library. If the library does not work on this machine, changes nothing
+ * and returns false.
+ */
 export async function hashNatively(): Promise<boolean> {
   try {
     const native = await import('@chainsafe/hashtree')
     if (!equalBytes(hashesBy(native.hashInto), hashesBy(portable.hashInto))) return false
     const { hasher } = await import('@chainsafe/persistent-merkle-tree/hasher/hashtree')
-    // Load this module first, because it sets the portable hasher and would undo our choice later.
+    // Load the SSZ module before `setHasher`, because loading it sets the portable hasher and would replace
+    // the native one.
     await import('../core/base/ssz/index.ts')
     setHasher(hasher)
     return true

@@ -1,6 +1,6 @@
 /**
- * A node on top of ports: clock, transport, storage, randomness, logger. The daemon passes the real adapters.
- * Tests and simulators run the same code with a manual clock and memory adapters.
+ * Assembles a node from its ports: clock, transport, storage, randomness and logger. The daemon passes the
+ * real adapters. Tests and simulators run the same code with a manual clock and memory adapters.
  */
 import { toHex } from '../core/base/index.ts'
 import { arithmetic, createSigner, type Random } from '../core/crypto/index.ts'
@@ -65,7 +65,7 @@ export interface NodePorts {
   /** Shuffles and decrypts ballots for the trustee. Default: on threads. */
   readonly mixer?: Mixer
   readonly verifier: BallotVerifier
-  /** Measures disk, clock and event loop of this machine. Without it they are unknown. */
+  /** Measures this machine's free disk space and event loop delay. Without it, these values are unknown. */
   readonly machine?: Machine
   readonly meter?: Meter
 }
@@ -208,8 +208,8 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
 }
 
 /**
- * Tells the node's parts, in order, that a block has become final. Metrics and the daemon follow
- * (`Chain.onCommit`).
+ * Tells the node's parts, in order, that a block has become final. The metrics and the daemon have their own
+ * listeners (`Chain.onCommit`), which run afterwards.
  */
 function afterCommit(parts: Parts, committed: Committed): void {
   const { height, round, block } = committed
@@ -217,7 +217,8 @@ function afterCommit(parts: Parts, committed: Committed): void {
   parts.logger.info('finalised', { height, blockId: block.id, round, transactions })
   parts.upgrades.afterCommit()
   parts.pool.afterCommit(committed)
-  // This must come before agreement moves on, because it reads the report of the finished height.
+  // `heights` must come before `agreement`, because it reads the report of the finished height before
+  // agreement moves on.
   parts.heights.afterCommit(committed)
   parts.agreement.afterCommit(committed)
   parts.sync.afterCommit()
@@ -241,8 +242,8 @@ async function start(parts: Parts): Promise<void> {
     addresses: transport.addresses(),
   })
   sync.start({
-    // These parts start as soon as the node may vote. They do not wait until it has caught up, because a
-    // faulty validator could prolong that.
+    // These parts start as soon as the node may vote. They do not wait until the node counts as caught up,
+    // because a faulty validator could delay that.
     onMayVote: (mayVote) => {
       agreement.allow(mayVote)
       recheck.allow(mayVote)

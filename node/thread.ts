@@ -3,11 +3,15 @@ import { Worker } from 'node:worker_threads'
 
 const IS_SOURCE = import.meta.url.endsWith('.ts')
 
-/** Starts a thread. `program` is a URL, or the name without extension of a file beside the module `from`. */
+/**
+ * Starts a thread. `program` is either a URL, or the name (without extension) of a file in the same directory
+ * as the module `from`.
+ */
 export function startThread(program: string | URL, from: string, workerData?: unknown): Worker {
   const url = typeof program === 'string' ? new URL(`./${program}.${IS_SOURCE ? 'ts' : 'js'}`, from) : program
   if (!IS_SOURCE) return new Worker(url, { workerData })
-  // Do not inherit the options that load tsx. A thread that needs it registers it below.
+  // Do not inherit the command-line options that load tsx. If the thread runs TypeScript, the code below
+  // registers tsx in it.
   const execArgv: string[] = []
   if (!url.pathname.endsWith('.ts')) return new Worker(url, { workerData, execArgv })
   const loader = JSON.stringify(import.meta.resolve('tsx/esm/api'))

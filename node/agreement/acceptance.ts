@@ -13,7 +13,7 @@ export class SeatAcceptance {
   readonly #key: Uint8Array
   readonly #publicKey: Uint8Array
   readonly #dependencies: SubmitterDependencies
-  /** Height of the decision that this node answered last. */
+  /** Height of the latest decision for which this node has submitted an acceptance. */
   #answered = 0
 
   constructor(networkId: Uint8Array, key: Uint8Array, dependencies: SubmitterDependencies) {
@@ -23,7 +23,10 @@ export class SeatAcceptance {
     this.#dependencies = dependencies
   }
 
-  /** Submits an acceptance if a seat awaits one. Call it only when the node has caught up and could vote. */
+  /**
+   * Submits an acceptance if the chain waits for one from this validator. Call it only when the node has
+   * caught up and could vote.
+   */
   submit(): void {
     const { chain, pool, logger, onFailure } = this.#dependencies
     const state = chain.state()

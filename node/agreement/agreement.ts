@@ -1,8 +1,8 @@
 /**
- * Agreement on the next block: the only part of this folder that the rest of the node talks to.
+ * Agrees with the other validators on the next block. The rest of the node uses agreement through this file.
  *
  * `runner.ts` goes from height to height, and `height-run.ts` runs one height: it feeds the core
- * (`consensus/`), writes the journal, and has votes signed (`vote-signer.ts`). This file judges the messages
+ * (`consensus/`), writes the journal, and has votes signed (`vote-signer.ts`). This file checks the messages
  * of peers before they reach the core, and detects if another process uses this validator's key.
  */
 
@@ -106,7 +106,7 @@ export class Agreement {
     await this.#runner.stop()
   }
 
-  /** Judges a gossiped consensus message, the cheap checks first, and gives it to the core. */
+  /** Checks a gossiped consensus message, with the cheap checks first, and gives it to the consensus core. */
   async receive(from: PeerName, payload: Uint8Array): Promise<Verdict> {
     const { clock, chain, sync, meter } = this.#dependencies
     if (!this.#budgets.take(from, payload)) return 'ignore'
@@ -121,14 +121,14 @@ export class Agreement {
     const { height, kind } = signed.statement
     const next = chain.height() + 1
     if (height < next) meter.lateVote(kind)
-    // A late vote is only worth checking if another process may be using our key, or if it may be the only
-    // sign that a slow validator is alive.
+    // A vote for a height that is already final is only worth checking if another process may be using our
+    // key, or if the vote may be the only sign that a slow validator is alive.
     const isUseful = (): boolean =>
       this.#ownKey.isForeign(signed) || this.#latestVotes.isNews(signed, chain.height())
     if (height < next && !isUseful()) return 'ignore'
     const { validatorSets, networkId } = this.#options
     const message = authenticate(decoded.value, validatorSets.at(height), networkId)
-    // If this node is far behind, it may not know the validators of that height yet.
+    // If this node is far behind, it may not know the validators of the message's height yet.
     if (!message.ok) return validatorSets.isCertain(height) ? 'reject' : 'ignore'
     this.#latestVotes.noteMessage(message.value)
     if (height < next) {
@@ -139,20 +139,21 @@ export class Agreement {
     // If the validator set of this height can still change, the signer may lose its seat. Check this before
     // any `await`, because the set can become certain meanwhile.
     if (height > next + MAX_HEIGHTS_AHEAD || !validatorSets.isCertain(height)) return 'ignore'
-    // The core skips the checks of a known statement, but other nodes would reject a flawed copy of it.
+    // The core does not check a statement that it already knows. Check the message here, because other nodes
+    // would reject a flawed copy that this node forwarded.
     if (isFlawed(message.value, validatorSets.at(height).keys.length)) return 'reject'
     const bytes = envelope.value.block
     if (!isAttached(decoded.value, bytes)) return 'reject'
     const round = this.#runner.roundAt(height)
     if (!this.#signers.admits(signed, round)) return 'ignore'
-    // Ignore a repeat that carries whole transactions. Validators send only ids, and forwarding such a repeat
-    // would make honest peers do costly work.
+    // Ignore a repeated message whose block has whole transactions instead of ids. Validators send only ids,
+    // and forwarding the larger copy would make honest peers do costly work.
     if (bytes !== undefined && this.#signers.wasForwarded(signed) && !hasOnlyIds(bytes)) return 'ignore'
     const block = bytes === undefined ? ok(undefined) : decodeReferring(bytes)
     if (!block.ok) return 'reject'
     if (block.value !== undefined && isPadded(decoded.value, block.value)) return 'ignore'
-    // Remember the message only after its block is complete, because another peer may have sent it with wrong
-    // references.
+    // Remember the message only after its block is complete, because a peer may send a valid message with
+    // wrong transaction ids. That copy must not block a correct one.
     const whole = block.value && (await this.#assembly.complete(block.value, from))
     if (whole === false) return 'reject'
     if (block.value !== undefined && whole === undefined) return 'ignore'
@@ -178,8 +179,8 @@ export class Agreement {
   }
 
   /**
-   * Asks a node once for the last vote of this validator that it has heard. Returns whether the node has
-   * answered.
+   * Asks a peer, once, for the last vote that the peer has heard from this validator. Returns whether the
+   * peer has answered.
    */
   askForOwnVote(peer: PeerName, signal: AbortSignal): Promise<boolean> {
     return this.#ownKey.ask(peer, signal)
@@ -195,8 +196,8 @@ export class Agreement {
     const own = signer && this.#latestVotes.of(signer.publicKey)
     // Votes heard earlier can be checked only now that the last-signed record is open.
     if (own !== undefined) this.#ownKey.hear(own)
-    // The chain may have passed the silent height meanwhile, and there may be no further block without this
-    // validator's vote.
+    // Meanwhile the chain may have passed the height at which this validator must not vote. Start now instead
+    // of at the next commit, because the next block may need this validator's vote.
     void this.#runner.start()
   }
 

@@ -4,13 +4,14 @@
  *
  * A peer forwards a block only after it has completed the block itself. So the sender has all transactions
  * and is asked first. If it is slow, the node also asks other peers and each later sender of the block. If no
- * peer has the transactions, the node drops the block, and its round passes. The bytes, peers and time of a
- * fetch are limited.
+ * peer has the transactions, the node drops the block, and the round times out. The bytes, peers and time of
+ * a fetch are limited.
  *
- * A message that waits here occupies a place in its topic's queue, and its sender decides for how long. So
- * each peer may have only a few waiting messages, and so may all strangers together. Kept peers, such as
- * validators, never depend on a stranger: they have their own places, do not join a stranger's fetch, and are
- * not asked on a stranger's behalf.
+ * A message that waits for transactions occupies a place in the queue of its gossip topic, and its sender can
+ * prolong the wait. So each peer may have only a few waiting messages, and all strangers (peers that the
+ * transport does not keep connected) share one further limit. Kept peers, such as validators, never depend on
+ * a stranger: they have their own places, do not join a stranger's fetch, and are not asked on a stranger's
+ * behalf.
  */
 import { setMaxListeners } from 'node:events'
 import { fromHex, RecentMap } from '../../core/base/index.ts'
@@ -46,13 +47,17 @@ export class Assembly {
   readonly #transactions: TransactionsById
   readonly #stopping = new AbortController()
   /**
-   * The last complete blocks, by id. Several peers send the same block, repeatedly while its height lasts.
+   * The most recently completed blocks, by id. They are cached because several peers send the same block, and
+   * repeat it until its height is final.
    */
   readonly #whole = new RecentMap<WholeBlock>(MAX_WHOLE_BLOCKS)
   readonly #fetches = new Set<Fetch>()
   readonly #partly = new PartialBlocks()
   readonly #shared = new SharedStreams()
-  /** Each peer's average time in milliseconds until it answers or fails. The last request counts for half. */
+  /**
+   * Each peer's average time in milliseconds until it answers or fails. The newest request has a weight of
+   * one half in the average.
+   */
   readonly #answerMs = new RecentMap<number>(MAX_PEER_BUDGETS)
   /** Number of messages that wait for a fetch, by the peer that sent them. */
   readonly #ofPeer = new Map<PeerName, number>()
@@ -60,13 +65,13 @@ export class Assembly {
   constructor(dependencies: AssemblyDependencies) {
     this.#dependencies = dependencies
     this.#transactions = new TransactionsById(dependencies)
-    // Each fetch adds a listener, and the limits for each peer bound their number.
+    // Each fetch adds an abort listener. The limits on waiting messages bound the number of fetches.
     setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
   }
 
   /**
-   * Returns undefined if transactions are late or too many messages wait, and `false` if the sender should
-   * not have forwarded the block.
+   * Completes a block with its transactions. Returns undefined if they do not arrive in time or too many
+   * messages wait, and `false` if the sender should not have forwarded the block.
    */
   async complete(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
     const { find } = this.#dependencies
@@ -160,7 +165,8 @@ export class Assembly {
   ): Promise<void> {
     const { clock, nodes } = this.#dependencies
     const over = linkedTo(this.#stopping.signal)
-    // Each peer that is asked adds a listener, and the time limit bounds their number.
+    // Each request to a peer adds an abort listener. The time limit of the fetch bounds the number of
+    // requests.
     setMaxListeners(Number.POSITIVE_INFINITY, over.signal)
     const timer = clock.setTimer(ASSEMBLY_TIMEOUT_MS, over.abort)
     const asked = new Set<PeerName>()
@@ -170,15 +176,16 @@ export class Assembly {
       await this.#ask(peer, missing, fetched, over.signal)
       if (fetched.count === missing.size || fetched.isTooLarge) over.abort()
     }
-    // If a peer sends the block itself while this request waits for a shared stream, the loop below asks it
-    // directly.
+    // A request may wait for a shared stream to a peer. If that peer sends the block meanwhile, the loop
+    // below asks the peer directly, and the waiting request is skipped.
     const hedge = (peer: PeerName): Promise<void> =>
       senders.has(peer)
         ? ask(peer)
         : this.#shared.use(peer, from, over.signal, async () => (isNew(peer) ? ask(peer) : undefined))
     try {
       const first = ask(from)
-      // A peer can appear slow on purpose, so the other peers always get at least half of the time.
+      // The sender can be slow on purpose, so the other peers always get at least half of the fetch's time
+      // limit.
       const usualMs = Math.max(ASSEMBLY_HEDGE_MS, 2 * (this.#answerMs.get(from) ?? 0))
       const patienceMs = Math.min(usualMs, ASSEMBLY_TIMEOUT_MS / 2)
       await Promise.race([first, sleep(clock, patienceMs, over.signal)])
@@ -187,7 +194,8 @@ export class Assembly {
       const kept = this.#isKept(from) ? all.filter((peer) => this.#isKept(peer)) : []
       const others = [...kept, ...all.filter((peer) => !this.#isKept(peer))]
       const asking = [first, ...others.slice(0, ASSEMBLY_HEDGE_PEERS).map(hedge)]
-      // Further senders are asked one at a time, because each may answer with a whole block.
+      // Peers that send the block later are asked one at a time, because each answer may be as large as a
+      // block.
       while (!over.signal.aborted) {
         const pause = sleep(clock, ASSEMBLY_HEDGE_MS, over.signal)
         const haveEnded = await Promise.race([Promise.all(asking).then(() => true), pause])
@@ -218,7 +226,7 @@ export class Assembly {
       for await (const offered of this.#transactions.ask(peer, wanted, signal)) {
         if (bytes === 0) this.#noteAnswer(peer, clock.monotonic() - askedAt)
         bytes += offered.bytes.length
-        // Copies, because a view would keep the peer's whole message in memory.
+        // Copy the bytes, because a view would keep the peer's whole message in memory.
         const decoded = decodeSparingWithId(new Uint8Array(offered.bytes), electionBy)
         // The node did not ask for this transaction, or the answer is too long.
         if (!decoded.ok || !missing.has(decoded.value.id) || bytes > MAX_BLOCK_BYTES) return
@@ -234,16 +242,16 @@ export class Assembly {
 
 interface Fetch {
   readonly block: ReferringBlock
-  /** Whether its senders are kept peers. */
+  /** Whether the senders of the block are kept peers, not strangers. */
   readonly isKept: boolean
-  /** The peers that have sent the block with these items. */
+  /** The peers that have sent this block with the same list of transactions. */
   readonly senders: Set<PeerName>
   readonly whole: Promise<WholeBlock | undefined>
 }
 
 /**
- * Whether two blocks with the same id name the same transactions. Without this check, one peer's false
- * references could decide the result for another peer's block.
+ * Whether two copies of a block name the same transactions. Without this check, a copy with false transaction
+ * ids from one peer could make the correct copy from another peer fail.
  */
 function haveSameItems(a: ReferringBlock['items'], b: ReferringBlock['items']): boolean {
   const idOf = (item: Decoded | string | undefined): string | undefined =>

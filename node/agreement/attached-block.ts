@@ -10,7 +10,10 @@ import { attachedBlockId } from './consensus-message.ts'
 
 const ID_BYTES = 32
 
-/** Whether the bytes begin with the header that the message names, or are absent if it names none. */
+/**
+ * Whether `bytes` begin with the header of the block that the message names. If the message names no block,
+ * `bytes` must be undefined.
+ */
 export function isAttached(message: Message, bytes: Uint8Array | undefined): boolean {
   const id = attachedBlockId(message)
   if (bytes === undefined) return id === undefined
@@ -25,8 +28,8 @@ export function hasOnlyIds(bytes: Uint8Array): boolean {
 
 /**
  * Whether a newly proposed block names a transaction twice, which no honest proposer does. Older releases
- * forward such a block, so its sender is not at fault. If a quorum of them has prepared it, this node must
- * follow.
+ * forward these blocks, so the sender is not at fault. A block that a quorum has already prepared does not
+ * count as padded, because this node must then follow the quorum.
  */
 export function isPadded(message: Message, { items }: ReferringBlock): boolean {
   if (message.kind !== 'proposal' || message.prepares.length > 0) return false

@@ -25,8 +25,8 @@ export class BlockTimes {
   /** Age of each new block when it arrived, in milliseconds. */
   readonly #ages = new RecentMap<number>(MAX_BLOCKS_PER_HEIGHT)
   /**
-   * Ages of the last f + 1 final blocks at arrival, the newest first. At least one of them has an honest
-   * proposer.
+   * Ages of the last f + 1 final blocks when they arrived, the newest first. At least one of these blocks has
+   * an honest proposer.
    */
   #finalAges: readonly number[] = []
   /** The usual age at arrival of blocks that a quorum accepts [T4]. */
@@ -38,8 +38,8 @@ export class BlockTimes {
   }
 
   /**
-   * Waits until our clock is near enough to the time of a block on top of the head [T1], the block becomes
-   * exempt, or the signal is aborted.
+   * Waits until the time of a proposed next block is at most `MAX_CLOCK_LEAD_MS` ahead of our clock [T1].
+   * Stops waiting when `isExempt` returns true or the signal is aborted.
    */
   async untilNear({ header }: Dated, isExempt: () => boolean, signal: AbortSignal): Promise<void> {
     if (header.time <= this.#chain.state().head.time + 1) return
@@ -51,8 +51,8 @@ export class BlockTimes {
   }
 
   /**
-   * Whether a new block on top of the head arrives so late that an election was due to change since the
-   * block's time [T2] [T3].
+   * Whether a newly proposed block arrives too late: it is older than its round allows, and an election was
+   * due to change after the block's time [T2] [T3].
    */
   isLate(block: Dated, round: number): boolean {
     const ageMs = this.#clock.now() - block.header.time
@@ -71,14 +71,17 @@ export class BlockTimes {
   }
 }
 
-/** Maximum age in ms of a new block at its arrival, if an election was due to change since its time [T2]. */
+/**
+ * Returns the maximum age in milliseconds that a new block may have on arrival. The limit applies only if an
+ * election was due to change after the block's time [T2].
+ */
 export function maxDelayMs(round: number): number {
   return MAX_BLOCK_DELAY_MS * BLOCK_DELAY_GROWTH ** round
 }
 
 /**
- * Whether block time alone changes an election after `from` and up to `to`: its opening, its closing, or a
- * deadline of its key ceremony.
+ * Whether an election is due to change after the time `from` and up to the time `to`: it opens, closes, or
+ * reaches a deadline of its key ceremony.
  */
 export function isDueWithin(state: State, from: number, to: number): boolean {
   const isWithin = (time: number): boolean => from < time && time <= to

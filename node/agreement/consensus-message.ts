@@ -1,4 +1,6 @@
-/** The signing slots of statements, and the blocks that travel with messages. */
+/**
+ * Helpers for consensus messages: the signing slot and key of a statement, and the id of the attached block.
+ */
 import type {
   BlockId,
   Input,
@@ -17,19 +19,19 @@ export function slotOf({ height, round, kind }: Statement): SigningSlot {
   return { height, round, step: STEP[kind] }
 }
 
-/** Returns a key that identifies a validator's slot. */
+/** Returns a map key for a statement's signer and slot (height, round and kind). */
 export function slotKey({ validator, statement: { height, round, kind } }: Signed): string {
   return `${height}/${validator}/${round}/${kind}`
 }
 
-/** Returns a key that identifies a signed statement. It ignores the unsigned parts, which anyone can vary. */
+/** Returns a map key for a signed statement. Ignores the message's unsigned parts, which anyone can vary. */
 export function statementKey(signed: Signed): string {
   const { statement } = signed
   if (statement.kind !== 'roundChange') return `${slotKey(signed)}/${statement.blockId}`
   return `${slotKey(signed)}/${statement.prepared?.round}/${statement.prepared?.blockId}`
 }
 
-/** Whether the core keeps this statement. */
+/** Whether the state of the consensus core contains this statement. */
 export function isHeld(signed: Signed, state: State): boolean {
   const { validator, statement } = signed
   const votes = state.rounds.get(statement.round)

@@ -1,9 +1,9 @@
 /**
  * Brings evidence of equivocation to the chain. When agreement finds two contradicting statements of a
- * validator, this node puts them into an evidence transaction, one for each validator. The transaction waits
- * in the pool and is gossiped like any other. Every node that saw the equivocation does this, observers too.
- * If the pool refuses or loses the transaction, the node offers it again after each block until the validator
- * is convicted.
+ * validator, this node puts them into an evidence transaction, at most one against each validator. The
+ * transaction waits in the pool and is gossiped like any other. Every node that saw the equivocation does
+ * this, observers too. If the pool refuses or loses the transaction, the node offers it again after each
+ * block until the validator is convicted.
  */
 
 import { type Evidence, type Signed, statementBytes, type ValidatorSet } from '../../consensus/index.ts'
@@ -42,7 +42,7 @@ export class EvidenceSubmitter {
     for (const name of [...this.#waiting.keys()]) this.#offer(name)
   }
 
-  /** Takes evidence whose signatures are verified. A validator ignores evidence against itself. */
+  /** Submits evidence whose signatures were verified. A validator ignores evidence against itself. */
   submit(evidence: Evidence): void {
     const { networkId, validatorSets } = this.#options
     const { validator, statement } = evidence.first

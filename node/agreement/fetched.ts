@@ -13,7 +13,7 @@ export class Fetched {
     return this.#byId.size
   }
 
-  /** Whether the transactions exceed a block's size. The block names all of them, so it cannot be valid. */
+  /** Whether the transactions exceed a block's maximum size. If so, the block that names them is invalid. */
   get isTooLarge(): boolean {
     return this.#bytes > MAX_BLOCK_BYTES
   }
@@ -30,9 +30,9 @@ export class Fetched {
 }
 
 /**
- * Keeps the transactions of incomplete fetches, so that a block's next sender is asked only for the rest.
- * Each sender has its own places, so a peer can replace only its own entries. Strangers displace no kept
- * peer.
+ * Keeps the transactions of incomplete fetches, so that the next sender of a block is asked only for the
+ * rest. Each sender has its own limit, so a peer can evict only its own entries. Entries of strangers never
+ * evict entries of kept peers.
  */
 export class PartialBlocks {
   readonly #ofKept = new RecentMap<RecentMap<Fetched>>(MAX_PARTIAL_KEPT_PEERS)
@@ -50,8 +50,8 @@ export class PartialBlocks {
   }
 
   /**
-   * Returns the missing transactions that earlier fetches brought. Their ids are hashes, so any sender will
-   * do.
+   * Returns the transactions in `missing` that earlier fetches of this block have received. It does not
+   * matter which peer sent them, because their ids are hashes.
    */
   resume(blockId: string, missing: ReadonlySet<string>): Fetched {
     const fetched = new Fetched()

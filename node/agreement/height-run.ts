@@ -4,7 +4,8 @@
  *
  * 1. An input that changes the state is appended to the journal before its effects are carried out.
  * 2. The journal is synced before the node signs or finalises anything (persist, then speak).
- * 3. The last-signed record must allow a signature before it leaves. If it refuses, the message is dropped.
+ * 3. The last-signed record must allow a signature before the message is sent. If the record refuses, the
+ *    message is dropped.
  * 4. After a restart the node steps through the journal's inputs again without sending anything. Then it
  *    carries out the requests that have no answer yet.
  *
@@ -71,7 +72,7 @@ export interface HeightRunDependencies extends VoteSignerDependencies {
 
 export class HeightRun {
   readonly height: number
-  /** When this height began here, by the monotonic clock. Undefined before. */
+  /** When this height began on this node, by the monotonic clock. Undefined until it has begun. */
   begunAt: number | undefined
   readonly #dependencies: HeightRunDependencies
   readonly #requests: PendingRequests
@@ -81,7 +82,7 @@ export class HeightRun {
   readonly #ending = new AbortController()
   #state: State
   #roundTimer: Timer | undefined
-  /** Whether this node carries out all requests of the core. If not, it only finalises blocks. */
+  /** Whether this node carries out all requests of the core. If false, the node only finalises blocks. */
   #isActive = false
   #isOver = false
 
@@ -130,12 +131,12 @@ export class HeightRun {
     }
   }
 
-  /** Commits the block if the replay shows that it is already final. Signs nothing. */
+  /** Commits this height's block if the replayed journal shows that it is already final. Signs nothing. */
   async recover(): Promise<void> {
     await this.#carryOutRequests([])
   }
 
-  /** Starts to take part: carries out all pending and future requests of the core. */
+  /** Starts to take part in this height: carries out all pending and future requests of the core. */
   async takePart(): Promise<void> {
     if (this.#isOver || this.#isActive) return
     this.#isActive = true
@@ -144,7 +145,7 @@ export class HeightRun {
     await this.#carryOutRequests([])
   }
 
-  /** Signs nothing until the next `takePart`. */
+  /** Stops signing until the next call of `takePart`. */
   pause(): void {
     this.#isActive = false
     this.#dependencies.meter.agreement(undefined)
@@ -173,8 +174,8 @@ export class HeightRun {
   }
 
   /**
-   * Feeds the core an input, and each message that this validator signs as a result. Resolves with the reason
-   * if the core refuses the message.
+   * Feeds an input to the core, followed by each message that this validator signs as a result. If the input
+   * is a message that the core refuses, resolves with the reason.
    */
   async feed(input: Input, block?: WholeBlock): Promise<Refusal<MessageRefusalCode> | undefined> {
     if (this.#isOver) return undefined
@@ -217,8 +218,8 @@ export class HeightRun {
   }
 
   /**
-   * Whether a request can begin. A prepared block can be proposed before its bytes arrive; its check then
-   * waits.
+   * Whether a request of the core can be carried out now. A prepared block can be proposed again before this
+   * node has its bytes, so `checkBlock` waits for the bytes.
    */
   #mayBegin(request: Request): boolean {
     if (request.type === 'finalise') return true
@@ -263,7 +264,8 @@ export class HeightRun {
     switch (request.type) {
       case 'sign': {
         assert(this.#signer !== undefined, 'only a validator is asked to sign')
-        // The block may have come from a peer meanwhile. This run ends only when the current input is done.
+        // The final block may have arrived from a peer meanwhile, because this run is ended only after the
+        // current input. Then nothing needs to be signed.
         const isFinal = this.#dependencies.chain.height() >= this.height
         const message = isFinal ? undefined : await this.#signer.sign(request.draft)
         if (message === undefined) this.#requests.drop(request)
@@ -299,7 +301,10 @@ export class HeightRun {
     })
   }
 
-  /** Executes a proposed block when our clock is near enough to its time or a quorum has prepared it. */
+  /**
+   * Executes a proposed block and tells the core whether it is valid. Waits first until our clock is near the
+   * block's time or a quorum has prepared the block.
+   */
   async #check(id: BlockId): Promise<void> {
     const block = this.#blocks.get(id)
     // Later blocks have evicted this block from memory, so its round is long over.

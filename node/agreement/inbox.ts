@@ -1,6 +1,6 @@
 /**
  * Keeps consensus messages for heights that this node has not reached yet. Each validator has its own limit,
- * so that none can take the space of another.
+ * so that no validator can take another's space.
  */
 import type { AuthenticMessage } from '../../consensus/index.ts'
 import type { WholeBlock } from '../../core/ledger/index.ts'
@@ -15,20 +15,20 @@ interface Kept {
 export class Inbox {
   readonly #kept = new Map<number, Kept[]>()
 
-  /** The number of kept messages of the validator that has the most. */
+  /** The largest number of kept messages from any one validator. */
   get fullest(): number {
     return Math.max(0, ...[...this.#kept.values()].map(({ length }) => length))
   }
 
   /**
-   * Keeps a message for `height` or one of the next heights. Drops it at the limit, because its author will
-   * repeat it.
+   * Keeps a message for `height` or one of the next heights. Drops the message if its validator's limit is
+   * reached, which is safe because validators repeat their messages.
    */
   put(message: AuthenticMessage, block: WholeBlock | undefined, height: number): void {
     const { statement, validator } = message.signed
     if (statement.height < height || statement.height > height + MAX_HEIGHTS_AHEAD) return
     const kept = this.#kept.get(validator) ?? []
-    // Otherwise a stranger could fill a validator's space with copies.
+    // Keep each statement only once. Otherwise a stranger could fill a validator's space with copies.
     const key = statementKey(message.signed)
     if (kept.some((one) => statementKey(one.message.signed) === key)) return
     const bytes = kept.reduce((sum, one) => sum + (one.block?.bytes.length ?? 0), block?.bytes.length ?? 0)
@@ -37,7 +37,10 @@ export class Inbox {
     this.#kept.set(validator, kept)
   }
 
-  /** Removes and returns a height's messages, in each validator's order of arrival. Drops older ones. */
+  /**
+   * Removes and returns the messages for a height, each validator's in their order of arrival. Drops the
+   * messages for lower heights.
+   */
   take(height: number): readonly Kept[] {
     const taken: Kept[] = []
     for (const [validator, all] of [...this.#kept]) {

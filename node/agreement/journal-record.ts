@@ -18,7 +18,7 @@ import {
 import { codec } from '../../core/base/ssz/index.ts'
 import { MAX_JOURNAL_RECORD_BYTES } from '../../storage/index.ts'
 
-/** An input, and the encoded block if this is the first record about it. */
+/** An input of the core. The first record about a block also has the encoded block. */
 export interface JournalRecord {
   readonly input: Input
   readonly block?: Uint8Array
@@ -36,8 +36,8 @@ export function isSilent(records: readonly Uint8Array[]): boolean {
 }
 
 /**
- * `lateMessage` is a message with `isLate` [R23]. Releases without that rule treat such a record as damaged,
- * but can read all other records.
+ * The kinds of journalled input. `lateMessage` is a message with `isLate` [R23]. Releases from before that
+ * rule treat a `lateMessage` record as damaged, but can read all other records.
  */
 const INPUTS = ['work', 'message', 'blockBuilt', 'blockChecked', 'timeout', 'lateMessage'] as const
 const RECORD = new ContainerType({

@@ -34,7 +34,7 @@ export class LatestVotes {
   readonly #highest = new Map<string, Signed>()
   readonly #heard = new Map<string, Heard>()
 
-  /** Calls `onVote` for every statement, also for known ones. */
+  /** `onVote` is called for every noted statement, even if the statement is already known. */
   constructor(sets: ValidatorSets, clock: Pick<Clock, 'monotonic'>, onVote: (signed: Signed) => void) {
     this.#validatorSets = sets
     this.#clock = clock
@@ -73,8 +73,8 @@ export class LatestVotes {
   }
 
   /**
-   * Loads the statements of the last blocks and of the current height from storage. A validator could
-   * equivocate only at these heights and later ones.
+   * Loads the statements in the certificates of the last blocks and in the journal of the current height.
+   * Older statements are not needed, because a validator could equivocate only from these heights on.
    */
   async recall(store: ChainStore, journal: Journal): Promise<void> {
     for (const record of journal.records()) {
@@ -95,8 +95,8 @@ export class LatestVotes {
   }
 
   /**
-   * Whether a late statement, if authentic, would show that a recently silent validator is alive. `head` is
-   * the height of our last block.
+   * Whether a statement for a finished height, if authentic, would show that a recently silent validator is
+   * alive. `head` is the height of our last block.
    */
   isNews(signed: Signed, head: number): boolean {
     const { height, round } = signed.statement

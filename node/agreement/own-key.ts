@@ -2,15 +2,16 @@
  * Detects that another process signs with this validator's key (T31). The last-signed record is durable
  * before a statement is sent, so this home has signed nothing above the record. If an authentic statement of
  * ours is above the record, or differs from it in the recorded slot, then another process made it with our
- * key, or this home made it after the backup from which it was restored. In both cases the validator would
- * equivocate if it went on, so the node stops.
+ * key, or this home was restored from a backup that is older than the statement. In both cases the validator
+ * would equivocate if it went on, so the node stops.
  *
  * The node checks all of its own statements in gossip and in certificates, at all times. Before its first
- * statement, it also asks its peers for the last statement that they know. A peer cannot invent one, because
- * it would need our signature. A peer can hide one, so the node asks all peers.
+ * statement, it also asks its peers for the last statement that they have heard from this validator. A peer
+ * cannot invent a statement, because it would need our signature. A peer can hide a statement, so the node
+ * asks all peers.
  *
- * If two copies start at the same moment, they may equivocate before they hear of each other. Only an
- * operator can prevent that.
+ * If two copies of a home start at the same moment, they may equivocate before they hear of each other. Only
+ * an operator can prevent that.
  */
 
 import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
@@ -34,7 +35,7 @@ export interface OwnKeyDependencies {
   readonly onFailure: (error: NodeError) => void
 }
 
-/** Without a validator key this class does nothing. */
+/** Stops the node if another process signs with its validator key. Does nothing on a node without a key. */
 export class OwnKeyWatch {
   readonly #options: AgreementOptions
   readonly #dependencies: OwnKeyDependencies
@@ -71,14 +72,14 @@ export class OwnKeyWatch {
     if (this.#isUnknown(statement)) this.#fail(slotOf(statement))
   }
 
-  /** Checks a verified statement of any validator. */
+  /** Stops the node if a verified statement has our key but was not signed by this home. */
   hear(signed: Signed): void {
     if (this.#isOurs(signed)) this.#judge(signed.statement)
   }
 
   /**
-   * Checks evidence against any validator. Evidence at or below a barrier that `psephos repair` has set does
-   * not stop the node again.
+   * Stops the node if the evidence is against this validator. Ignores evidence at or below the height up to
+   * which `psephos repair` has blocked signing, because an operator has already dealt with it.
    */
   hearEvidence({ first }: Evidence): void {
     if (!this.#isOurs(first)) return
@@ -89,8 +90,8 @@ export class OwnKeyWatch {
   }
 
   /**
-   * Asks a node once for our last statement. Returns whether the node has answered, now or earlier. Gives up
-   * when the signal is aborted.
+   * Asks a peer, once, for the last statement that it has heard from this validator. Returns whether the peer
+   * has answered this call or an earlier one. Gives up when the signal is aborted.
    */
   async ask(peer: PeerName, signal: AbortSignal): Promise<boolean> {
     const { transport, logger } = this.#dependencies

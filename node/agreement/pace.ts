@@ -1,11 +1,12 @@
 /**
- * Decides when a height begins. It begins when a transaction waits (at most one block an interval), when an
- * election is due to open or close, and at the heartbeat, so that block time advances.
+ * Decides when a height begins. A height begins when a transaction waits, when an election is due to open or
+ * close, or at the heartbeat, which keeps block time advancing. At most one height begins in each block
+ * interval.
  *
  * The interval grows with the size of the last block. Every height costs each validator tens of messages,
- * signatures and durable writes. This is negligible for a large block, but most of the cost of a small one.
- * So blocks are few and large under load, and a single ballot does not wait. All validators have the same
- * last block, so they begin at about the same time.
+ * signatures and durable writes. This overhead is negligible for a large block, but is most of the cost of a
+ * small one. So blocks are few and large under load, and a single ballot does not wait. All validators have
+ * the same last block, so they begin a height at about the same time.
  */
 import {
   type ElectionRecord,
@@ -33,11 +34,11 @@ export class Pace {
   readonly #parameters: () => Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>
   readonly #dependencies: PaceDependencies
   #height = 0
-  /** The block time at which the next election in the head's state is due to change. */
+  /** The next block time at which an election is due to change, according to the current state. */
   #dueAt = Number.POSITIVE_INFINITY
   #timer: Timer | undefined
   #intervalMs: number
-  /** When the last height began here, by the monotonic clock. Undefined if this node took no part in it. */
+  /** When the last height began on this node, by the monotonic clock. Undefined if the node took no part. */
   #lastBegunAt: number | undefined
 
   /** `parameters` returns the parameters of the next block. */
@@ -51,12 +52,13 @@ export class Pace {
   }
 
   /**
-   * Sets the next interval. It counts from `begunAt`, when this block's height began here, so that the time
-   * for agreement does not lengthen it.
+   * Sets the interval before the next height. The interval counts from `begunAt`, when the committed block's
+   * height began on this node, so that it includes the time spent on agreement.
    */
   afterCommit({ block }: Pick<Committed, 'block'>, begunAt?: number): void {
     this.#lastBegunAt = begunAt
-    // After a full block, waiting could not make the next one larger.
+    // After a full block, use the shortest interval, because waiting could not make the next block any
+    // larger.
     const isFull = block.bytes.length >= FULL_BLOCK_SHARE * MAX_BLOCK_BYTES
     this.#intervalMs = intervalAfter(isFull ? 0 : block.transactions.length, this.#parameters())
   }

@@ -1,6 +1,6 @@
 /**
- * Limits the consensus messages of each peer. A validator has a second budget for its own votes, so that the
- * messages that it forwards cannot crowd them out.
+ * Limits the rate of each peer's consensus messages. A peer that is a validator has a second budget for its
+ * own votes, so that forwarded messages of other validators cannot crowd out those votes.
  */
 
 import { decodeMessage } from '../../consensus/index.ts'
@@ -25,7 +25,7 @@ export class PeerBudgets {
     this.#clock = clock
   }
 
-  /** Charges a peer for a message. Returns false if it has sent too many. */
+  /** Charges a peer's budget for a message. Returns false if the peer has sent too many messages. */
   take(from: PeerName, payload: Uint8Array): boolean {
     const now = this.#clock.monotonic()
     return this.#any.take(from, 1, now) || (this.#isOwn(from, payload) && this.#own.take(from, 1, now))

@@ -14,7 +14,7 @@ export class PendingRequests {
   readonly #self: number | undefined
   #requests: { readonly request: Request; isStarted: boolean }[] = []
 
-  /** `self` is our validator index. Only our own messages answer `sign`. */
+  /** `self` is our validator index. A `sign` request counts as answered only by a message with this index. */
   constructor(self: number | undefined) {
     this.#self = self
   }
@@ -34,8 +34,8 @@ export class PendingRequests {
   }
 
   /**
-   * Returns the requests that have not begun, in the order in which the core made them, and marks them as
-   * begun.
+   * Returns the requests that have not begun and that `mayBegin` allows, in the order in which the core made
+   * them. Marks them as begun.
    */
   begin(mayBegin: (request: Request) => boolean): readonly Request[] {
     const begun = this.#requests.filter(({ request, isStarted }) => !isStarted && mayBegin(request))
@@ -43,7 +43,7 @@ export class PendingRequests {
     return begun.map(({ request }) => request)
   }
 
-  /** Whether a request needs the bytes of this block: to check it, or because it is final. */
+  /** Whether a pending request needs the bytes of this block, to check or to finalise it. */
   isAbout(id: BlockId): boolean {
     return this.all().some((request) => {
       if (request.type === 'finalise') return request.certificate.blockId === id

@@ -1,7 +1,7 @@
 /**
  * Builds the next block from the pool, with the time of our clock. It limits the block's size, because every
  * validator must execute the block while the round's timer runs. Without a limit, blocks would grow under
- * overload until rounds fail and the work for them is lost. The limit depends on how long this node took to
+ * overload until rounds time out and their work is wasted. The limit depends on how long this node took to
  * build the last blocks, and how long the validators took to agree on the last one.
  */
 import { timeoutMs } from '../../consensus/index.ts'
@@ -21,9 +21,12 @@ type RoundTimes = Pick<Parameters, 'roundTimeoutMs' | 'roundTimeoutStepMs' | 'ro
 export class Proposer {
   readonly #parameters: () => RoundTimes
   readonly #dependencies: ProposerDependencies
-  /** Average build time of a transaction in milliseconds. Each new block counts for half. */
+  /**
+   * Average time in milliseconds to build a block, per transaction. The newest block has a weight of one half
+   * in the average.
+   */
   #transactionMs = 0
-  /** Maximum transactions on which the validators can agree in time. */
+  /** Maximum number of transactions in a block on which the validators can still agree in time. */
   #agreeable = Number.POSITIVE_INFINITY
 
   /** `parameters` returns the parameters of the next block. */
@@ -48,8 +51,8 @@ export class Proposer {
   }
 
   /**
-   * Estimates from a block how many transactions the validators can agree on in time. `begunAt` is when its
-   * height began here, if this node took part.
+   * Estimates from a committed block how many transactions the validators can agree on in time. `begunAt` is
+   * when the block's height began on this node, or undefined if the node did not take part.
    */
   afterCommit({ block, round }: Pick<Committed, 'block' | 'round'>, begunAt: number | undefined): void {
     const { length } = block.transactions
@@ -57,11 +60,13 @@ export class Proposer {
     if (begunAt === undefined || (isSmall && round > 0)) return
     const times = this.#parameters()
     let tookMs = this.#dependencies.clock.monotonic() - begunAt
-    // Earlier rounds say nothing about this block, because their proposers may have been offline.
+    // Subtract the rounds that timed out. They say nothing about this block's size, because their proposers
+    // may have been offline.
     for (let lost = 0; lost < round; lost++) tookMs -= timeoutMs(times, lost)
     const agreeable = (length * times.roundTimeoutMs) / AGREEMENT_ROUND_FRACTION / Math.max(1, tookMs)
-    // A small block's time is mostly fixed cost, so such a block may raise the limit but not lower it.
-    // Raising must be possible, because at the lowest limit a single rejected candidate makes a block small.
+    // A small block's time is mostly fixed cost, so a small block may raise the limit but not lower it. It
+    // must be able to raise the limit: at the lowest limit, one rejected candidate is enough to make a block
+    // count as small, and the limit could stay there forever.
     this.#agreeable = isSmall ? Math.max(agreeable, this.#agreeable) : agreeable
   }
 

@@ -1,6 +1,6 @@
 /**
- * Runs agreement, one height after the other and one input after the other. It begins a height only at the
- * head of the chain, sends messages only while sync allows it, and recovers an interrupted height from the
+ * Runs agreement, one height and one input at a time. The runner begins only the height that follows the last
+ * final block, sends messages only while the node has caught up, and recovers an interrupted height from the
  * journal.
  */
 
@@ -27,7 +27,10 @@ export interface RunnerDependencies extends Omit<HeightRunDependencies, 'times' 
   readonly onFailure: (error: unknown) => void
 }
 
-/** `new`: the message has changed the core's state. `known`: the core had its statement already. */
+/**
+ * The result of giving a message to the core. `new`: the message has changed the core's state. `known`: the
+ * core already had the message's statement.
+ */
 export type Outcome = 'new' | 'known' | 'ignore'
 
 export class Runner {
@@ -42,7 +45,7 @@ export class Runner {
   #messages = 0
   #isAllowed = false
   #isStopped = false
-  /** Whether the node has warned that the journal is ahead. It warns once, not for each fetched height. */
+  /** Whether the node has warned that the journal is ahead of the chain. It warns once per catch-up. */
   #isBehindJournal = false
 
   constructor(options: AgreementOptions, dependencies: RunnerDependencies) {
@@ -56,7 +59,7 @@ export class Runner {
       hasWork: () => pool.size > 0,
       onWork: (height) => this.#work(height),
     })
-    // Only the first transaction changes when a height begins.
+    // Only a transaction that enters an empty pool can make a height begin sooner.
     pool.onAdded(() => {
       if (pool.size === 1) this.#pace.reconsider()
     })
@@ -97,7 +100,7 @@ export class Runner {
     return this.#run?.transaction(id)
   }
 
-  /** Returns the current height and when it began here, or undefined while the node catches up. */
+  /** Returns a report on the current height and its start time. Undefined while the node catches up. */
   current(): { readonly report: HeightReport; readonly begunAt: number | undefined } | undefined {
     const run = this.#isAllowed ? this.#run : undefined
     return run && { report: run.report(), begunAt: run.begunAt }
@@ -117,9 +120,9 @@ export class Runner {
   }
 
   /**
-   * Gives a message and its block to the core. The caller has authenticated it against a validator set that
-   * can no longer change, and checked it for flaws. Returns `ignore` if the core drops it or this node cannot
-   * judge it now.
+   * Gives a message and its block to the core. The caller must have checked the message for flaws, and
+   * authenticated it against a validator set that can no longer change. Returns `ignore` if the core drops
+   * the message or this node cannot judge it yet.
    */
   async receive(message: AuthenticMessage, block: WholeBlock | undefined): Promise<Outcome> {
     const { height } = message.signed.statement
@@ -172,8 +175,8 @@ export class Runner {
   }
 
   /**
-   * Moves to the height after the head. If this release does not know the height's protocol version, the node
-   * stops instead.
+   * Moves to the height after the last final block. Stops the node instead if this release does not know that
+   * height's protocol version.
    */
   async #follow(): Promise<void> {
     const { chain, journal, logger } = this.#dependencies
@@ -183,8 +186,8 @@ export class Runner {
     this.#run = undefined
     demandKnownVersion(chain.state())
     if (journal.height() > height) {
-      // The database was fetched again but the journal was kept, so the signatures in it still bind this
-      // validator.
+      // The database is being fetched again, but the journal was kept. Do not reset the journal, because its
+      // signed statements still bind this validator.
       if (!this.#isBehindJournal && journal.height() < MAX_HEIGHT) {
         logger.warn('the journal is ahead of the chain', { height, journal: journal.height() })
       }
@@ -216,7 +219,7 @@ export class Runner {
     }
   }
 
-  /** `isSilent`: this validator does not vote at this height and follows it as an observer [R20]. */
+  /** Creates the run of a height. If `isSilent`, this validator follows the height without voting [R20]. */
   #createRun(height: number, isSilent: boolean): HeightRun {
     assert(!this.#isStopped, 'a stopped runner begins nothing')
     if (isSilent)

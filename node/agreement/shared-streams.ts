@@ -1,8 +1,8 @@
 /**
- * Limits the requests to a peer for blocks that other peers sent. Such a block may name ids that do not
- * exist, and a peer answers only a few requests at once. So these requests share a few streams, and the
- * peer's other streams stay free for its own blocks. A sender may use one shared stream at each peer, and
- * senders take turns.
+ * Limits the requests for a block's transactions that go to peers other than the block's sender. The block
+ * may name ids that do not exist, and a peer answers only a few requests at once. So these requests share a
+ * few streams to each peer, and the remaining streams stay free for blocks that the peer has sent itself.
+ * Each sender's blocks may use one shared stream to a peer, and senders take turns.
  */
 import { assert } from '../../core/base/index.ts'
 import { type PeerName, PROTOCOL_LIMITS } from '../../network/index.ts'
@@ -22,7 +22,7 @@ export class SharedStreams {
   readonly #waiting = new Set<Request>()
   readonly #running = new Set<Request>()
 
-  /** Calls `ask` when `sender` gets a stream at `peer`, unless the signal is aborted before. */
+  /** Calls `ask` when a shared stream to `peer` is free for `sender`, unless the signal is aborted first. */
   async use(peer: PeerName, sender: PeerName, signal: AbortSignal, ask: () => Promise<void>): Promise<void> {
     if (signal.aborted) return
     let begin = (): void => undefined

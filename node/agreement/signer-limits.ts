@@ -1,9 +1,9 @@
 /**
- * Limits what one validator's signatures can make this node process, journal and forward, through any number
- * of peers.
+ * Limits how many of one validator's statements this node processes, journals and forwards, no matter how
+ * many peers deliver them.
  *
  * A stranger can send copies of an honest validator's messages, and vary their unsigned parts. So the limits
- * count statements, and a statement is charged for its processing only once.
+ * count statements instead of messages, and processing a statement is charged only once.
  */
 
 import { MAX_ROUNDS_AHEAD, type Signed } from '../../consensus/index.ts'
@@ -23,8 +23,8 @@ import {
 } from './limits.ts'
 
 /**
- * Free statements in a slot: a vote and its contradiction. So a validator cannot hide evidence by using up
- * its own budget.
+ * Number of statements in a slot that are not charged to the validator's budget: a vote and one that
+ * contradicts it. So a validator cannot hide its equivocation by using up its own budget.
  */
 const FREE_PER_SLOT = 2
 
@@ -44,7 +44,7 @@ export class SignerLimits {
     this.#clock = clock
   }
 
-  /** Whether an authentic statement may go to the core. `ours` is this node's round at its height. */
+  /** Whether an authentic statement may go to the core. `ours` is our round at the statement's height. */
   admits(signed: Signed, ours: number): boolean {
     const key = statementKey(signed)
     if (this.#forwardedAt.has(key)) return true
@@ -55,8 +55,8 @@ export class SignerLimits {
     this.#highest.set(signer, highest)
     const earlier = this.#inSlot.get(slotKey(signed)) ?? 0
     if (kind === 'roundChange' && round > ours + MAX_ROUNDS_AHEAD) {
-      // Drop copies of earlier round changes, so that they do not use up the budget that the latest one
-      // needs.
+      // Drop round changes below the validator's highest round, so that replayed copies do not use up the
+      // budget that its latest round change needs.
       if (round < highest || !this.#far.take(signer, 1, now)) return false
     } else if (earlier >= FREE_PER_SLOT || !isNear(signed, ours)) {
       if (!this.#unusual.take(signer, 1, now)) return false
@@ -70,12 +70,12 @@ export class SignerLimits {
     return Number.isFinite(this.#forwardedAt.get(statementKey(signed)))
   }
 
-  /** Whether to forward a statement that the core has taken now (`new`) or earlier (`known`). */
+  /** Whether to forward a statement that the core has just accepted (`new`) or already had (`known`). */
   forwards(signed: Signed, outcome: 'new' | 'known', ours: number): boolean {
     const key = statementKey(signed)
     const now = this.#clock.monotonic()
     if (now - (this.#forwardedAt.get(key) ?? Number.NEGATIVE_INFINITY) < REPEAT_INTERVAL_MS) return false
-    // An honest validator repeats its last two rounds only.
+    // An honest validator repeats only the statements of its last two rounds.
     const isOutdated = signed.statement.round < (this.#highest.get(signerKey(signed)) ?? 0) - 1
     if (outcome === 'known' && isOutdated) return false
     const isFree = outcome === 'new' && isNear(signed, ours)
@@ -85,7 +85,7 @@ export class SignerLimits {
   }
 }
 
-/** Whether a statement is at most one round from ours, as those of working validators are. */
+/** Whether a statement is at most one round from this node's round, as is usual for a working validator. */
 function isNear({ statement }: Signed, ours: number): boolean {
   return Math.abs(statement.round - ours) <= 1
 }

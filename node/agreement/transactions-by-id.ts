@@ -1,7 +1,7 @@
 /**
- * Asks peers for transactions by their ids. Peers send ballots together with their accelerators, which make
- * them several times as fast to verify. Nodes of release 0.4.0 do not know that protocol and are asked for
- * the transactions alone.
+ * Asks peers for transactions by their ids. With the `offered` protocol, peers send each ballot with its
+ * accelerator, which makes verification several times faster. Nodes of release 0.4.0 do not know that
+ * protocol, so they are asked for the transactions alone.
  */
 import { RecentMap } from '../../core/base/index.ts'
 import {
@@ -44,7 +44,8 @@ export class TransactionsById {
         return
       } catch (error) {
         if (!(error instanceof NetworkError) || error.code !== 'refused') throw error
-        // After any other refusal, such as "busy", only this request takes the older protocol.
+        // Remember a peer as an older release only if it lacks the protocol. After another refusal, such as
+        // "busy", only this one request falls back to the older protocol.
         if (error.message.endsWith('does not speak this protocol'))
           this.#olderUntil.set(peer, this.#clock.monotonic() + OLDER_PEER_MS)
       }

@@ -1,6 +1,6 @@
 /**
  * The validator set of each height, and this node's place in it. Sets change at heights that the validators
- * decide on (core/ledger/governance/amendments.ts). So every question here names a height, and a validator is
+ * decide on (core/ledger/governance/amendments.ts). So every lookup takes a height, and a validator is
  * identified by its key, never by its index.
  */
 

@@ -56,8 +56,8 @@ export class VoteSigner {
   }
 
   /**
-   * Signs and sends a draft whose inputs are durable. Returns undefined if the last-signed record has a later
-   * statement, which can happen after a crash.
+   * Signs and sends a draft message. The inputs that led to it must be durable in the journal. Returns
+   * undefined if the last-signed record has a later statement, which can happen after a crash.
    */
   async sign(draft: Draft): Promise<AuthenticMessage | undefined> {
     const { self, networkId, validators, height } = this.#options
@@ -99,7 +99,8 @@ export class VoteSigner {
       const rounds = [...this.#signed.values()].map((message) => message.signed.statement.round)
       const latest = Math.max(0, ...rounds)
       for (const [key, message] of [...this.#signed]) {
-        // A commit of the previous round may still complete a quorum there.
+        // Keep repeating the previous round's messages, because a commit may still complete that round's
+        // quorum.
         if (message.signed.statement.round < latest - 1) this.#signed.delete(key)
         else this.repeat(message)
       }

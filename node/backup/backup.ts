@@ -2,7 +2,8 @@
  * `psephos backup`: copies a home from its files, whether its daemon runs or not. The copy has the settings,
  * genesis file, card, peer id, keys (still encrypted, if they are), the record of the trustee's decryptions,
  * and the database. It does not have the journal and the last-signed record. They would be outdated when the
- * backup is restored, and an outdated guard is worse than none (T31). `../repair/recovery.ts` replaces them.
+ * backup is restored, and an outdated guard against signing twice is worse than none (T31).
+ * `../repair/recovery.ts` replaces them.
  *
  * A home that was never started has no database. A backup is still useful, because its keys exist nowhere
  * else.
@@ -47,8 +48,8 @@ interface BackupOptions {
 }
 
 /**
- * Copies a home. When it resolves, the copy is complete and durable. If it fails, nothing remains. Rejects
- * with a `NodeError`.
+ * Copies a home. When the promise resolves, the copy is complete and durable. On failure it rejects with a
+ * `NodeError` and leaves no partial copy.
  */
 export async function backupHome(options: BackupOptions): Promise<BackupManifest> {
   const home = await readAnyHome(options.home)
@@ -131,7 +132,8 @@ async function smallFiles({ directory, settings }: HomeOfNoNetwork): Promise<rea
 const STAGING = 'backup-'
 
 /**
- * Removes the files that killed backups left behind. They keep obsolete tables of the database on the disk.
+ * Removes the staging directories that killed backups left behind. Otherwise they would keep obsolete tables
+ * of the database on the disk.
  */
 async function removeStale(data: string): Promise<void> {
   for (const name of await readdir(data).catch(() => [])) {

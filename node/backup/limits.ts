@@ -1,9 +1,9 @@
 /** Limits of backups. */
 import { MIB } from '../limits.ts'
 
-/** Maximum files in a backup: enough for a terabyte in LevelDB tables of 2 MB. */
+/** Maximum number of files in a backup: enough for a terabyte in LevelDB tables of 2 MB. */
 export const MAX_BACKUP_FILES = 500_000
 /** Maximum bytes of a backup's manifest: one line of about 130 characters for each file. */
 export const MAX_BACKUP_MANIFEST_BYTES: number = 80 * MIB
-/** Space that a backup needs beside the database, for its manifest and LevelDB's last log as a table. */
+/** A backup's extra disk space for its manifest and for the table that LevelDB makes of its last log. */
 export const BACKUP_SLACK_BYTES: number = 32 * MIB

@@ -1,7 +1,7 @@
 /**
  * The files of a backup and its manifest, `backup.json`. The manifest names the home and the last block, and
- * has the length and SHA-256 of each file. It detects damage by a storage medium, but not manipulation,
- * because an attacker can change it too. The chain's certificates protect against that.
+ * has the length and SHA-256 of each file. It reveals damage by a storage medium, but not manipulation,
+ * because an attacker can change the manifest too. The chain's certificates protect against manipulation.
  */
 import { createHash } from 'node:crypto'
 import { chmod, copyFile, mkdir, open, readdir, statfs } from 'node:fs/promises'
@@ -93,8 +93,8 @@ export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, Refusa
 }
 
 /**
- * Accepts only normalised relative paths. Of `data/` it accepts only the database, because the journal and
- * the last-signed record must not be copied.
+ * Whether a backup may contain this path. The path must be normalised and relative. Inside `data/` only the
+ * database is allowed, because the journal and the last-signed record must not be copied.
  */
 function isInside(path: string): boolean {
   const parts = path.split('/')
@@ -149,9 +149,7 @@ async function settled(
   }
 }
 
-/**
- * Fails with `disk-full` if the disk of a directory has no room for this many bytes and a backup's own files.
- */
+/** Fails with `disk-full` if the directory's disk has less room than `bytes` plus `BACKUP_SLACK_BYTES`. */
 export async function requireRoom(directory: string, bytes: number): Promise<void> {
   const { bavail, bsize } = await statfs(directory)
   const [free, needed] = [bavail * bsize, bytes + BACKUP_SLACK_BYTES]

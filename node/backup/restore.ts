@@ -1,8 +1,8 @@
 /**
- * `psephos restore`: makes a home from a backup after checking all of it, including a quorum's signatures of
- * the last block. A restored validator does not vote until the others have told their heights
- * (`../repair/recovery.ts`). A restored trustee asks before it decrypts elections that have closed by now
- * (`../home/trustee-decryptions.ts`).
+ * `psephos restore`: makes a home from a backup after checking the whole backup, including a quorum's
+ * signatures of the last block. A restored validator does not vote until the other validators have reported
+ * their heights (`../repair/recovery.ts`). A restored trustee needs its operator's permission to decrypt an
+ * election that closed before the restore (`../home/trustee-decryptions.ts`).
  */
 import { open } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -28,14 +28,15 @@ interface RestoreOptions {
 export interface Restored {
   readonly manifest: BackupManifest
   /**
-   * When the restored home votes. `waits`: after it has asked the other validators. `alone`: there are too
-   * few to ask. `joins`: it has no network yet. `observes`: never, because it is no validator.
+   * When the restored home starts to vote. `waits`: after it has asked the other validators for their
+   * heights. `alone`: the network has too few other validators to ask. `joins`: the home has no network yet.
+   * `observes`: never, because the home has no validator key.
    */
   readonly vote: 'waits' | 'alone' | 'joins' | 'observes'
 }
 
 /**
- * Makes a home from a backup. If it fails, nothing remains. Rejects with a `NodeError`, whose message says
+ * Makes a home from a backup. On failure it leaves no partial home, and rejects with a `NodeError` that says
  * what is wrong.
  */
 export async function restoreHome(options: RestoreOptions): Promise<Restored> {
@@ -81,8 +82,8 @@ async function settleHome(manifest: BackupManifest, draft: string): Promise<Rest
   const { validator, trusteeSeed } = homeKeyFiles(draft)
   if (await exists(trusteeSeed.path)) await openDecryptions(draft).markRestored(systemClock.now())
   if (!(await exists(validator.path))) return 'observes'
-  // Mark the home as restored even if the backup has no chain, because the original home may have voted
-  // since.
+  // Mark the home as restored even if the backup has no chain, because the original home may have voted after
+  // the backup was made.
   const text = `Restored from a backup of ${manifest.madeAt}, height ${manifest.height}.`
   await markRestored(dataPaths(draft), text)
   if (!('genesis' in home)) return 'joins'

@@ -21,8 +21,8 @@ import { nodeError } from '../lifetime.ts'
 import { type ChainFaults, faultsOfChain, type Thorough } from '../repair/check-chain.ts'
 
 /**
- * Checks everything in a home's database and returns all errors. Rejects with `storage-damaged` if it cannot
- * be read at all.
+ * Checks everything in a home's database and returns all errors. Rejects with `storage-damaged` if the
+ * database cannot be read at all.
  */
 export function checkDatabase(home: PublicHome, thorough: Thorough): Promise<ChainFaults> {
   return withDatabase(home, (database) => faultsOfChain(database, home, thorough))

@@ -13,22 +13,23 @@ import { MAX_CACHED_BLOCKS } from './limits.ts'
 
 export interface BallotArchive {
   /**
-   * Reads a finalised ballot. The caller must know that it exists: if it is missing, the storage is damaged.
+   * Reads a finalised ballot. The caller must know that the ballot exists, because a missing ballot is
+   * reported as damaged storage.
    */
   ballot(id: Uint8Array): Promise<AnyBallot>
   transaction(id: Uint8Array): Promise<Uint8Array | undefined>
 }
 
-/** An archive that can also serve whole boards. */
+/** A ballot archive that can also read the ballots of a whole bulletin board quickly. */
 export interface BoardArchive extends BallotArchive {
   /**
-   * Returns a function that reads the JSON of ballots. It is fastest for a board in order, because it first
-   * tries the transactions that follow the previous ballot.
+   * Returns a function that reads a ballot's JSON by id. The function is fastest if ballots are read in the
+   * board's order, because it first tries the transactions that follow the previous ballot.
    */
   texts(): (id: Uint8Array) => Promise<string>
 }
 
-/** How many ballots of other elections are skipped in a block before the index is used. */
+/** Maximum number of other ballots skipped in a block before the index is used to find a ballot. */
 const PASSED_OVER = 4
 
 interface Found {
@@ -93,7 +94,7 @@ export function createBallotArchive(store: ChainStore): BoardArchive {
   }
 }
 
-/** Returns the ballot with this id if it is one of the next transactions in the block. */
+/** Returns the JSON and position of the ballot with this id, if it closely follows `index` in the block. */
 function textBehind(
   { block, index }: Pick<Found, 'block' | 'index'>,
   id: Uint8Array,

@@ -20,11 +20,11 @@ import { type Chain, isWhole, type ProofsBy } from './chain.ts'
 import { divergence, fork } from './divergence.ts'
 
 /**
- * Why a block is not proven. All codes but `unknown-set` are the sender's fault. `unknown-set` means that
- * this node lacks the earlier blocks that name the validators.
+ * Why a block could not be shown to be certified. All codes but `unknown-set` are the sender's fault.
+ * `unknown-set` means that this node lacks the earlier blocks that name the validators.
  */
 export type ProofRefusal = Refusal<'malformed' | 'bad-certificate' | 'unknown-set'>
-/** `not-next`: the block is here already, or earlier blocks are missing. */
+/** Why a block is not imported. `not-next`: this node has the block already, or lacks blocks before it. */
 export type ImportRefusal = ProofRefusal | Refusal<'not-next'>
 
 export interface ImportOptions {
@@ -119,7 +119,7 @@ async function commitNext(
 
 /**
  * Imports the next block from a peer's announcement, after verifying its certificate and its ballots. Reads
- * the body only after the certificate has proved the header. Rejects like `commitProven`.
+ * the block's transactions only after the header's certificate is verified. Rejects like `commitProven`.
  */
 export async function importAnnounced(
   header: BlockHeader,

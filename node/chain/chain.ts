@@ -51,20 +51,23 @@ import { fork } from './divergence.ts'
 import { MAX_EXECUTED_BLOCKS, MAX_VERIFIED_IDS } from './limits.ts'
 import { demandKnownVersion } from './protocol-upgrade.ts'
 
-/** A block that was executed on top of the head at that time. */
+/** A block and the result of executing it on top of its parent. */
 export interface ExecutedBlock extends WholeBlock {
   readonly execution: Execution
-  /** Whether some ballots' proofs were accepted on the strength of the certificate, to be verified later. */
+  /** Whether some ballots' proofs were skipped because the block is certified. They are verified later. */
   readonly areProofsDeferred: boolean
 }
 
 /**
- * How a block's proofs are accepted. With `certificate`, this node relies on the quorum for now, because more
- * than f honest validators have verified them.
+ * How the proofs of a block's ballots are accepted. `verification`: this node verifies them now.
+ * `certificate`: this node verifies them later, and until then relies on the quorum that certified the block,
+ * which includes more than f honest validators.
  */
 export type ProofsBy = 'verification' | 'certificate'
 
-/** The last finalised block. Certified answers are proved against it. */
+/**
+ * The header and certificate of the last finalised block. Answers to clients are proved against this header.
+ */
 export interface CertifiedHeader {
   readonly header: BlockHeader
   /** The encoded certificate. */
@@ -176,8 +179,8 @@ export class Chain {
   }
 
   /**
-   * Adds a second source of verified ids. The pool has most of them anyway, and a second table would cost
-   * time.
+   * Adds a second source of verified transaction ids. The pool already knows most verified ids, and copying
+   * them into the chain's own table would cost time.
    */
   relyOn(isVerified: (id: string) => boolean): void {
     this.#isVerifiedElsewhere = isVerified
@@ -188,8 +191,8 @@ export class Chain {
   }
 
   /**
-   * Whether a final block has this transaction. Only for the pool, because the index knows 8 bytes of each
-   * id.
+   * Whether a final block has this transaction. Only the pool may rely on the answer: the index stores just 8
+   * bytes of each id, so a false match is possible.
    */
   async isFinal(id: Uint8Array): Promise<boolean> {
     return (await this.#dependencies.store.places(id)).length > 0
@@ -222,8 +225,8 @@ export class Chain {
   /**
    * Executes a block on top of the head. Checks everything except the block's time against our clock: first
    * the cheap rules, then the ballots' proofs (letting other work run in between), then the ledger's
-   * execution. With `certificate`, the proofs may be left for later. Such a block may only be committed, and
-   * is not remembered as one that this node found valid.
+   * execution. If `proofsBy` is `certificate`, unverified proofs are left for later. A block with unverified
+   * proofs may only be committed, and is not cached as valid.
    */
   async execute(
     block: WholeBlock,
@@ -233,8 +236,8 @@ export class Chain {
     if (known !== undefined) return ok(known)
     const state = this.#state
     demandKnownVersion(state)
-    // The ledger checks both again. Here they save verifying and loading the ballots of a block that cannot
-    // follow.
+    // The ledger checks the header and the arrangement again. Checking them here avoids verifying and loading
+    // the ballots of a block that would be refused anyway.
     const header = checkHeader(state, block.header)
     if (!header.ok) return header
     const arranged = checkArrangement(block.transactions)
@@ -263,13 +266,13 @@ export class Chain {
 
   /**
    * Commits a block whose certificate the caller has verified. Returns false if the block is committed
-   * already. Fails with `fork` if the head is another block of that height.
+   * already. Fails with `fork` if the last final block is a different block of the same height.
    */
   commit(block: ExecutedBlock, certificate: Certificate): Promise<boolean> {
     return this.#commits.take(() => this.#commit(block, certificate))
   }
 
-  /** Waits for the current commit and accepts no more. */
+  /** Waits for the running commit to end, and refuses further commits. */
   async stop(): Promise<void> {
     this.#isStopped = true
     await this.#commits.take(async () => {})
@@ -300,8 +303,8 @@ export class Chain {
     this.#head = { header: block.header, certificate: encoded }
     this.#committedAt = this.#dependencies.clock.monotonic()
     this.#executed.clear()
-    // Forget the verified ids, because no later block can have these transactions. Keep them only while
-    // deferred proofs are still to be checked.
+    // Forget the verified ids, because no later block can have these transactions. But while deferred proofs
+    // remain, keep the ids, so that the recheck can skip these ballots.
     const isChecked = this.proofsVerifiedTo() === height
     for (const { id } of block.transactions)
       if (isChecked) this.#verified.delete(id)

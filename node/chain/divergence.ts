@@ -1,6 +1,6 @@
 /**
- * Errors that stop a node because a quorum has certified something that contradicts it. Either more than a
- * third of the validators is faulty, or this release is.
+ * Errors that stop a node because a quorum has certified a block that contradicts the node's own chain or
+ * checks. Either more than a third of the validators is faulty, or this release has a bug.
  */
 import { NodeError } from '../error.ts'
 

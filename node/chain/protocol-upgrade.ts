@@ -2,8 +2,8 @@
  * Protocol upgrades in a node. The chain says which version holds at which height
  * (core/ledger/governance/governance.ts), and each release knows some versions. If the next block has a
  * version that this release does not know, the node stops before it executes, proposes or signs anything at
- * that height. So two releases can never disagree about a block. The log and `psephos status` announce this
- * long before.
+ * that height. So two releases can never disagree about a block. The log and `psephos status` announce the
+ * stop long in advance.
  */
 import type { Release, State } from '../../core/ledger/index.ts'
 import { governance, newestOf, protocolVersionAt, rulesOf } from '../../core/ledger/index.ts'
@@ -20,7 +20,7 @@ export interface ProtocolStanding {
     readonly version: number
     readonly from: number
     readonly blocksLeft: number
-    /** Estimated time until the upgrade, at the current pace. */
+    /** Estimated time until the upgrade, at the current rate of blocks. */
     readonly aboutMs: number
     readonly isKnown: boolean
   }
@@ -45,7 +45,7 @@ export class UpgradeWatch {
 
   afterCommit(): void {
     const { genesis, head } = this.#chain.state()
-    // Limit the effect of a long standstill on the average.
+    // Cap the time of one block, so that a long standstill of the chain does not distort the average.
     const tookMs = Math.min(head.time - this.#headTime, 2 * genesis.parameters.heartbeatMs)
     this.#blockMs += (tookMs - this.#blockMs) / PACE_BLOCKS
     this.#headTime = head.time

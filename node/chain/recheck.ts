@@ -1,11 +1,12 @@
 /**
- * Verifies the proofs that were accepted on certificates. While a node catches up, it does not verify the
- * ballots of certified blocks, because more than f honest validators have done so. This class verifies them
- * afterwards in the background, from the lowest height on. Its progress is durable, so that it continues
- * after a restart. An invalid proof means that more than a third of the validators is faulty, and stops the
- * node.
+ * Verifies the ballot proofs that the node skipped in certified blocks. While a node catches up, it does not
+ * verify the ballots of certified blocks, because more than f honest validators have done so. This class
+ * verifies them afterwards in the background, from the lowest height on. Its progress is durable, so that it
+ * continues after a restart. An invalid proof means that more than a third of the validators is faulty, and
+ * stops the node.
  *
- * It has the lowest priority: it works only while the node has all proven blocks, and other ballots go first.
+ * The recheck has the lowest priority: it runs only while the node has no certified block left to import, and
+ * the verifier takes all other ballots first.
  */
 import { assert } from '../../core/base/index.ts'
 import {
@@ -25,7 +26,7 @@ import { RECHECK_BALLOTS, RECHECK_BLOCKS } from './limits.ts'
 export interface RecheckDependencies extends Omit<CommonParts, 'transport'> {
   readonly store: ChainStore
   readonly verifier: BallotVerifier
-  /** Called each time the proofs of all blocks have been verified. */
+  /** Called each time the recheck reaches the last block, so that all proofs are verified. */
   readonly onDone: () => void
 }
 
@@ -45,7 +46,8 @@ export class Recheck {
   }
 
   /**
-   * Checks for work after every block, because one that is stored during a save does not count as verified.
+   * Looks for work after every block. Even a verified block is not marked as verified if it is stored while
+   * the recheck saves its progress.
    */
   afterCommit(): void {
     this.#startIfBehind()
@@ -112,7 +114,7 @@ export class Recheck {
   }
 
   /**
-   * Verifies a block and returns how many of its ballots needed it. Returns undefined if the node is
+   * Verifies the unverified ballots of a block and returns their number. Returns undefined if the node is
    * stopping.
    */
   async #verifyBlock(height: number): Promise<number | undefined> {
@@ -143,7 +145,7 @@ export class Recheck {
     if (!block.ok) return undefined
     const jobs: BallotJob[] = []
     // An election's keys and rules are fixed when it opens, so the current state gives the same result as the
-    // state at that height.
+    // state at the block's height.
     const electionBy: FindBelenios = (uuid) => beleniosElection(chain.state(), uuid)
     for (const encoded of block.value.transactions) {
       const decoded = decodeSparingWithId(encoded, electionBy)

@@ -1,6 +1,6 @@
 /**
- * Decides whether a node is ready. `warn`: the operator should act soon. `fail`: clients should use another
- * node.
+ * The checks that decide whether a node is ready. If a check warns, the operator should act soon. If a check
+ * fails, clients should use another node.
  */
 import { durationText } from '../../core/base/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../agreement/limits.ts'
@@ -43,7 +43,7 @@ export interface Check {
 
 interface Rule extends Pick<Check, 'name' | 'unit'> {
   readonly value: (vitals: Vitals) => number | undefined
-  /** Returns the values beyond which the check warns and fails. At least one of them is present. */
+  /** Returns the thresholds beyond which the check warns or fails. At least one threshold is present. */
   readonly limits: (
     vitals: Vitals,
   ) => { readonly warn?: number; readonly fail: number } | { readonly warn: number; readonly fail?: never }
@@ -51,8 +51,8 @@ interface Rule extends Pick<Check, 'name' | 'unit'> {
   readonly fails?: (vitals: Vitals) => boolean
   readonly advice: string
   /**
-   * Describes the problem of this machine. Absent if the check concerns the network, which `situations.ts`
-   * explains.
+   * Describes the problem, for a check of this machine. Absent for a check of the network, because
+   * `situations.ts` describes the network's problems.
    */
   readonly problem?: (value: number) => string
 }
@@ -97,8 +97,8 @@ const RULES: readonly Rule[] = [
     name: 'verification',
     unit: 'ballots',
     value: ({ verifying }) => verifying,
-    // Above `warn`, clients will soon be told to try again. At `fail`, other nodes' ballots have to wait,
-    // too.
+    // Above `warn`, clients will soon be told to try again. Above `fail`, ballots from other nodes have to
+    // wait, too.
     limits: () => ({ warn: MAX_SUBMITTED_JOBS / 2, fail: MAX_VERIFIER_JOBS }),
     advice: 'give the node more cores, and see verifierThreads in node.yaml',
     problem: (ballots) => `${ballots} ballots wait to be verified`,
@@ -110,7 +110,7 @@ const RULES: readonly Rule[] = [
     limits: () => ({ warn: LOW_DISK_BYTES, fail: MIN_DISK_BYTES }),
     isLeast: true,
     advice: 'make room on the disk of the home; a node that cannot write stops',
-    // Every peer can read this text. Only HTTP shows the amount of free space.
+    // This text omits the amount of free space, because every peer can read it. Only HTTP shows the amount.
     problem: () => 'little disk space is left',
   },
   {
@@ -125,7 +125,8 @@ const RULES: readonly Rule[] = [
     name: 'chain-time',
     unit: 'ms',
     value: ({ chainLeadMs }) => chainLeadMs,
-    // This check only warns, because every node of the network has the same chain.
+    // This check never fails: all nodes have the same chain time, so clients would gain nothing by using
+    // another node.
     limits: () => ({ warn: MAX_CLOCK_LEAD_MS }),
     advice:
       'clocks were set back, or this one is slow. Blocks go on; elections open and close by the time of the chain. Check that every validator keeps its clock by NTP',
@@ -181,8 +182,8 @@ export function timeText(ms: number): string {
 }
 
 /**
- * Logs whether the node is ready, once after the start and whenever it changes, until the returned function
- * is called.
+ * Logs whether the node is ready, once after the start and then at every change. Returns a function that
+ * stops the logging.
  */
 export function watchReadiness(
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },

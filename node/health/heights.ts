@@ -1,6 +1,6 @@
 /**
  * Records the last heights: how long each took, how many rounds it needed, and which validators delayed it.
- * Logs the slow ones.
+ * Logs the slow heights.
  */
 
 import { type HeightReport, maxFaulty, proposerOf, quorum } from '../../consensus/index.ts'
@@ -20,7 +20,7 @@ export interface PastHeights {
   slow(): (PastHeight & { readonly at: number }) | undefined
 }
 
-/** Records each height whose agreement this node followed. Fetched heights do not count. */
+/** Records each height at which this node followed agreement. Skips heights whose blocks it only fetched. */
 export function watchHeights(
   validatorSets: Pick<ValidatorSets, 'genesis'>,
   {
@@ -32,7 +32,8 @@ export function watchHeights(
   const telling = new SlowHeights(logger)
   let last: PastHeight | undefined
   let slow: (PastHeight & { readonly at: number }) | undefined
-  // The genesis file for the height that is committed next. It is updated only after that commit.
+  // The validators and parameters of the height that is committed next. `validatorSets` cannot supply them in
+  // `afterCommit`, because it has already moved on to the following height.
   let present = validatorSets.genesis()
   const afterCommit = ({ height, round }: Committed): void => {
     const { parameters, validators } = present
@@ -52,9 +53,10 @@ export function watchHeights(
 }
 
 /**
- * Returns the validators that delayed the lost rounds. Normally a round's proposer is blamed, because a late
- * proposal keeps honest validators from voting. But if the proposal got votes, and more than f validators
- * neither voted nor asked for the next round, those silent validators are blamed instead.
+ * Returns the validators that are to blame for the rounds that timed out. Normally that is the round's
+ * proposer, because a late proposal keeps honest validators from voting. But if the proposal got votes, and
+ * more than f validators neither voted nor asked for the next round, these silent validators are blamed
+ * instead.
  */
 export function lateIn(report: HeightReport, lastRound: number, n: number): readonly number[] {
   const late = new Set<number>()
@@ -75,18 +77,18 @@ export function lateIn(report: HeightReport, lastRound: number, n: number): read
 export interface PastHeight {
   readonly height: number
   /**
-   * Milliseconds from the height's beginning (a waiting transaction or the heartbeat) until it was final
-   * here.
+   * Milliseconds from the height's beginning (caused by a waiting transaction or the heartbeat) until its
+   * block was final on this node.
    */
   readonly tookMs: number
-  /** Number of rounds; 1 if none was lost. */
+  /** Number of rounds. 1 if no round timed out. */
   readonly rounds: number
   readonly late: readonly string[]
 }
 
 /**
- * How slow a height was. `info`: it lost a round. `warn`: no block became final for longer than a network
- * should need.
+ * How slow a height was, as a log level. `info`: the height took at least one round timeout. `warn`: it took
+ * longer than `progressLimitMs`, after which a node counts as stuck.
  */
 export type Slowness = 'none' | 'info' | 'warn'
 
@@ -102,9 +104,9 @@ interface Series {
 }
 
 /**
- * Logs slow heights. While one of n validators is offline, every n-th height loses a round. So it logs only
- * the first slow height, changes (another late validator, or a much longer time), an hourly count, and the
- * end.
+ * Logs slow heights without flooding the log. While one of n validators is offline, every n-th height loses a
+ * round. So this class logs only the first slow height, any change (a new late validator, or a much longer
+ * time), an hourly summary, and the end of the slowness.
  */
 export class SlowHeights {
   readonly #logger: Logger

@@ -6,14 +6,14 @@ import { MAX_POOL_BYTES } from '../pool/limits.ts'
 
 /** After this many heartbeats without a block, diagnostics say what the network waits for. */
 export const WAITING_AFTER_HEARTBEATS = 3
-/** Maximum waiting elections that a report names: as many as an operator reads at once. */
+/** Maximum number of waiting elections that a report lists. An operator would not read more at once. */
 export const MAX_WAITING_ELECTIONS = 16
 
 /** A validator counts as silent if it was not heard for a heartbeat plus this many rounds. */
 export const SILENT_ROUNDS = 2
 /**
- * Maximum rounds in a row that faulty proposers may cost before a node counts as stuck. If f is smaller, f is
- * used.
+ * Maximum number of consecutive rounds that may time out because of faulty proposers before a node counts as
+ * stuck. If f, the number of tolerated faulty validators, is smaller, f is used instead.
  */
 export const MAX_LOST_ROUNDS = 2
 /** A height is logged as slow if it took this many times the first round's timeout. */
@@ -21,20 +21,20 @@ export const SLOW_HEIGHT_ROUNDS = 1
 /** How long `psephos status` mentions the last slow height. */
 export const SLOW_HEIGHT_MEMORY_MS = 60_000
 /**
- * How long no height must be slow before the log says that the slowness is over. With one of 100 validators
- * offline, one height in 100 is slow.
+ * How long after the last slow height the log says that the slowness is over. It is long because, with one of
+ * 100 validators offline, only one height in 100 is slow.
  */
 export const SLOW_HEIGHTS_OVER_MS = 600_000
 /** How often the log repeats that heights are slow. */
 export const SLOW_HEIGHTS_REMINDER_MS = 3_600_000
 /**
- * Maximum blocks that a ready node may be behind. It asks the others for their height every two seconds, and
- * they may finalise twenty blocks in that time.
+ * Maximum number of blocks that a ready node may be behind. A node asks its peers for their heights every two
+ * seconds, and they may finalise twenty blocks in that time.
  */
 export const MAX_BLOCKS_BEHIND = 32
 /**
- * Free disk space below which the operator is warned. A board of a million ballots takes half a GiB, and
- * rewriting it needs as much again.
+ * Free disk space below which the operator is warned. A bulletin board of a million ballots takes half a GiB,
+ * and rewriting it needs another half.
  */
 export const LOW_DISK_BYTES: number = 2 * GIB
 /**
@@ -44,11 +44,14 @@ export const LOW_DISK_BYTES: number = 2 * GIB
 export const MIN_DISK_BYTES: number = GIB / 4
 /** Clock offset above which the operator is warned. Clocks with NTP differ by only some milliseconds. */
 export const HIGH_CLOCK_OFFSET_MS = 500
-/** Event loop delay above which the operator is warned, because peers notice it. */
+/** Event loop delay above which the operator is warned, because peers notice a delay of this length. */
 export const HIGH_LAG_MS = 500
 /** Maximum event loop delay of a ready node: half of a round of the default length. */
 export const MAX_LAG_MS = 1500
-/** How often the machine is measured. The longest delay of the event loop is remembered for the same time. */
+/**
+ * How often disk space and event loop delay are measured. The longest delay of one interval is still reported
+ * during the next interval.
+ */
 export const MACHINE_INTERVAL_MS = 5000
 /** How often a daemon checks its own health, to log changes. */
 export const HEALTH_INTERVAL_MS = 1000

@@ -1,6 +1,6 @@
 /**
- * Measures the free space on the disk of a home and the delays of the event loop every few seconds, so that
- * reading the values takes no time.
+ * Measures the free space on a home's disk and the delay of the event loop. It measures every few seconds in
+ * the background, so that callers can read the values without waiting.
  */
 import { statfs } from 'node:fs/promises'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
@@ -30,7 +30,8 @@ export async function watchMachine(directory: string, clock: Clock): Promise<Mac
   let lastLagMs = 0
   let isStopped = false
   let timer: Timer | undefined
-  // The histogram contains the whole time between two samples, so subtract the interval.
+  // The histogram records the whole time between two samples, so subtract the sampling interval to get the
+  // delay.
   const lagMs = (): number => Math.max(0, Math.round(delays.max / 1e6) - RESOLUTION_MS)
   const measure = async (): Promise<void> => {
     lastLagMs = lagMs()

@@ -18,7 +18,7 @@ export interface Scene {
   readonly vitals: Vitals
   /** The current height's report. Undefined while this node does not take part. */
   readonly report?: HeightReport | undefined
-  /** Whether the journal has signatures for a later height than the next one. */
+  /** Whether the journal is ahead of the chain: it belongs to a later height than the next block. */
   readonly isBehindJournal?: boolean
   /** Why a restored home cannot vote yet. */
   readonly restored?: string | undefined
@@ -39,7 +39,7 @@ export type SituationCode =
 
 export interface Situation {
   readonly code: SituationCode
-  /** Whether this situation keeps blocks from becoming final here. */
+  /** Whether this situation keeps blocks from becoming final on this node. */
   readonly isWaiting: boolean
   readonly text: string
 }
@@ -66,7 +66,8 @@ const ROWS: readonly Row[] = [
 ]
 
 /**
- * Lists the current problems: first at most one that stops this node, then minor ones, then the machine's.
+ * Lists the current problems in this order: at most one that keeps this node from finalising blocks, then
+ * silent or late validators, then problems of the machine.
  */
 export function situationsOf(scene: Scene): readonly Situation[] {
   const found: Situation[] = []
@@ -137,8 +138,8 @@ function stalled({ timing, report, vitals }: Scene): string | undefined {
 }
 
 function silentValidators({ timing, restored, vitals: { validators, quorum } }: Scene): string | undefined {
-  // A restored node without a vote cannot know whether the others go on. The situation `restored` already
-  // names the validators that it waits for.
+  // A restored node that does not vote yet cannot know whether the network continues. The situation
+  // `restored` already names the validators that the node waits for.
   if (restored !== undefined) return undefined
   const silent = validators.filter(({ isSilent }) => isSilent)
   const spare = validators.length - silent.length - quorum

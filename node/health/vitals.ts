@@ -1,7 +1,8 @@
 /**
  * The measurements for a node's health checks. No part of the node reports its own health, because a part
  * that has stopped could not report that. A validator's signed votes show that it takes part, whichever peer
- * forwards them. If its node answers status requests but does not vote, it has another problem.
+ * forwards them. A validator whose node answers status requests but does not vote is reported separately,
+ * because its problem is not the connection.
  */
 
 import { maxFaulty, quorum, type StatementKind, timeoutMs } from '../../consensus/index.ts'
@@ -21,22 +22,22 @@ export interface Vitals extends MachineReadings {
   readonly isValidator: boolean
   readonly isCatchingUp: boolean
   readonly height: number
-  /** The highest height that at least one honest node claims. Absent if no node has told its height. */
+  /** The highest height that at least one honest node claims. Absent if no node has reported its height. */
   readonly othersHeight?: number
-  /** Milliseconds since the last block became final here, and the limit for this value. */
+  /** Milliseconds since this node last finalised a block, and the limit above which it counts as stuck. */
   readonly progressAgeMs: number
   readonly progressLimitMs: number
   readonly peers: number
   readonly validators: readonly Presence[]
   readonly quorum: number
-  /** Transactions whose proofs are being verified or wait for it. */
+  /** Number of transactions whose proofs are being verified or wait to be verified. */
   readonly verifying: number
   /**
-   * How far this node's clock is ahead of the others'. Negative if it is behind. Absent if no node has told
-   * its time.
+   * How far this node's clock is ahead of the other nodes' clocks. Negative if it is behind. Absent if no
+   * node has reported its time.
    */
   readonly clockOffsetMs?: number
-  /** How far the time of the last block is ahead of this node's clock. 0 if it is not. */
+  /** How far the time of the last block is ahead of this node's clock. 0 if it is not ahead. */
   readonly chainLeadMs: number
 }
 
@@ -50,15 +51,18 @@ export interface Presence {
     readonly kind: StatementKind
     readonly agoMs: number
   }
-  /** Milliseconds since the last vote or, if there was none, since this node started. 0 for this node. */
+  /**
+   * Milliseconds since the validator's last vote or, without any vote, since this node started. 0 if the
+   * validator is this node.
+   */
   readonly silentMs: number
   /** Whether `silentMs` is longer than an honest validator needs to vote. */
   readonly isSilent: boolean
   /** The last known height of the validator's node. Absent if that node is not connected. */
   readonly standsAt?: number
   /**
-   * How long the validator's node has answered every status request. Absent if it did not answer the last
-   * one.
+   * How long the validator's node has been answering status requests without a gap. Absent if it did not
+   * answer the last request.
    */
   readonly answersForMs?: number
 }
@@ -147,8 +151,8 @@ interface Claim {
 }
 
 /**
- * Returns the heights and clocks that validators' nodes report. Other nodes count only if no validator is
- * connected, because anyone can run any number of them.
+ * Returns the heights and clocks that validators' nodes report. Other nodes are used only if no validator is
+ * connected, because anyone can run any number of nodes.
  */
 function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]): readonly Claim[] {
   const validators = nodes.filter((id) => genesis.validators.some((validator) => isPeerOf(validator, id)))
@@ -159,8 +163,8 @@ function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]):
 }
 
 /**
- * Returns the highest height that more than `faulty` nodes claim, or the lowest claim if there are fewer. So
- * `faulty` liars cannot make this node look behind.
+ * Returns the highest height that more than `faulty` nodes claim to have reached. With `faulty` claims or
+ * fewer, returns the lowest claim. So `faulty` lying nodes cannot make this node appear to be behind.
  */
 export function honestHeight(claims: readonly Pick<Claim, 'height'>[], faulty: number): number | undefined {
   const descending = claims.map(({ height }) => height).sort((a, b) => b - a)
@@ -168,8 +172,9 @@ export function honestHeight(claims: readonly Pick<Claim, 'height'>[], faulty: n
 }
 
 /**
- * Returns the median; of two middle values, the one nearer to 0. So if half of the answers are lies, they can
- * hide a wrong clock but not make a right one look wrong.
+ * Returns the median. If there are two middle values, returns the number between them that is nearest to 0.
+ * So if half of the peers lie about their time, they can hide that our clock is wrong, but cannot make a
+ * correct clock appear wrong.
  */
 export function medianTowardsZero(values: readonly number[]): number | undefined {
   const sorted = [...values].sort((a, b) => a - b)
@@ -180,8 +185,8 @@ export function medianTowardsZero(values: readonly number[]): number | undefined
 }
 
 /**
- * Returns how long a node may go without a block before it counts as stuck: a heartbeat, the rounds that
- * faulty proposers may cost in a row, and one more round.
+ * Returns how long a node may go without a block before it counts as stuck: a heartbeat, plus the consecutive
+ * rounds that may time out because of faulty proposers, plus one more round.
  */
 export function progressLimitMs(parameters: Parameters, validators: number): number {
   const lost = Math.min(maxFaulty(validators), MAX_LOST_ROUNDS)

@@ -6,10 +6,10 @@
  *     {"office":"validator","name":TEXT,"publicKey":HEX,"trustee":HEX,"addresses":[MULTIADDR],"made":TIME,"signatures":[HEX,HEX]}
  *     {"office":"administrator" or "registrar","name":TEXT,"publicKey":HEX,"made":TIME,"signatures":[HEX]}
  *
- * Each key in a card signs it, so a card that was changed on its way, or that contains another party's key,
- * is refused. A signature cannot prove who owns a key. For that, the founders compare the network id by
- * telephone, because it depends on all cards. The signed bytes contain no network id, because the network has
- * none yet. So a card is valid for any network that its owner joins.
+ * Each key in a card signs the card. So a card is refused if it was changed in transit or contains another
+ * party's key. A signature cannot prove who owns a key, so the founders also compare the network id by
+ * telephone: the id depends on all cards. The signed bytes contain no network id, because the network has no
+ * id yet. So a card is valid for any network that its owner joins.
  *
  * A trustee that joins later has a short card, `{"name":TEXT,"publicKey":HEX}`, without a signature. Drafts
  * accept both kinds of card.
@@ -39,7 +39,8 @@ import { trusteePublicKey } from '../keys/trustee-secrets.ts'
 import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES, MAX_NAME_LENGTH } from './limits.ts'
 
 /**
- * The name, the public key of the office in hexadecimal, and the time in ISO 8601 in UTC, to the millisecond.
+ * The fields that all cards have: the party's name, the public key of its office in hexadecimal, and when the
+ * card was made (ISO 8601 in UTC, with milliseconds).
  */
 interface CardFields {
   readonly name: string
@@ -59,7 +60,7 @@ export interface OfficeFields extends CardFields {
 }
 
 interface Signed {
-  /** The signature of `publicKey`, then that of `trustee`. */
+  /** The card's signatures: first by the key `publicKey`, then (for a validator) by the key `trustee`. */
   readonly signatures: readonly string[]
 }
 
@@ -167,8 +168,8 @@ export function trusteeCard(name: string, seed: Uint8Array): TrusteeCard {
 }
 
 /**
- * Returns the trustee in the JSON value of an institution's card. Undefined if the value is not such a card
- * or its signatures are invalid.
+ * Extracts the trustee's name and key from a validator's card, given as a JSON value. Returns undefined if
+ * the value is not a validator's card or its signatures are invalid.
  */
 export function trusteeOf(value: unknown): TrusteeCard | undefined {
   const card = verifyCard(value)

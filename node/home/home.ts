@@ -31,7 +31,7 @@ import { type NodeSettings, parseSettings, settingsFile } from './settings.ts'
 export interface HomeOfNoNetwork {
   readonly directory: string
   readonly settings: NodeSettings
-  /** Undefined in homes of release 0.1, which have no such file. */
+  /** Undefined in homes of release 0.1, which have no `peer-id` file. */
   readonly peerId?: string
 }
 
@@ -90,8 +90,8 @@ export interface HomeContent {
 }
 
 /**
- * Creates a home directory durably. Never overwrites an existing file (`home-exists`). With a protection, all
- * keys are encrypted.
+ * Creates a home directory durably. Never overwrites an existing file (`home-exists`). If `protection` is
+ * given, all keys are encrypted.
  */
 export async function createHome(
   directory: string,
@@ -197,8 +197,8 @@ export async function readAnyHome(directory: string): Promise<PublicHome | HomeO
 }
 
 /**
- * Fails if the directory is a backup. Using it as a home would change it, and `psephos restore` would then
- * refuse it.
+ * Fails if the directory is a backup. Running a node in a backup would change its files, and `psephos
+ * restore` would then refuse the backup.
  */
 export async function refuseBackup(directory: string): Promise<void> {
   if (await exists(join(directory, BACKUP_MANIFEST)))

@@ -1,7 +1,8 @@
 /**
  * Applies a changed `node.yaml` while the process runs (SIGHUP): the log level and, in a daemon, the peers.
- * Other changes need a restart, and the log names them. A file with errors changes nothing. Values that were
- * set for this run only (`--log-level`, `--peer`) stay until the file's own value changes.
+ * Changes to other settings need a restart, and the log names these settings. A file with errors changes
+ * nothing. A value from the command line (`--log-level`, `--peer`) stays in force until the same setting
+ * changes in the file.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { reasonOf, Turns } from '../../core/base/index.ts'
@@ -11,13 +12,13 @@ import { type NodeSettings, SETTING_NAMES } from './settings.ts'
 
 export interface Reloadable {
   readonly logger: RootLogger
-  /** Applies a new list of peers. Absent if that needs a restart. */
+  /** Applies a new list of peers. Absent if this process can change its peers only by a restart. */
   readonly keepPeers?: (peers: readonly string[]) => void
 }
 
 /**
- * Returns a function to call when the settings of a home may have changed. Calls run one after the other and
- * never reject. The log reports the result.
+ * Returns a function that reloads a home's settings. Its calls run one at a time and never reject: the result
+ * goes to the log.
  */
 export function createReload(
   { directory, settings }: Pick<Home, 'directory' | 'settings'>,

@@ -1,8 +1,8 @@
 /**
- * A node's settings: the file `node.yaml` in its home. The operator decides on them, and other nodes need not
- * agree. The file is YAML 1.2 without anchors and tags, so JSON is also accepted. Unknown keys, wrong types
- * and contradictions are refused with the name of the setting. Each setting is described only here. The
- * generated file, `psephos config` and the manual use this text.
+ * A node's settings: the file `node.yaml` in its home. The operator chooses them, and they may differ between
+ * nodes. The file is YAML 1.2 without anchors and tags, so JSON is also accepted. Unknown keys, wrong types
+ * and contradictions are refused with the name of the setting. The schema below has the only description of
+ * each setting. The generated file, `psephos config` and the manual all use these descriptions.
  */
 import { isIP } from 'node:net'
 import { availableParallelism } from 'node:os'
@@ -108,7 +108,8 @@ const SETTINGS = z.strictObject({
 })
 
 /**
- * Adds this machine's defaults to the settings. Settings whose absence switches a feature off stay absent.
+ * Fills in the defaults for `logFormat` and `verifierThreads`. Other optional settings stay absent, because
+ * their absence switches a feature off.
  */
 export function inForce(
   settings: NodeSettings,

@@ -25,7 +25,7 @@ import { type Files, memoryFiles, systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { MAX_DECRYPTIONS_BYTES, MAX_SHARED_RECORD_BYTES } from '../trustee/limits.ts'
 
-/** Identifies a decryption. A trustee makes one of each kind for an election. */
+/** Identifies a decryption by its network, election, trustee and kind. */
 export interface DecryptionOf {
   /** The network's id, hexadecimal. */
   readonly network: string
@@ -33,24 +33,31 @@ export interface DecryptionOf {
   /** The trustee's public key in hexadecimal. */
   readonly trustee: string
   /**
-   * `tickets`: batches of tickets of voters who voted on paper. `ceremony`: a step that waits for the
-   * operator. Later protocol versions may add kinds.
+   * `tally`: an election's tally, of which a trustee decrypts only one. `tickets`: a batch of tickets of
+   * voters who voted on paper. `ceremony`: a step of a key ceremony that needs the operator's permission.
+   * Later protocol versions may add kinds.
    */
   readonly kind: 'tally' | 'tickets' | 'ceremony'
 }
 
 /**
- * A decryption. `hash` identifies the tally in hexadecimal: its hash in the election's archive. If ballots
- * are mixed, it is the SHA-256 of the sums and of the shuffled ciphertexts.
+ * A recorded decryption. `hash` identifies the decrypted data, in hexadecimal. For a tally, it is the tally's
+ * hash in the election's archive or, if ballots are mixed, the SHA-256 of the sums and the shuffled
+ * ciphertexts. For tickets, it is the SHA-256 of the batch's shuffled ciphertexts. A `WaitingDecryption` of
+ * tickets has the SHA-256 of the exchange's uuid instead, because one permission covers all batches. For a
+ * ceremony, it is the hash of the step's data (`../trustee/views.ts`).
  */
 export interface Decryption extends DecryptionOf {
   readonly hash: string
   readonly voters: number
-  /** ISO 8601. */
+  /** When the decryption was recorded, in ISO 8601. */
   readonly at: string
 }
 
-/** A batch of tickets. A trustee decrypts many for an election, but each ticket only once. */
+/**
+ * The decryption of a batch of tickets. A trustee may decrypt many batches for an election, but each ticket
+ * in only one batch.
+ */
 export interface TicketDecryption extends Decryption {
   readonly kind: 'tickets'
   /** The tickets in hexadecimal. */
@@ -59,18 +66,19 @@ export interface TicketDecryption extends Decryption {
 
 export interface WaitingDecryption extends Omit<Decryption, 'at'> {
   readonly name: string
-  /** ISO 8601. Empty for a ceremony. */
+  /** When the election or, for tickets, the exchange closed, in ISO 8601. Empty for a ceremony. */
   readonly closedAt: string
   /**
-   * `few-voters`: the tally has fewer voters than the settings require. `restored`: this home was restored
-   * after the closing. `earlier-release`: an earlier release began the ceremony.
+   * Why the decryption waits. `few-voters`: the tally has fewer voters than the settings require. `restored`:
+   * this home was restored from a backup after the closing. `earlier-release`: an earlier release began the
+   * ceremony.
    */
   readonly reason: 'few-voters' | 'restored' | 'earlier-release'
 }
 
 type ElectionOf = Omit<DecryptionOf, 'kind'>
 
-/** What a trustee has answered in the key ceremony of an election. Hashes are in hexadecimal. */
+/** The record of a trustee's answers in the key ceremony of an election. Hashes are in hexadecimal. */
 export interface CeremonyAnswers extends ElectionOf {
   /** The hash of the draft and its administrator. */
   readonly draft: string
@@ -96,7 +104,8 @@ export function memoryDecryptions(): Decryptions {
   return openDecryptions('memory', memoryFiles())
 }
 
-// Later releases may add fields and kinds. This release keeps them when it writes the file.
+// Later releases may add fields and kinds of decryption. The schemas are loose, so that this release
+// preserves those additions when it rewrites a file.
 const OF = z.looseObject({ network: z.string(), election: z.string(), trustee: z.string(), kind: z.string() })
 const TALLY = OF.extend({ hash: z.string() })
 const COUNTED = TALLY.extend({ voters: z.number() })
@@ -132,7 +141,7 @@ export class Decryptions {
     return (await this.#allOf(of))[0]
   }
 
-  /** Records a decryption durably. Rejects if a different tally is on record for it. */
+  /** Records a decryption durably. Rejects if another tally of the election is already recorded. */
   async record(decryption: Decryption): Promise<void> {
     const known = await this.recorded(decryption)
     if (known?.hash === decryption.hash) return
@@ -144,7 +153,7 @@ export class Decryptions {
     await this.#add(decryption)
   }
 
-  /** Records a batch durably. Rejects if one of its tickets is on record in another batch. */
+  /** Records a batch of tickets durably. Rejects if one of its tickets is recorded in another batch. */
   async recordTickets(batch: TicketDecryption): Promise<void> {
     const before = (await this.#allOf(batch)) as readonly TicketDecryption[]
     if (before.some(({ hash }) => hash === batch.hash)) return
@@ -208,7 +217,7 @@ export class Decryptions {
     return [...shared.decryptions, ...own.decryptions].filter((one) => isSame(one, of)) as Decryption[]
   }
 
-  /** Adds to the shared file while it has room, and after that to the election's own file. */
+  /** Adds a decryption to `decrypted.json` or, once that file is full, to the election's own file. */
   async #add(decryption: Decryption): Promise<void> {
     const shared = await this.#decrypted()
     if (shared.version === 1) {
@@ -256,8 +265,8 @@ function encode(content: object): Uint8Array {
 }
 
 /**
- * Returns the path of an election's own file. Its name is a hash, because uuids are case-sensitive and some
- * file systems are not.
+ * Returns the path of an election's own file of decryptions. The file is named by a hash of the uuid, because
+ * uuids are case-sensitive and some file systems are not.
  */
 function ownPath({ election }: ElectionOf): string {
   return `${DECRYPTED_FOLDER}/${toHex(sha256(election))}.json`

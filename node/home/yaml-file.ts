@@ -1,6 +1,6 @@
 /**
- * Parses YAML 1.2 (JSON included) that people type, and explains mistakes in it. Used for `node.yaml` and for
- * the files of clerks.
+ * Parses hand-written YAML 1.2 (including JSON) and explains its mistakes. Used for `node.yaml` and for the
+ * files that clerks write.
  */
 import { type Document, LineCounter, parseDocument } from 'yaml'
 
@@ -16,8 +16,8 @@ export interface YamlDocument {
 }
 
 /**
- * Parses a text whose lines end in \n. Before a value and at the beginning of a line, tabs and unusual blanks
- * count as plain spaces.
+ * Parses YAML whose lines end in \n. Unusual whitespace in the indentation or after a field's colon counts as
+ * plain spaces. Indenting only with tabs is accepted, too.
  */
 export function parseYaml(typed: string): YamlDocument {
   const text = withPlainBlanks(typed)
@@ -39,9 +39,9 @@ const EXPLAINED: Readonly<Record<string, (line: string) => string>> = {
   TAB_AS_INDENT: () => 'the line begins with a tab, others with blanks; use blanks',
 }
 
-/** Replaces unusual blanks beside field names and list marks by spaces. Values stay as they are. */
+/** Replaces unusual whitespace around field names and before list dashes with spaces. Values are kept. */
 function withPlainBlanks(text: string): string {
-  // Remove a Markdown code fence, which chats and web pages put around a file.
+  // Remove a Markdown code fence, which often surrounds a file that was copied from a chat or a web page.
   const fenced = /^\s*```[^\n]*(\n[\s\S]*\n)```\s*$/.exec(text)?.[1] ?? text
   const hasOnlyTabs = !/^ /m.test(fenced)
   return fenced

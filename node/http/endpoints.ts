@@ -12,7 +12,7 @@ export function endpointsOf({
   readonly vitals: () => Vitals
 }): readonly Endpoint[] {
   return [
-    // Any answer shows that the event loop runs.
+    // `/livez` checks nothing, because any answer shows that the event loop runs.
     {
       path: '/livez',
       answer: () => ({ status: 200, contentType: 'text/plain; charset=utf-8', body: 'ok\n' }),
@@ -23,7 +23,10 @@ export function endpointsOf({
   ]
 }
 
-/** Answers 200 or 503 with the names of the failing checks, or with all checks if `verbose` is set. */
+/**
+ * Answers 200 if the node is ready, and otherwise 503. Lists the names of the failing checks and, if
+ * `isVerbose`, all checks in full.
+ */
 function readiness(vitals: Vitals, isVerbose: boolean): HttpAnswer {
   const checks = checksOf(vitals)
   const ready = isReady(checks)

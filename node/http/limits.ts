@@ -1,8 +1,8 @@
 /** Limits of the operators' HTTP server. */
 
-/** Maximum HTTP connections: monitors and a few people, each with one or two. */
+/** Maximum number of HTTP connections: enough for monitors and a few people, with one or two each. */
 export const MAX_HTTP_CONNECTIONS = 64
-/** How long a request may take to arrive. It is only one line and some headers. */
+/** How long a request may take to arrive. A request is only one line and some headers. */
 export const HTTP_REQUEST_TIMEOUT_MS = 10_000
 /** Maximum length of an HTTP token. A longer file is probably not a token. */
 export const MAX_HTTP_TOKEN_LENGTH = 1024

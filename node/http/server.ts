@@ -2,9 +2,9 @@
  * The HTTP server of a daemon, for probes, monitors and people. It is read-only: no endpoint changes anything
  * or knows a secret. Only the node's operator relies on the answers. `endpoints.ts` has the endpoints.
  *
- * Without a token, only this machine can connect. That includes the browsers on it. A foreign web page whose
- * host name resolves to 127.0.0.1 (DNS rebinding) could then read the endpoints. The requests of such a page
- * name the foreign host, so the server refuses them.
+ * Without a token, only this machine can connect, but that includes its browsers. A foreign web page whose
+ * host name resolves to 127.0.0.1 (DNS rebinding) could then read the endpoints. That page's requests have
+ * the foreign name in their `Host` header, so the server refuses them.
  */
 import { timingSafeEqual } from 'node:crypto'
 import { lookup } from 'node:dns/promises'
@@ -38,21 +38,21 @@ export function jsonAnswer(value: object, status = 200): HttpAnswer {
 }
 
 /**
- * Serves the endpoints to requests with `Authorization: Bearer TOKEN` or, without a token, to requests for
- * this machine's own names.
+ * Serves the endpoints. If a token is configured, requests need `Authorization: Bearer TOKEN`. Otherwise
+ * their `Host` header must be `localhost` or a loopback address.
  */
 export async function startHttpServer(
   { address, token }: { readonly address: HttpAddress; readonly token?: string | undefined },
   endpoints: readonly Endpoint[],
 ): Promise<HttpServer> {
-  // Serve each address of `localhost` ourselves, because fastify's server for the second one would lack our
-  // limits.
+  // Start one server for each address of `localhost`. Fastify would add a server for the second address
+  // itself, but without our connection limits.
   const found = address.host === 'localhost' ? await lookup(address.host, { all: true }).catch(() => []) : []
   const [host = address.host, ...others] = found.map((one) => one.address)
   const first = await serve({ ...address, host }, token, endpoints)
   const port = Number(new URL(first.url).port || 80)
   const servers: (HttpServer | undefined)[] = [first]
-  // A machine may have a name for ::1, but no IPv6.
+  // Ignore failures on the further addresses: `localhost` may resolve to ::1 on a machine without IPv6.
   for (const other of others)
     servers.push(await serve({ ...address, host: other, port }, token, endpoints).catch(() => undefined))
   return { url: first.url, stop: async () => void (await Promise.all(servers.map((one) => one?.stop()))) }
@@ -97,7 +97,7 @@ async function serve(
   }
 }
 
-/** Whether the header has the token. The comparison takes the same time for every wrong token. */
+/** Whether an `Authorization` header has the token. The comparison takes constant time. */
 function isToken(header: string | undefined, token: string): boolean {
   const [, given = ''] = /^Bearer (.+)$/.exec(header ?? '') ?? []
   return timingSafeEqual(sha256(utf8(given)), sha256(utf8(token)))

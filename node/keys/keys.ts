@@ -23,7 +23,7 @@ import { MAX_KEY_FILE_BYTES, MIN_PASSPHRASE_LENGTH } from './limits.ts'
 
 /** The private keys of a node, 32 bytes each. */
 export interface NodeKeys {
-  /** Private key of the libp2p host, from which its peer id follows. */
+  /** Private key of the libp2p host. The peer id is derived from it. */
   readonly network: Uint8Array
   /** Ed25519 private key that signs consensus statements. Only validators have one. */
   readonly validator?: Uint8Array
@@ -93,7 +93,7 @@ export async function readKeyFile(path: string): Promise<Uint8Array> {
   try {
     file = await open(path, 'r')
     const about = await file.stat()
-    // Pipes and devices are not checked, and Windows has no such modes.
+    // Skip the check of permissions for pipes and devices, and on Windows, which has no Unix file modes.
     const others = about.isFile() && process.platform !== 'win32' ? about.mode & 0o077 : 0
     if (others !== 0) {
       const mode = (about.mode & 0o777).toString(8)
@@ -115,8 +115,8 @@ export async function readKeyFile(path: string): Promise<Uint8Array> {
 }
 
 /**
- * Reads the token for HTTP, if the settings name a file. Fails with `key-missing`, `key-exposed` or
- * `key-invalid`.
+ * Reads the HTTP token from `httpTokenFile`, if that setting is present. Fails with `key-missing`,
+ * `key-exposed` or `key-invalid`.
  */
 export async function readHttpToken({
   directory,

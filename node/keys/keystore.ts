@@ -8,7 +8,8 @@
  *
  * All fields are authenticated, together with the purpose of the key, which is not in the file. So a
  * validator's key does not open in place of the network key. Each file has a new salt and nonce, so no AES
- * key is used twice. n has limits, so a malicious file can demand only limited memory and time.
+ * key is used twice. scrypt's cost parameter n has limits, so a malicious file can demand only limited memory
+ * and time.
  *
  * Each content has exactly one valid JSON form: a reader encodes what it has decoded and compares the bytes.
  * So a change of any byte is refused.
@@ -71,7 +72,7 @@ export interface Sealed {
 
 const hex = (bytes: number): z.ZodType<string> => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
 
-/** The fields of an encrypted secret, in their order. Each file format adds its own. */
+/** The schemas of an encrypted secret's fields, in their order in a file. File formats add more fields. */
 export const SEALED_FIELDS: { readonly [K in keyof Sealed]: z.ZodType<Sealed[K]> } = {
   kdf: z.strictObject({
     name: z.literal('scrypt'),
@@ -84,7 +85,10 @@ export const SEALED_FIELDS: { readonly [K in keyof Sealed]: z.ZodType<Sealed[K]>
   secret: hex(SECRET_BYTES),
 }
 
-/** Encrypts 32 bytes. `about`, a domain tag and fields for their purpose, is authenticated but not stored. */
+/**
+ * Encrypts a secret of 32 bytes. `about` states the secret's purpose, with a domain tag. It is authenticated
+ * but not stored.
+ */
 export async function seal(
   secret: Uint8Array,
   about: string,
@@ -207,8 +211,8 @@ function keyOf(passphrase: string, { n, r, p, salt }: Sealed['kdf']): Promise<Ui
 }
 
 /**
- * Joins all fields into one text. This is unambiguous, because only `about`, the last one, can contain a
- * separator.
+ * Joins the fields that AES-GCM authenticates into one text. The text is unambiguous, because only the last
+ * field, `about`, can contain the separator.
  */
 function authenticated({ name, n, r, p, salt }: Sealed['kdf'], iv: string, about: string): Uint8Array {
   return utf8([name, n, r, p, salt, 'aes-256-gcm', iv, about].join('|'))

@@ -7,13 +7,14 @@ export const MAX_KEY_FILE_BYTES: number = 4 * KIB
 /** scrypt's parameter n for new files: each guess costs 128 MiB and some tenths of a second. */
 export const SCRYPT_N: number = 2 ** 17
 /**
- * Minimum and maximum n in a file. Below it a key is not protected; above it a file could demand over 1 GiB.
+ * Minimum and maximum of scrypt's parameter n in a file. A smaller n would not protect the key, and a larger
+ * n would need more than 1 GiB of memory.
  */
 export const MIN_SCRYPT_N: number = 2 ** 10
 export const MAX_SCRYPT_N: number = 2 ** 20
 /**
- * Minimum and maximum length of a new passphrase. Shorter ones can be guessed; longer ones are probably the
- * wrong file.
+ * Minimum and maximum length of a new passphrase. A shorter one can be guessed, and a longer one was probably
+ * read from the wrong file.
  */
 export const MIN_PASSPHRASE_LENGTH = 8
 export const MAX_PASSPHRASE_LENGTH = 1024

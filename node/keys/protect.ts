@@ -1,7 +1,7 @@
 /**
  * Encrypts keys with a passphrase, changes the passphrase, or removes the encryption. All keys are opened
- * before the first file is written. If the process is killed, running it again finishes the work. It cannot
- * erase copies of the earlier files on the disk or in backups.
+ * before the first file is written. If the process is killed, running it again finishes the work. Copies of
+ * the old key files may remain on the disk or in backups.
  */
 
 import { readdir, unlink } from 'node:fs/promises'
@@ -31,10 +31,10 @@ export async function protectHome(
     if (file.purpose === 'network' || (await exists(file.path))) files.push(file)
   const opened = await openAll(files, protection, ask)
   const network = opened.find(({ purpose }) => purpose === 'network')
-  // Homes of release 0.1 have no peer-id file. Without it, a client on this machine would need the passphrase
-  // only to get the address.
+  // Add the `peer-id` file to a home of release 0.1, which has none. Without it, a client on this machine
+  // would need the passphrase just to learn the node's address.
   if (peerId === undefined && network !== undefined) await savePeerId(directory, network.key)
-  // Temporary files that a killed process has left may contain a plain key.
+  // Delete temporary files that a killed process has left, because they may contain an unencrypted key.
   const folder = join(directory, 'keys')
   for (const name of await readdir(folder)) if (DRAFT_NAME.test(name)) await unlink(join(folder, name))
   return writeAll(opened, protection)

@@ -1,6 +1,6 @@
 /**
- * A trustee's backup, one for all past and future elections (`trustee-secrets.ts`). Only the seed is
- * encrypted, so that several backups can be told apart:
+ * The backup of a trustee's seed. One backup covers all past and future elections (`trustee-secrets.ts`).
+ * Only the seed is encrypted. The other fields stay readable, so that people can tell backups apart:
  *
  *     {"version":1,"backup":"trustee","name":TEXT,"network":HEX,"publicKey":HEX,"kdf":...,"cipher":...,"secret":HEX}
  *

@@ -1,12 +1,12 @@
 /**
- * Derives all secrets of a trustee from one seed of 32 bytes. A secret of a key ceremony covers everything
- * that the trustee is shown before it uses the secret: the network, the whole draft, its administrator, the
- * attempt and its members, and for the polynomial also the members' keys. So a made-up ceremony gets secrets
- * that no real election has. A trustee that has only its seed left can continue, because everything else
- * follows from the seed and the finalised chain (T23).
+ * Derives all secrets of a trustee from one seed of 32 bytes. A secret of a key ceremony is derived from
+ * everything that the trustee is shown before it uses the secret: the network, the whole draft, its
+ * administrator, the attempt and its members, and for the polynomial also the members' keys. So a forged
+ * ceremony gets different secrets from every real one. A trustee that has only its seed left can continue,
+ * because everything else follows from the seed and the finalised chain (T23).
  *
- * Earlier releases covered only the network, the uuid and the attempt. Their derivation (version 1) stays for
- * the elections whose keys were made with it.
+ * Earlier releases derived secrets from only the seed, the network, the uuid and the attempt. Their
+ * derivation (version 1) stays for the elections whose keys were made with it.
  */
 import { concat, toHex } from '../../core/base/index.ts'
 import { deriveBytes, deriveScalar, PRIVATE_KEY_BYTES, publicKeyOf, sha256 } from '../../core/crypto/index.ts'
@@ -28,11 +28,11 @@ export interface ElectionPlace {
   readonly uuid: string
 }
 
-/** The inputs from which the secrets of one attempt are derived. */
+/** The inputs from which the secrets of one attempt at a key ceremony are derived. */
 export interface CeremonyPlace {
-  /** Covers the network, the draft and the administrator's key (`node/trustee/views.ts`). */
+  /** The hash of the network id, the draft and the administrator's key (`node/trustee/views.ts`). */
   readonly draftHash: Uint8Array
-  /** The members' places in the draft. */
+  /** The indexes of the ceremony's members among the draft's trustees. */
   readonly members: readonly number[]
 }
 
@@ -78,8 +78,8 @@ export function ceremonyPolynomial(
 }
 
 /**
- * Derives the number (0 to 255) of the file that records an election's ceremony. It is secret, so that an
- * administrator cannot choose drafts that all fill one file.
+ * Derives the number (0 to 255) of the file that records an election's ceremony. The number is secret, so
+ * that an administrator cannot choose drafts that all fill one file.
  */
 export function recordNumber(seed: Uint8Array, uuid: string): number {
   return deriveBytes(seed, `psephos/trustee/record/1|${uuid}`, 1)[0]!

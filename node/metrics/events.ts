@@ -71,7 +71,7 @@ export function watchBlocks(chain: Chain, instruments: Instruments): void {
   const transactions = instruments.counter('consensus_transactions_total', 'Transactions in them.')
   let { time } = chain.state().head
   chain.onCommit(({ block, round }) => {
-    // Skip the first block, because weeks may pass between the genesis and it.
+    // Skip the first block's interval, because weeks may pass between the genesis and the first block.
     if (block.header.height > 1) intervals.observe((block.header.time - time) / MS)
     time = block.header.time
     size.set(block.bytes.length)

@@ -1,21 +1,20 @@
-/**
- * Creates the metrics of one node in a registry of its own, so that several nodes in a process stay separate.
- */
+/** Creates a node's metrics. Each node has its own registry, so that nodes in one process stay separate. */
 import { Counter, Gauge, Histogram, Registry } from 'prom-client'
 
 /**
- * Prefix of all psephos metrics. Those of Node.js and libp2p keep their usual names, so that existing
+ * Prefix of all psephos metrics. The metrics of Node.js and libp2p keep their usual names, so that existing
  * dashboards work.
  */
 const PREFIX = 'psephos_'
 
 /**
- * Upper bounds in seconds for short operations: from half a millisecond (a write to a fast disk) to seconds.
+ * Histogram buckets in seconds for short operations, from half a millisecond (a write to a fast disk) to five
+ * seconds.
  */
 export const SHORT_TIMES = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5] as const
 /**
- * Upper bounds in seconds for steps and intervals of agreement: normally tens of milliseconds, half a minute
- * at most.
+ * Histogram buckets in seconds for the steps of agreement and the intervals between blocks. These normally
+ * take tens of milliseconds, and half a minute at most.
  */
 export const LONG_TIMES = [0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 1.5, 2.5, 5, 10, 30] as const
 

@@ -1,7 +1,7 @@
 /**
- * The metrics of a daemon in the text format of Prometheus. They only observe, so the node behaves the same
- * without them. They are off without an HTTP address. docs/metrics.md lists every metric and explains bad
- * values. A test compares that list with this registry.
+ * The metrics of a daemon in the text format of Prometheus. The node behaves the same with and without
+ * metrics. They are off unless `httpListen` is set. docs/metrics.md lists every metric and explains which
+ * values are alarming. A test compares that list with this registry.
  */
 import { prometheusMetrics } from '@libp2p/prometheus-metrics'
 import { collectDefaultMetrics, Registry } from 'prom-client'
@@ -60,7 +60,8 @@ export function createMetrics(): Metrics {
             vitals: node.vitals(),
             queues: node.queues(),
             records: elections(node.chain.state()),
-            // Unknown while a restored home is locked (`../repair/recovery.ts`).
+            // The signed height is unknown while a restored home's last-signed record is locked
+            // (`../repair/recovery.ts`).
             signedHeight: signedHeight === MAX_HEIGHT ? undefined : signedHeight,
           }
           read(moment)
@@ -74,8 +75,8 @@ export function createMetrics(): Metrics {
 }
 
 /**
- * The metrics of libp2p that are shown: those without peers in their labels (T38). If several daemons run in
- * one process, only the last daemon's values are complete.
+ * The metrics of libp2p that `/metrics` shows. None of them has a peer in its labels (T38). If several
+ * daemons run in one process, only the last daemon's values are complete.
  */
 const SHOWN = [
   'libp2p_data_transfer_bytes_total',

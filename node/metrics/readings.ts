@@ -1,7 +1,7 @@
 /**
- * Metrics that are read from the node on request, one row each. A label has one value for each validator,
- * phase, queue or health check, so there are few values. No label names an election, a voter, a peer or a
- * client (T38), and no metric concerns the options of an election (T36).
+ * Defines the metrics that are read from the node when `/metrics` is requested. Labels name only validators,
+ * phases, queues and health checks, so the number of series stays small. No label names an election, a voter,
+ * a peer or a client (T38), and no metric concerns the options of an election (T36).
  */
 import type { ElectionRecord } from '../../core/ledger/index.ts'
 import type { Diagnostics } from '../diagnostics.ts'
@@ -21,7 +21,7 @@ export interface Moment {
 interface Reading {
   readonly help: string
   readonly label?: string
-  /** Values by label. The label is empty if the metric has none. */
+  /** Returns pairs of a label value and the metric's value. Without a label, the label value is empty. */
   readonly read: (moment: Moment) => Iterable<readonly [string, number | undefined]>
 }
 
@@ -31,8 +31,8 @@ const one = (help: string, read: (moment: Moment) => number | undefined): Readin
 })
 
 /**
- * Defines a metric with a value for each validator. It is omitted while the node catches up, because the node
- * does not follow agreement then.
+ * Defines a metric with a value for each validator. The metric is omitted while the node catches up, because
+ * a node that is behind does not follow agreement.
  */
 const each = (help: string, read: (validator: Presence, moment: Moment) => number | undefined): Reading => ({
   help,
@@ -181,8 +181,9 @@ export function createReadings(instruments: Instruments): (moment: Moment) => vo
 }
 
 /**
- * Counts missed blocks. A certificate has only a quorum's commits, so it cannot tell who missed. Instead, a
- * validator has missed a block if it was not heard at that height or the next one.
+ * Counts the blocks that each validator has missed. A certificate cannot show this, because it has only a
+ * quorum's commits. Instead, a block counts as missed if the validator was heard neither at its height nor at
+ * a later one.
  */
 export function createMissedBlocks(instruments: Instruments): (moment: Moment) => void {
   const missed = instruments.counter(
@@ -193,7 +194,7 @@ export function createMissedBlocks(instruments: Instruments): (moment: Moment) =
   /** The height up to which blocks are counted. If undefined, counting starts at the next reading. */
   let counted: number | undefined
   return ({ vitals }) => {
-    // Judge a height only one block later, because slow validators may still vote for it.
+    // Count a height only one block later, because slow validators may still vote for it.
     const height = vitals.height - 1
     if (!vitals.isCatchingUp && counted !== undefined && height > counted)
       for (const { name, isSelf, lastHeard } of vitals.validators) {

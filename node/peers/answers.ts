@@ -1,6 +1,7 @@
 /**
- * Answers requests about elections. Each answer has a certified head, and proofs under it, so clients need
- * not trust this node. The cost of an answer does not depend on the rest of the state.
+ * Answers requests about elections. Each answer has a certified block header and Merkle proofs against that
+ * header, so clients need not trust this node. The cost of an answer does not depend on the size of the rest
+ * of the state.
  */
 import type { Refusal, Result } from '../../core/base/index.ts'
 import {
@@ -59,8 +60,8 @@ export function serveAnswers(transport: Pick<Transport, 'handle'>, source: Answe
 }
 
 /**
- * Lists the elections from an index on. The first chunk also has the certified head, under which all of them
- * are proved.
+ * Lists the elections, starting at the requested index. The first chunk also has the certified block header
+ * against which all elections are proved.
  */
 async function* electionsAnswer(
   { chain, clock }: AnswerSource,

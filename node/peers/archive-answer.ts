@@ -1,7 +1,8 @@
 /**
- * Serves archives of elections and creates them while they are read. Ballots are read from the database one
- * by one, and the next piece is made when the previous one has been sent. So an archive needs the same memory
- * for an election of any size, and costs nothing more when its reader disconnects or stops reading.
+ * Serves archives of elections, and creates each archive while the client reads it. Ballots are read from the
+ * database one by one, and the next piece is made when the previous one has been sent. So an archive needs
+ * the same memory for an election of any size, and the work stops when the client disconnects or stops
+ * reading.
  */
 import { archivePieces } from '../../core/election/index.ts'
 import {
@@ -35,7 +36,8 @@ export type ArchiveAnswers = (
 ) => AsyncGenerator<Uint8Array>
 
 /**
- * Serves at most MAX_ARCHIVES_AT_ONCE archives at once. Hosts share these places; further readers get `busy`.
+ * Creates the handler for archive requests. It serves at most `MAX_ARCHIVES_AT_ONCE` readers at once, and
+ * shares these places among the readers' hosts. A reader that gets no place is refused as `busy`.
  */
 export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
   const { clock } = source
@@ -76,7 +78,8 @@ export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
 }
 
 /**
- * Yields the proof and the archive as of the current state. Blocks that become final later are not included.
+ * Yields an election's proof, then its archive, both from the current state. Blocks that become final later
+ * are not included.
  */
 async function* openArchive(
   { chain, ballots, clock }: ArchiveSource,

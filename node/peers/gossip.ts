@@ -1,7 +1,7 @@
 /**
- * Receives gossip and announces final blocks. Verdicts: `accept` for new and valid messages; `reject` for
- * messages that no honest peer forwards in any state; `ignore` for all others (known, outdated, too early, no
- * space).
+ * Receives gossip and announces final blocks. Each received message gets a result for the gossip layer:
+ * `accept` for new and valid messages; `reject` for messages that no honest peer forwards in any state;
+ * `ignore` for all other messages (known, outdated, too early, no space).
  */
 import { proposerOf } from '../../consensus/index.ts'
 import { decodeHeaderOf, encodeReferring, type ReferringBlock } from '../../core/ledger/index.ts'
@@ -37,8 +37,8 @@ export function receiveGossip(options: AgreementOptions, dependencies: GossipDep
 }
 
 /**
- * Whether this peer is a validator's node. Such a peer is never penalised for gossip: it may only have
- * forwarded the message, and the others may lack a quorum without it.
+ * Whether this peer is a validator's node. A validator is never penalised for gossip: it may only have
+ * forwarded the bad message, and the network may lack a quorum without it.
  */
 function isValidator(peer: PeerName, { validatorSets }: AgreementOptions): boolean {
   const { validators } = validatorSets.genesis()
@@ -61,10 +61,11 @@ async function receiveTransactions(
     ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,
   )
   // Blame the sender only if the whole batch is bad; a known transaction counts as good. An honest node
-  // forwards a batch for one good transaction, and may not have verified the others. With a stricter rule, a
-  // stranger could make honest nodes refuse each other.
+  // forwards a batch if one transaction is good, and may not have verified the rest. With a stricter rule, a
+  // stranger could make honest nodes penalise each other.
   if (bad.length > 0) return bad.length === outcomes.length ? 'reject' : 'ignore'
-  // Do not forward padded accelerators. Older releases do, so the sender is not at fault.
+  // Do not forward a batch with an oversized accelerator. Do not blame the sender either, because older
+  // releases forward these batches.
   const isPadded = batch.value.some(
     ({ bytes, accelerator }) => (accelerator?.length ?? 0) > MAX_ACCELERATOR_RATIO * bytes.length,
   )
@@ -100,8 +101,8 @@ async function receiveBlock(
 }
 
 /**
- * Announces a final block to nodes that take no part in agreement. Only the proposer of the round in which it
- * became final does this.
+ * Announces a final block to the nodes that take no part in agreement. Only one validator announces it: the
+ * proposer of the round in which the block became final.
  */
 export function announceBlock(
   { height, round, block, certificate }: Committed,

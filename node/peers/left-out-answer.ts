@@ -1,4 +1,7 @@
-/** Serves the ballots that were left out of a closed board because their voters were struck off. */
+/**
+ * Serves the ballots that were left out of a closed election's bulletin board because their voters were
+ * struck off the roll.
+ */
 import { electionRecord, leftOutBallots } from '../../core/ledger/index.ts'
 import { decodeLeftOutRequest, encodePlacedBallot, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
@@ -12,7 +15,7 @@ export interface LeftOutSource {
   readonly clock: Pick<Clock, 'pause'>
 }
 
-/** Maximum ballots searched between two pauses. This takes about a millisecond. */
+/** Maximum number of ballots searched between two pauses. Searching them takes about a millisecond. */
 const BALLOTS_AT_ONCE = 2048
 
 /**

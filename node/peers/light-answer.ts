@@ -1,6 +1,7 @@
 /**
  * Answers a light client: the last block of each validator set in the requested range, then the target block.
- * The state says which heights those are. One block is read for each chunk.
+ * The state says at which heights the validator sets end, so only one block is read for each chunk of the
+ * answer.
  */
 import { assert } from '../../core/base/index.ts'
 import { decodeHeaderOf, encodeHeader, setEnds, validatorsAt } from '../../core/ledger/index.ts'
@@ -10,8 +11,8 @@ import type { ChainStore } from '../../storage/index.ts'
 import type { Chain } from '../chain/chain.ts'
 
 /**
- * Yields light blocks in order of height. If more sets end than one answer holds, the client requests the
- * rest later.
+ * Yields light blocks in order of height. If the range has more changes of the validator set than fit into
+ * one answer, the client requests the rest later.
  */
 export async function* lightAnswer(
   { from, to }: LightRequest,

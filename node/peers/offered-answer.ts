@@ -1,8 +1,11 @@
-/** Answers a request for transactions by their ids with batches, in which ballots have their accelerators. */
+/**
+ * Answers a request for transactions by their ids. The answer consists of batches, in which ballots come with
+ * their accelerators.
+ */
 import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
 import { MAX_GOSSIP_BATCH_BYTES } from './limits.ts'
 
-/** Yields batches of the requested transactions. Skips those for which `find` returns undefined. */
+/** Yields batches of the requested transactions. Skips each id for which `find` returns undefined. */
 export async function* offeredAnswer(
   ids: Iterable<Uint8Array>,
   find: (id: Uint8Array) => Promise<OfferedTransaction | undefined>,

@@ -27,14 +27,17 @@ export interface OwnTransactionsDependencies {
   readonly publish: Publish
 }
 
-/** When a transaction was first and last sent, and how long the node then waits before it sends it again. */
+/** When a transaction was first and last sent, and how long after the last time it is sent again. */
 interface Offered {
   readonly firstAt: number
   readonly at: number
   readonly pauseMs: number
 }
 
-/** Number of variants of a repeated batch. By the time the first variant recurs, gossip has forgotten it. */
+/**
+ * Number of variants of a repeated batch (see `withCopies`). When the first variant is used again, gossip has
+ * already forgotten it.
+ */
 const REPEAT_CYCLE = 4
 
 export class OwnTransactions {
@@ -44,7 +47,7 @@ export class OwnTransactions {
   #batchTimer: Timer | undefined
   /** The earliest time for the next batch that is not full. */
   #nextAt = Number.NEGATIVE_INFINITY
-  /** Whether the batch contains repeated transactions. `#repeats` counts the rounds of repeating. */
+  /** Whether the batch has transactions that were sent before. `#repeats` counts the calls of `#repeat`. */
   #isRepeated = false
   #repeats = 0
   #repeatTimer: Timer | undefined
@@ -57,7 +60,8 @@ export class OwnTransactions {
     dependencies.pool.onAdded((entry) => {
       if (entry.isOurs && !this.#isStopped) this.#gather(entry, false)
     })
-    // Another node has usually just gossiped an adopted transaction, so it counts as sent.
+    // An adopted transaction first came by gossip and then from a client. Another node has usually just
+    // gossiped it, so treat it as already sent.
     dependencies.pool.onAdopted(({ id }) => {
       if (this.#offered.has(id)) return
       const now = dependencies.clock.monotonic()
@@ -117,9 +121,10 @@ export class OwnTransactions {
 
   /**
    * Resends transactions that are not final after a while, because gossip may have lost them. Under overload
-   * nothing is lost, and resending would only add load. So while transactions become final, this resends only
-   * those that a later one has overtaken. Their number is limited, the pause doubles each time, and the least
-   * recently sent come first.
+   * they are only queued, and resending would add load. So as long as some transactions become final, a
+   * transaction is resent only if one that was sent after it is already final. The number of resent
+   * transactions is limited, and the least recently sent go first. A transaction's pause doubles with each
+   * resend.
    */
   #repeat(): void {
     const { clock, pool } = this.#dependencies
@@ -145,8 +150,8 @@ export class OwnTransactions {
 }
 
 /**
- * Adds copies of the smallest transaction to a repeated batch. Without them, gossip would drop it as a
- * message that it has seen.
+ * Adds copies of the smallest transaction to a repeated batch, to change its bytes. Otherwise gossip would
+ * drop the batch as a message that it has already seen.
  */
 function withCopies(batch: readonly OfferedTransaction[], copies: number): readonly OfferedTransaction[] {
   const smallest = batch.reduce((least, one) => (one.bytes.length < least.bytes.length ? one : least))

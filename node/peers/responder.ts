@@ -64,7 +64,7 @@ export function answerRequests(dependencies: ResponderDependencies): void {
   )
 }
 
-/** Serves blocks and transactions, and takes new ones. */
+/** Serves blocks and transactions, and accepts submitted transactions. */
 function serveChain(dependencies: ResponderDependencies): void {
   const { transport, store, ballots, agreement } = dependencies
   transport.handle('blocks', async function* (_from, request) {
@@ -114,7 +114,8 @@ async function actHeights(store: ChainStore, subject: string, from: number): Pro
 }
 
 /**
- * Yields the ids of a request until it is cancelled. Later reads would escape the limit on running requests.
+ * Yields the ids of a request until the request is cancelled. A cancelled request no longer counts towards
+ * the limit on running requests, so it must cause no further reads.
  */
 function* wantedIds(request: Uint8Array, signal: AbortSignal): Generator<Uint8Array> {
   for (const id of accepted(decodeIds(request))) {
@@ -134,8 +135,8 @@ function serveNode(dependencies: ResponderDependencies): void {
     const signed = agreement.latestVote(accepted(decodeStatementRequest(request)).validator)
     if (signed !== undefined) yield encodeSigned(signed)
   })
-  // A restored validator asks this (`repair/recovery.ts`). Answer only as a validator whose chain has caught
-  // up with the others and with its own last signature.
+  // A restored validator sends this request to learn our height (`repair/recovery.ts`). Answer only if this
+  // node is a validator, and its chain has caught up with its peers and with its own last signature.
   transport.handle('reached', async function* (_from, request) {
     const { nonce } = accepted(decodeReachedRequest(request))
     const { networkId, head } = chain.state()

@@ -7,9 +7,9 @@ export const MINUTE_MS = 60_000
 const TAKEN: PoolOutcome = { code: 'accepted', detail: 'waiting for a block' }
 
 /**
- * A ballot beyond its voter's limit for this minute waits in the pool for the next minute. If it were
- * refused, two devices would send their ballots again in any order, and the earlier ballot could replace the
- * later one.
+ * The outcome for a ballot whose voter has reached the limit of ballots for this minute. The ballot waits in
+ * the pool for the next minute. If it were refused instead, two devices of a voter could resend their ballots
+ * in any order, and the earlier ballot could replace the later one.
  */
 export const EARLY: PoolOutcome = {
   code: 'accepted',
@@ -17,7 +17,8 @@ export const EARLY: PoolOutcome = {
 }
 
 /**
- * The answer in place of EARLY if too many such ballots wait. Clients of all releases try again after `busy`.
+ * The outcome instead of `EARLY` if too many ballots already wait for the next minute. Clients of all
+ * releases try again after `busy`.
  */
 export const COME_LATER: PoolOutcome = {
   code: 'busy',
@@ -25,7 +26,7 @@ export const COME_LATER: PoolOutcome = {
     'this credential has cast many ballots in this minute; the network takes this one in the next minute',
 }
 
-/** The answer in place of EARLY if the election closes in this minute. */
+/** The outcome instead of `EARLY` if the election closes in this minute. */
 const TOO_MANY: PoolOutcome = {
   code: 'busy',
   detail:

@@ -1,11 +1,11 @@
 /**
- * Counts the space of transactions that are being verified. The sending peer is charged for it, because the
- * author that an unverified transaction names may be forged. A peer may use as much of the free space as a
- * share may (`shares.ts`).
+ * Counts the pool space of transactions that are being verified. The space is charged to the sending peer,
+ * because an unverified transaction may name a forged author. A peer has the same quota of the free space as
+ * a share has (`shares.ts`).
  *
- * If that space is full, a transaction can still use the guaranteed minimum of its group (`space.ts`).
- * Forgeries can use up this minimum, so each sender has a minimum, too. Peer ids cost nothing, so the
- * senders' minimums have a common limit.
+ * If the peer's quota is used up, a transaction can still use the guaranteed minimum of its group
+ * (`space.ts`). Forged transactions can use up a group's minimum, so each sender has a minimum, too. Anyone
+ * can create new peer ids, so the sum of the senders' minimums is limited.
  */
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { MAX_VERIFYING_BYTES } from './limits.ts'
@@ -36,15 +36,15 @@ export class Arrivals {
     return fits(this.#all.of(from), size, left)
   }
 
-  /** Whether the minimum of a transaction's group or of its sender has space left. */
+  /** Whether the guaranteed minimum of a transaction's group, or of its sender, has space left. */
   hasMinimum(from: Sender, group: string, minimum: Space): boolean {
     if (isBelow(this.#byGroup.of(group), minimum)) return true
     return isBelow(this.#bySender.of(from), minimum) && isBelow(this.#bySender, SENDERS_MINIMUMS)
   }
 
   /**
-   * Counts a transaction whose verification begins (1) or ends (-1). `minimumOf` is its group if it uses a
-   * minimum.
+   * Counts a transaction whose verification begins (`change` is 1) or ends (-1). If the transaction uses a
+   * guaranteed minimum, `minimumOf` names its group.
    */
   note(from: Sender, minimumOf: string | undefined, size: number, change: 1 | -1): void {
     this.#all.note(from, size, change)

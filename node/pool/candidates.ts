@@ -1,7 +1,7 @@
 /**
  * Chooses the pool's transactions for the next block. The shares (`shares.ts`) divide the block's bytes
- * equally, and unused bytes go to the other shares. A transaction counts against its share even if the ledger
- * then rejects it.
+ * equally, and bytes that one share leaves unused go to the other shares. A transaction counts against its
+ * share even if the ledger then rejects it.
  */
 import { blockRoom, type State } from '../../core/ledger/index.ts'
 import type { PoolEntry } from './entry.ts'
@@ -10,8 +10,8 @@ import type { PoolSpace } from './space.ts'
 const NO_BYTES: Uint8Array = new Uint8Array(0)
 
 /**
- * Returns transactions up to a number and a total size, and after them spare ones that the block can take in
- * place of rejected ones.
+ * Returns the transactions for a block, up to `maxTransactions` and `maxBytes`. Spare transactions follow at
+ * the end, which the block can take if the ledger rejects others.
  */
 export function candidatesOf(
   space: PoolSpace,
@@ -21,10 +21,12 @@ export function candidatesOf(
 ): readonly PoolEntry[] {
   const { shares } = space
   const { withPoints, spares } = dividePoints(space, state)
-  // Each transaction costs a minimum, because a block also limits the number of transactions.
+  // Charge each transaction a minimum number of bytes, because a block also limits the number of
+  // transactions.
   const leastCost = Math.floor(maxBytes / maxTransactions)
   const chosen: PoolEntry[] = []
-  // The first transaction of a block tells the other nodes' pools which share had the turn.
+  // Put this transaction first in the block, because the other nodes' pools read from the first transaction
+  // which share has had its turn.
   const [lead] = withPoints
   let left = maxBytes
   const inTurn = shares.inTurn({
@@ -43,7 +45,8 @@ export function candidatesOf(
 }
 
 /**
- * Divides the block's budget of curve points among the shares, one transaction at a time. Ballots use none.
+ * Divides the block's budget of curve points among the shares, one transaction at a time. Ballots do not use
+ * this budget.
  */
 function dividePoints(
   { shares, waiting }: PoolSpace,

@@ -1,4 +1,7 @@
-/** Tracks the waiting ballots that came too early (`EARLY`). Each group has its own limit (`space.ts`). */
+/**
+ * Tracks the ballots that wait for the next minute because their voters cast too often (`EARLY`). Each group
+ * of shares has its own limit of these ballots (`space.ts`).
+ */
 import type { PoolEntry } from './entry.ts'
 import type { PoolShares } from './shares.ts'
 import { Usage } from './usage.ts'

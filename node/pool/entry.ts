@@ -15,11 +15,13 @@ export interface PoolOutcome {
   /** `known`: the transaction waits in the pool or is final. `busy`: no space at the moment, try again. */
   readonly code: 'accepted' | 'known' | 'busy' | RejectionCode
   readonly detail: string
-  /** Whether the transaction came with a wrong accelerator. Honest nodes never forward one. */
+  /**
+   * Whether the transaction came with a wrong accelerator. Honest nodes never forward a wrong accelerator.
+   */
   readonly hasWrongAccelerator?: true
 }
 
-/** The group (`shares.ts`) that an unverified transaction names, and its share if it is a ballot. */
+/** The group (`shares.ts`) that an unverified transaction claims. For a ballot, also its share. */
 export interface Claim {
   readonly group: string
   readonly share: string | undefined
@@ -32,14 +34,14 @@ export interface PoolEntry extends Decoded {
   /** Whether a client or this node submitted the transaction, so that this node must gossip it. */
   readonly isOurs: boolean
   readonly slot: Slot | undefined
-  /** Whether this ballot waits in its election's share for repeats (`shares.ts`). */
+  /** Whether this ballot is a repeat: its voter has another waiting or recent ballot (`shares.ts`). */
   readonly isRepeat?: true
 }
 
 /**
- * Returns an unchecked accelerator if its length fits the ballot, and the ballot has the form of a known
- * election. The length is at most twice the ballot's, so each limit on transactions' bytes also bounds
- * accelerators.
+ * Returns the accelerator if the ballot has the form of a known election and the accelerator's length fits
+ * the ballot. Does not check the accelerator's content. A fitting accelerator is at most twice as long as its
+ * ballot, so each limit on the bytes of transactions also bounds the accelerators.
  */
 export function fitting(
   transaction: Transaction,
@@ -51,9 +53,9 @@ export function fitting(
 }
 
 /**
- * Whether these entries can stay views into their message, which saves copying them. They must fill half of
- * the message, and be ballots of different voters in one election, so that they leave the pool at about the
- * same time.
+ * Whether these entries may keep pointing into the buffer of their message instead of being copied. The whole
+ * buffer then stays in memory. So the entries must fill at least half of it, and must be ballots of different
+ * voters in one election, which leave the pool at about the same time.
  */
 export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
   const first = entries[0]?.transaction
@@ -68,8 +70,8 @@ export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
 }
 
 /**
- * Returns the entry of a voter's first ballot with this accelerator. Copies it unless it came with the
- * ballot.
+ * Returns the entry of a ballot that is not a repeat, with `beside` as its accelerator. Copies the
+ * accelerator unless it arrived with the ballot.
  */
 export function withAccelerator(entry: PoolEntry, beside: Uint8Array | undefined): PoolEntry {
   if (beside === entry.accelerator) return entry
@@ -77,7 +79,10 @@ export function withAccelerator(entry: PoolEntry, beside: Uint8Array | undefined
   return { transaction, bytes, hash, id, isOurs, slot, accelerator: beside && new Uint8Array(beside) }
 }
 
-/** Copies an entry's bytes. A view would keep the whole message in memory, which the pool does not count. */
+/**
+ * Returns an entry with its own copy of the bytes. A view into the message would keep the whole message in
+ * memory, and the pool does not count that memory.
+ */
 export function detached(
   entry: PoolEntry,
   beside: Uint8Array | undefined,
@@ -85,7 +90,8 @@ export function detached(
 ): PoolEntry {
   const { hash, id, isOurs, slot } = entry
   const bytes = new Uint8Array(entry.bytes)
-  // Only ballots refer to their bytes.
+  // Decode a ballot again from the copy, because a decoded ballot points into its bytes. Other transactions
+  // do not.
   const transaction =
     entry.transaction.kind === 'ballot' ? unwrap(decodeSparing(bytes, electionBy)) : entry.transaction
   const accelerator = beside && new Uint8Array(beside)
@@ -93,17 +99,24 @@ export function detached(
   return entry.isRepeat ? { ...own, isRepeat: true } : own
 }
 
-/** Rejections that hold in every state. A peer that forwards such a transaction did not check it. */
+/**
+ * Rejections that do not depend on the state. If a peer forwards a transaction with one of these faults, the
+ * peer did not check it.
+ */
 const NEVER_VALID: ReadonlySet<PoolOutcome['code']> = new Set<PoolOutcome['code']>([
   'malformed',
   'bad-signature',
   'ballot-invalid',
   'key-invalid',
-  // A ceremony message is checked against its own attempt, which no longer changes.
+  // A ceremony message is checked against the attempt that it names, and that attempt's data no longer
+  // changes.
   'ceremony-invalid',
 ])
 
-/** Rejections that a later block time or an earlier block may remove. */
+/**
+ * Rejections that can be temporary: the transaction may become valid at a later block time, or after another
+ * transaction is final.
+ */
 export const MAY_BECOME_VALID: ReadonlySet<RejectionCode> = new Set<RejectionCode>([
   'unknown-election',
   'wrong-phase',
@@ -119,16 +132,19 @@ export function isNeverValid(code: PoolOutcome['code']): boolean {
   return NEVER_VALID.has(code)
 }
 
-/** Whether a transaction governs the network or convicts a validator. The pool keeps space for these. */
+/**
+ * Whether a transaction governs the network or convicts a validator. The pool reserves space for these
+ * transactions.
+ */
 export function isAboutValidators(transaction: Transaction): boolean {
   return 'validator' in transaction
 }
 
 /**
- * Returns the key of a transaction's slot. Only a few transactions may wait in a slot, because only one will
- * count. Slots exist for a voter's ballots, a trustee's transactions for one duty, evidence against one
- * validator, and one validator's motions, approvals and acceptances. Rolls and strikes have no slot because
- * they have many chunks, and drafts have none because they need an administrator.
+ * Returns the key of a transaction's slot. A slot groups transactions of which only one will count, so only a
+ * few may wait in it. Slots exist for a voter's ballots, a trustee's transactions for one duty, evidence
+ * against one validator, and one validator's motions, approvals and acceptances. Rolls and strikes have no
+ * slot because they have many chunks, and drafts have none because only an administrator can send them.
  */
 export function slotOf(transaction: Transaction, state: State): Slot | undefined {
   switch (transaction.kind) {

@@ -1,14 +1,14 @@
 /**
- * Merges lines so that each gets the same part of a resource, whatever the sizes of its values (fair
- * queueing: Demers, Keshav and Shenker, 1989). The next value comes from the line whose total cost, including
- * that value, is lowest.
+ * Merges queues ("lines") so that each line gets an equal part of a resource, whatever the sizes of its
+ * values (fair queueing: Demers, Keshav and Shenker, 1989). The next value comes from the line whose total
+ * cost, including that value, is lowest.
  */
 
 export interface Fairness<T> {
   costOf(value: T): number
   /**
-   * A value that goes first at any cost, if it heads its line. Otherwise a large value might never get a
-   * turn.
+   * A value that goes first regardless of its cost, if it is at the front of its line. Otherwise a large
+   * value might never get a turn.
    */
   readonly lead: T | undefined
 }
@@ -22,8 +22,8 @@ interface Turn<T> {
 }
 
 /**
- * Returns the values of all lines. Lines with equal costs keep their order. Reads one value ahead in each
- * line.
+ * Merges the values of all lines in fair order. If costs are equal, the earlier line goes first. Reads one
+ * value ahead in each line.
  */
 export function inFairOrder<T>(lines: readonly Generator<T>[], fairness: Fairness<T>): Generator<T> {
   return lines.length === 1 ? lines[0]! : merged(lines, fairness)
@@ -36,7 +36,7 @@ function* merged<T>(lines: readonly Iterator<T>[], { costOf, lead }: Fairness<T>
     const used = before + costOf(value)
     return { line, value, used, rank: value === lead ? 0 : used }
   }
-  // The next turn is the last in this list.
+  // `turns` is sorted by descending rank, so the next turn is at its end.
   const turns = lines.flatMap((line) => nextOf(line, 0) ?? [])
   turns.sort((a, b) => a.rank - b.rank).reverse()
   for (let turn = turns.pop(); turn !== undefined; turn = turns.pop()) {
@@ -46,7 +46,7 @@ function* merged<T>(lines: readonly Iterator<T>[], { costOf, lead }: Fairness<T>
   }
 }
 
-/** Returns the number of turns with a higher rank, in a list that begins with the highest. */
+/** Returns the index at which to insert a turn with this rank into `turns`, sorted by descending rank. */
 function placeOf(rank: number, turns: readonly Turn<unknown>[]): number {
   let [from, to] = [0, turns.length]
   while (from < to) {

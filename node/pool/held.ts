@@ -1,17 +1,17 @@
-/** A transaction on its way through the pool, and the outcomes that its senders get. */
+/** The pool's record of a transaction, and the outcomes that the transaction's senders get. */
 import { assert } from '../../core/base/index.ts'
 import type { PoolEntry, PoolOutcome } from './entry.ts'
 import type { Link } from './line.ts'
 
-/** A transaction that is being verified or waits for a block. For a moment it can do both. */
+/** A transaction that is being verified or waits for a block. For a moment, both can be true. */
 export interface Held {
   entry: PoolEntry
   /**
-   * The copy that blocks get during the verification. It is made once, because a block can name a transaction
-   * thousands of times.
+   * The copy of the entry that `Pool.find` returns while the transaction is being verified. It is made only
+   * once, because a block can name the same transaction thousands of times.
    */
   copy?: PoolEntry | undefined
-  /** The head's height when the ledger's cheap checks passed. */
+  /** The chain's height when the transaction passed the ledger's cheap checks. */
   readonly height: number
   /** The outcome of the cheap checks. */
   readonly admission: PoolOutcome
@@ -20,7 +20,7 @@ export interface Held {
   isArriving: boolean
   /** Whether the transaction came by gossip first, and then also from a client or from this node. */
   isAdopted: boolean
-  /** Its place in the line of its election, while it waits for a block. */
+  /** The transaction's place in the queue of its share, while it waits for a block. */
   link: Link<PoolEntry> | undefined
   /** Set when the verification begins; resolves when it is over. */
   settled: Promise<void> | undefined
@@ -28,7 +28,10 @@ export interface Held {
   outcome: PoolOutcome | undefined
 }
 
-/** An immediate outcome, a transaction that is being verified, or a duplicate of such a transaction. */
+/**
+ * The pool's first reaction to an offered transaction: a final outcome, a new transaction that is being
+ * verified, or a duplicate of one that is being verified.
+ */
 export type Received = PoolOutcome | Held | { readonly repeats: Held }
 
 export const KNOWN: PoolOutcome = { code: 'known', detail: 'waiting for a block' }
@@ -38,8 +41,9 @@ export const BUSY: PoolOutcome = {
 }
 export const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
 /**
- * The outcome for the unread rest of a batch with many malformed transactions. The code is not `malformed`,
- * because a relay that is over its budget may forward such a batch if it contains a good transaction.
+ * The outcome for the unread rest of a batch with many malformed transactions. The code is `busy`, not
+ * `malformed`, so that the sender is not blamed. An honest relay that is over its budget may forward the
+ * batch if it contains one good transaction.
  */
 export const UNREAD: PoolOutcome = { code: 'busy', detail: 'not read, because many before it were malformed' }
 export const OVER_BUDGET: PoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
@@ -52,7 +56,8 @@ export async function outcomesOf(received: readonly Received[]): Promise<readonl
     const outcome = verifying[i]?.outcome
     assert(outcome !== undefined, 'a verified transaction has an outcome')
     if (!('repeats' in one)) return outcome
-    // Only the first copy's accelerator was checked, so it says nothing about the sender of this copy.
+    // Leave out `hasWrongAccelerator`. Only the first copy's accelerator was checked, and the duplicate may
+    // have come with a different one.
     return outcome.code === 'accepted' ? KNOWN : { code: outcome.code, detail: outcome.detail }
   })
 }

@@ -1,6 +1,6 @@
 /**
  * The transactions that the pool holds, from their arrival until a block takes them or makes them invalid.
- * `pool.ts` decides which ones arrive, and has them verified.
+ * `pool.ts` decides which transactions are admitted, and has them verified.
  */
 import { assert } from '../../core/base/index.ts'
 import type { Decoded, Rejection, Transaction } from '../../core/ledger/index.ts'
@@ -52,12 +52,12 @@ export class Holdings {
     return [...this.#held.values()].flatMap(({ link }) => link?.value ?? [])
   }
 
-  /** Counts the early ballots of a share. */
+  /** Counts a share's ballots that wait for the next minute (`EARLY`). */
   earlyIn(share: string): number {
     return this.#early.countOf(share)
   }
 
-  /** Keeps an early ballot out of blocks until its voter may cast again. */
+  /** Keeps a ballot out of blocks until its voter may cast again in the next minute (`EARLY`). */
   defer(entry: PoolEntry): void {
     this.#early.add(entry, this.space.shares)
   }
@@ -68,7 +68,7 @@ export class Holdings {
     this.space.arrivals.note(from, one.minimumOf, one.entry.bytes.length, 1)
   }
 
-  /** Ends the verification of these transactions, and forgets those that were not taken. */
+  /** Ends the verification of these transactions, and forgets the ones that do not wait for a block. */
   leave(entries: readonly Held[], from: Sender): void {
     for (const one of entries) {
       one.isArriving = false
@@ -78,8 +78,9 @@ export class Holdings {
   }
 
   /**
-   * Makes this node responsible for gossiping a transaction that a peer sent first. Other nodes may lack it,
-   * because gossip does not forward a message with an invalid part.
+   * Makes this node responsible for gossiping a transaction that came from a peer first and then from a
+   * client. Other nodes may lack the transaction, because gossip does not forward a batch that also has an
+   * invalid one.
    */
   adopt(one: Held): void {
     if (one.isAdopted || one.entry.isOurs) return
@@ -92,15 +93,19 @@ export class Holdings {
   }
 
   /**
-   * Whether a ballot must stay out of the next block. A block takes only a voter's oldest ballot, because it
-   * sorts ballots by id and could refuse the newest as one too many.
+   * Whether a ballot must stay out of the next block: it waits for the next minute, or its voter has an older
+   * waiting ballot. Only a voter's oldest ballot is proposed, because a block sorts ballots by id, so the
+   * ledger could refuse the newest ballot as exceeding the voter's limit.
    */
   #isDeferred(entry: PoolEntry): boolean {
     if (entry.isRepeat && this.space.slots.of(entry.slot)[0] !== entry) return true
     return this.#early.has(entry.id) && this.admission(entry) === EARLY
   }
 
-  /** Returns the outcome for a transaction whose slot is full. Called before and after the verification. */
+  /**
+   * Returns the refusal for a transaction whose slot is full, or for an early ballot if too many wait.
+   * Otherwise returns undefined. Called before and after the verification.
+   */
   crowding(entry: PoolEntry, admission: PoolOutcome): PoolOutcome | undefined {
     const isFull = this.space.slots.isFull(entry)
     if (admission !== EARLY) return isFull ? SLOT_FULL : undefined
@@ -112,7 +117,8 @@ export class Holdings {
   }
 
   /**
-   * Returns the outcome for a valid transaction. Its slot or share may have filled during the verification.
+   * Returns the outcome for a transaction that has passed verification. Checks the space again, because its
+   * slot or share may have filled up meanwhile.
    */
   placed(entry: PoolEntry, admission: PoolOutcome): PoolOutcome {
     if (!this.space.mayWait(entry)) return BUSY
@@ -130,8 +136,8 @@ export class Holdings {
   }
 
   drop(rejected: ReadonlyMap<string, Rejection>): void {
-    // A rejected transaction uses up its share's turn. Otherwise a party could stay first in line with
-    // invalid ones.
+    // A rejected transaction uses up its share's turn. Otherwise a party could stay first in line by sending
+    // invalid transactions.
     this.space.shares.served(new Set(rejected.keys()))
     for (const [id, { code }] of rejected) if (!MAY_BECOME_VALID.has(code)) this.#remove(id)
   }
@@ -145,7 +151,10 @@ export class Holdings {
     if (!one.isArriving) this.#held.delete(id)
   }
 
-  /** Checks a voter's waiting ballots again, because a final ballot may have reached this minute's limit. */
+  /**
+   * Checks a voter's waiting ballots again, because the voter may have reached this minute's limit with a
+   * ballot that just became final.
+   */
   #checkAgain(voter: Slot): void {
     for (const entry of [...this.space.slots.of(voter)]) {
       const admission = this.admission(entry)
@@ -155,13 +164,17 @@ export class Holdings {
     }
   }
 
-  /** Removes the transactions that the block made final or invalid, and defers ballots that it made early. */
+  /**
+   * Removes the transactions that the block made final or invalid. Defers waiting ballots whose voters have
+   * now reached this minute's limit.
+   */
   afterCommit(committed: Committed): void {
     const { transactions } = committed.block
     const { shares, slots } = this.space
     const voters: Slot[] = []
-    // Find the shares that had a turn in this block: that of its first transaction (`candidates.ts`), and
-    // those of all its ballots, whose order by id does not show turns.
+    // Find the shares that had a turn in this block: the share of its first transaction (`candidates.ts`),
+    // and the shares of all its ballots. All ballots count because they are sorted by id, so their order does
+    // not show the turns.
     const named = new Map<string, Transaction>()
     for (const [i, { id, transaction }] of transactions.entries()) {
       if (i > 0 && transaction.kind !== 'ballot') continue

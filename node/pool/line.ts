@@ -1,6 +1,6 @@
 /**
- * A doubly linked queue. Removing a value from its middle needs no lookup, which would cost a cache miss in a
- * `Map`.
+ * A doubly linked queue. A value can be removed from its middle without a lookup. In a `Map`, that lookup
+ * would cost a cache miss.
  */
 
 /** The place of a value in a line. */
@@ -14,7 +14,7 @@ export class Line<T> {
   #first: Link<T> | undefined
   #last: Link<T> | undefined
 
-  /** The link of the oldest value. Follow `after` for the next ones. */
+  /** The link of the oldest value. Follow `after` to reach the newer values. */
   get first(): Link<T> | undefined {
     return this.#first
   }
@@ -34,7 +34,8 @@ export class Line<T> {
     else before.after = after
     if (after === undefined) this.#last = before
     else after.before = before
-    // A removed link in V8's old generation would keep its neighbours alive until the next full collection.
+    // Clear the pointers. Otherwise a removed link in V8's old generation would keep its neighbours alive
+    // until the next full garbage collection.
     link.before = undefined
     link.after = undefined
   }

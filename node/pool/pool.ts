@@ -1,8 +1,8 @@
 /**
  * Transactions that wait for a block. Any of them may come from an attacker. So the pool runs the cheap
  * checks first: size, form, duplicates, free space, the peer's budget, and the ledger's cheap rules. Then it
- * verifies proofs through a bounded queue (T10). The chain knows which transactions are verified, so that
- * gossip, proposal and execution together verify a ballot once.
+ * verifies proofs through a bounded queue (T10). The chain knows which transactions are verified, so that a
+ * ballot is verified only once, not again when it is proposed or executed.
  */
 import { assert, RecentMap } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/ledger/index.ts'
@@ -48,7 +48,10 @@ const LIMITS: PoolLimits = {
   maxSubmitted: MAX_SUBMITTED_JOBS,
 }
 
-/** After this many malformed transactions, the rest of a batch is not read. Each costs an exception. */
+/**
+ * After this many malformed transactions, the rest of a batch is not read, because decoding each malformed
+ * one throws a slow exception.
+ */
 const MAX_MALFORMED = 16
 
 export interface PoolDependencies extends VerificationDependencies {
@@ -102,8 +105,8 @@ export class Pool {
   }
 
   /**
-   * Returns how many more ballots of a share may wait, if `most` may wait in all. Early ballots and other
-   * kinds of transactions need no place.
+   * Returns how many more ballots of a share may wait, if `most` ballots may wait in the whole pool. Ballots
+   * that wait for the next minute are not counted. Returns infinity for a transaction that is not a ballot.
    */
   placesOf({ group, share }: Claim, most: number): number {
     if (share === undefined) return Number.POSITIVE_INFINITY
@@ -129,8 +132,8 @@ export class Pool {
   }
 
   /**
-   * Calls `listener` once for each waiting transaction that came by gossip, and then from a client or this
-   * node.
+   * Calls `listener` once for each waiting transaction that first came by gossip, and was later also
+   * submitted by a client or by this node.
    */
   onAdopted(listener: (entry: PoolEntry) => void): void {
     this.#holdings.onAdopted(listener)
@@ -144,7 +147,8 @@ export class Pool {
   find(id: string): Decoded | undefined {
     const one = this.#holdings.find(id)
     if (one === undefined || one.link !== undefined) return one?.entry
-    // Return a copy, because the accelerator is unchecked and a block may outlive the sender's message.
+    // Return a copy with only a fitting accelerator. The original accelerator is unchecked, and a block would
+    // otherwise keep the sender's whole message in memory.
     const { entry } = one
     one.copy ??= detached(entry, fitting(entry.transaction, entry.accelerator), this.#electionBy)
     return one.copy
@@ -161,8 +165,8 @@ export class Pool {
   }
 
   /**
-   * Removes transactions that the ledger rejected while building a block, except those that a later time or
-   * an earlier block may make valid.
+   * Removes transactions that the ledger rejected while building a block, unless the rejection may be
+   * temporary (`MAY_BECOME_VALID`).
    */
   drop(rejected: ReadonlyMap<string, Rejection>): void {
     this.#holdings.drop(rejected)
@@ -175,8 +179,8 @@ export class Pool {
   }
 
   /**
-   * Offers encoded transactions, and returns the outcomes in order. They are charged to the budget of the
-   * peer `from`, which is undefined for this node's own transactions.
+   * Offers encoded transactions to the pool, and returns their outcomes in order. The transactions are
+   * charged to the budget of the peer `from`, which is undefined for this node's own transactions.
    */
   addMany(
     all: readonly OfferedTransaction[],
@@ -187,7 +191,8 @@ export class Pool {
     const count = (offered: readonly PoolOutcome[]): void => {
       for (const { code } of offered) this.#dependencies.meter.offered(code)
     }
-    // Count on a separate promise, so that counting neither delays the caller nor hides a failure from it.
+    // Count the outcomes on a separate promise, so that the metrics neither delay the caller nor hide a
+    // failure from it.
     outcomes.then(count, () => undefined)
     return outcomes
   }
@@ -199,8 +204,8 @@ export class Pool {
   ): Promise<readonly PoolOutcome[]> {
     const isPaid = this.#rates.take(from, all.length)
     const arriving: Held[] = []
-    // A loop, because V8 drops the optimised code of a callback at each full collection, and this one would
-    // contain all checks.
+    // Use a loop instead of `map`. V8 discards a callback's optimised code at each full garbage collection,
+    // and this callback would have all checks inlined.
     const received: Received[] = []
     let malformed = 0
     try {
@@ -217,7 +222,8 @@ export class Pool {
       this.#holdings.leave(arriving, from)
       return Promise.reject(error)
     }
-    // One promise for each batch, because a promise for each ballot would cost more than these steps.
+    // Use one promise for each batch, because a promise for each ballot would cost more than settling the
+    // ballot.
     for (const { entries, done } of verifyEntries(arriving, from, this.#dependencies)) {
       const settled = done
         .then((results) => this.#settleAll(entries, results, from))
@@ -227,14 +233,17 @@ export class Pool {
     return outcomesOf(received)
   }
 
-  /** Resolves when the verifier has space for many more ballots. Gossip waits for it before each batch. */
+  /**
+   * Resolves when the verifier has space for many more ballots. The gossip handler waits for this before each
+   * batch.
+   */
   room(): Promise<void> {
     return this.#dependencies.verifier.room()
   }
 
   /**
-   * Returns the outcome if it is clear at once. Otherwise returns the transaction that is being verified,
-   * which is added to `arriving` if it is new.
+   * Runs the cheap checks on a transaction, and returns its outcome if they decide it. Otherwise returns the
+   * pool's record of the transaction, and adds that record to `arriving` if it is new.
    */
   #receive(
     transaction: Transaction,
@@ -265,7 +274,7 @@ export class Pool {
     const admission = this.#holdings.admission(decoded)
     if (admission.code !== 'accepted') return admission
     const slot = slotOf(transaction, this.#chain.state())
-    // Names each field, because V8 is slow to add fields to a copy that `...` has made.
+    // List each field instead of spreading `decoded`, because V8 is slow to add fields to a spread copy.
     const entry: PoolEntry = { transaction, bytes, hash: decoded.hash, id, isOurs, slot, accelerator }
     const sorted = this.#space.sorted(entry)
     if (sorted.isRepeat && !this.#space.mayWait(sorted)) return BUSY
@@ -314,7 +323,10 @@ export class Pool {
     return { ...outcome, hasWrongAccelerator: true }
   }
 
-  /** Removes the transactions that the block made final or invalid, and defers ballots that it made early. */
+  /**
+   * Removes the transactions that the block made final or invalid. Defers waiting ballots whose voters have
+   * now reached this minute's limit.
+   */
   afterCommit(committed: Committed): void {
     this.#holdings.afterCommit(committed)
   }

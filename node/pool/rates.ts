@@ -1,7 +1,7 @@
 /**
  * Limits how many transactions a peer may send. An honest peer forwards the transactions of all parties, so
- * one party could use up the peer's budget. Therefore a peer also has a small budget for each group
- * (`space.ts`).
+ * one party could use up the peer's budget. Therefore a peer also has a small extra budget for each group of
+ * the pool (`space.ts`).
  */
 import { Budget } from '../../core/base/index.ts'
 import type { Clock } from '../clock.ts'
@@ -18,7 +18,7 @@ export class Rates {
   })
   readonly #ofGroups: Budget
 
-  /** `minimum` is how many transactions of one group a peer may send each second beyond its budget. */
+  /** `minimum` is how many transactions of one group a peer may send each second beyond its main budget. */
   constructor(minimum: number, clock: Clock) {
     this.#clock = clock
     this.#ofGroups = new Budget({ perSecond: minimum, burst: minimum, keys: MAX_PEER_BUDGETS })

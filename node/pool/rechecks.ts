@@ -1,18 +1,20 @@
 /**
- * Limits the checks of waiting transactions after a block. Checking a draft reads all live elections, and
- * checking a list of tickets reads all exchanges of its election, so such transactions take turns. An invalid
- * one may wait some blocks longer; the ledger rejects it if it becomes a candidate.
+ * Limits how many waiting transactions are checked again after a block. Checking a draft reads all live
+ * elections, and checking a list of tickets reads all exchanges of its election, so transactions of these
+ * kinds take turns. An invalid transaction may therefore stay in the pool some blocks longer, but the ledger
+ * rejects it if it is picked for a block.
  */
 import type { PoolEntry } from './entry.ts'
 import { MAX_RECHECKS } from './limits.ts'
 
 export class Rechecks {
-  /** For each entry the turn of its last check, or the turn in which it first waited. */
+  /** The value of `#turn` when each entry was last checked or, before any check, first seen. */
   readonly #turns = new WeakMap<PoolEntry, number>()
   #turn = 0
 
   /**
-   * Picks the entries to check after this block. Within a limited kind, the least recently checked go first.
+   * Picks the entries to check after this block. For the kinds in `MAX_RECHECKS`, the least recently checked
+   * entries go first.
    */
   due(entries: readonly PoolEntry[]): readonly PoolEntry[] {
     const due = entries.filter(({ transaction }) => !MAX_RECHECKS.has(transaction.kind))

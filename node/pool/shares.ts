@@ -1,22 +1,24 @@
 /**
  * Divides the pool's verified transactions into shares, so that no party takes all space in the pool or in
  * blocks. Each election has a share for its ballots, and each administrator, registrar, trustee and validator
- * has one. A transaction counts here only after its verification, because until then its author may be forged
- * (`arrivals.ts`).
+ * has a share for its transactions. A transaction counts towards a share only after its verification, because
+ * until then its author may be forged (`arrivals.ts`).
  *
  * An election has a second share for repeats: ballots whose voter has a waiting ballot or a recent final one
  * (`slots.ts`). So voters who vote again and again delay only each other, not another voter's first ballot.
  *
- * An administrator can invent any number of elections and trustees. So the shares of its elections form one
- * group, and the shares of their trustees another. Every other share is a group of its own.
+ * An administrator can create any number of elections and trustees. So the shares of its elections form one
+ * group, and the shares of those elections' trustees form a second group. Every other share is a group of its
+ * own.
  *
- * Space: a share may use up to ROOM_SHARE times the free space (Choudhury and Hahne, "Dynamic queue length
- * thresholds for shared-memory packet switches", 1998), and a group three times that. So a share leaves space
- * for other shares of its group, and a group for other groups.
+ * Space: a share may use up to ROOM_SHARE times as much space as is still free (Choudhury and Hahne, "Dynamic
+ * queue length thresholds for shared-memory packet switches", 1998), and a group three times as much as a
+ * share. So a share leaves space for other shares of its group, and a group for other groups.
  *
- * Blocks: the groups get equal parts of a block, and so do the shares inside a group, the oldest transaction
- * first. The group and the share that have waited longest begin with one transaction of any size, so that
- * each gets a turn even if a block has no space for all.
+ * Blocks: the groups get equal parts of a block, and the shares inside a group get equal parts of the group's
+ * part. In a share, the oldest transaction goes first. A block begins with one transaction of any size from
+ * the group and share that have waited longest. So every share eventually gets a turn, even if one block has
+ * no space for all shares.
  */
 import { assert, toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
@@ -32,18 +34,18 @@ export type AdministratorOf = (uuid: string) => Uint8Array | undefined
 /** Whether a ballot must wait for the next minute, or for an older ballot of its voter. */
 export type IsDeferred = (entry: PoolEntry) => boolean
 
-/** How the shares take turns. By default each turn is one transaction, and all transactions get one. */
+/** How the shares take turns. By default every transaction has the same cost and gets a turn. */
 export interface TurnRules {
   readonly costOf?: (entry: PoolEntry) => number
-  /** Whether the share's turns end before this transaction. */
+  /** Whether to leave out this transaction and all later transactions of its share. */
   readonly ends?: (entry: PoolEntry) => boolean
-  /** Whether a transaction gets a turn. If not, it costs its share nothing. */
+  /** Whether a transaction gets a turn. A skipped transaction costs its share nothing. */
   readonly wants?: (entry: PoolEntry) => boolean
 }
 
 /**
- * Whether a transaction of this size fits into the free space, and into the quota of a party that already
- * uses `own`.
+ * Whether a transaction of this size fits into the free space and into its party's quota. The quota is
+ * `times` the free space, and the party already uses `own` of it.
  */
 export function fits(
   own: Space | undefined,
@@ -74,7 +76,7 @@ interface Share {
   bytes: number
   /** Transactions that wait for a block, the oldest first. */
   readonly waiting: Line<PoolEntry>
-  /** The other shares that have used one of the group's turns while this share was first in the group. */
+  /** The shares that have used up one of the group's turns while this share was first in the group. */
   readonly passedBy: Set<string>
 }
 
@@ -111,7 +113,8 @@ export class PoolShares {
   }
 
   /**
-   * Divides places equally among the groups with ballots and their shares. Returns a share's unused places.
+   * Returns how many more ballots a share may have. `places` is divided equally among the groups that have
+   * ballots, and then among the shares of the group.
    */
   placesOf(name: string, groupName: string, places: number): number {
     const [share, group] = [this.#shares.get(name), this.#groups.get(groupName)]
@@ -144,8 +147,8 @@ export class PoolShares {
   }
 
   /**
-   * Returns the waiting transactions that a block may have invalidated: all but ballots of elections that
-   * still take ballots.
+   * Returns the waiting transactions that a block may have made invalid. These are all transactions except
+   * the ballots of elections that still accept ballots.
    */
   doubtful(takesBallots: (election: string) => boolean): readonly PoolEntry[] {
     const found: PoolEntry[] = []
@@ -160,13 +163,15 @@ export class PoolShares {
   /**
    * Moves the shares and groups that have had their turn to the end of the order. Call it before the
    * transactions are removed. A share has had its turn if its oldest transaction is among `ids`, and a group
-   * if its first share has. So small transactions that only filled up a block do not push back a large one
-   * that did not fit. Deferred ballots do not count, or their share could stay first forever.
+   * has had its turn if its first share has. So small transactions that only filled up a block do not push
+   * back a large one that did not fit. Deferred ballots are skipped when the oldest transaction is
+   * determined. Otherwise their share could stay first forever.
    *
-   * A party can give each node's pool a different oldest transaction and first share. So the shares in
-   * `named`, and their groups, have had their turn whatever this pool holds. But a named share moves its
-   * group only once while the same share is first. Otherwise a cheating proposer could keep that share
-   * waiting forever.
+   * A party can send different transactions to each node, so that the pools disagree about the oldest
+   * transaction and the first share. So the shares in `named`, which the block has served, count as having
+   * had their turn whatever this pool holds, and so do their groups. But each named share moves its group to
+   * the end only once, until the group's first share has had its own turn. Otherwise a cheating proposer
+   * could keep the first share waiting forever.
    */
   served(ids: ReadonlySet<string>, named: ReadonlyMap<string, Transaction> = new Map()): void {
     const moved = new Set<Group>()
@@ -225,7 +230,7 @@ export class PoolShares {
     return share
   }
 
-  /** Returns the name of a transaction's share. It differs from the names of all groups of ballots. */
+  /** Returns the name of a transaction's share. A share never has the same name as a group of ballots. */
   shareOf(transaction: Transaction, isRepeat = false): string {
     if (transaction.kind === 'ballot')
       return isRepeat ? `${transaction.ballot.uuid}/repeats` : transaction.ballot.uuid
@@ -245,7 +250,7 @@ export class PoolShares {
   }
 }
 
-/** Counts a transaction that begins (1) or ends (-1) to wait. */
+/** Counts a transaction that enters (`change` is 1) or leaves (-1) a share and its group. */
 function note(share: Share, { bytes }: PoolEntry, change: 1 | -1): void {
   share.count += change
   share.bytes += change * bytes.length

@@ -1,6 +1,6 @@
 /**
- * Tracks the verified transactions in each slot (`slotOf`). With unverified ones, a stranger could fill a
- * slot.
+ * Tracks the verified transactions in each slot (`slotOf`). Unverified transactions do not count, because a
+ * stranger could fill a slot with forgeries.
  */
 import { assert } from '../../core/base/index.ts'
 import { MINUTE_MS } from './admission.ts'
@@ -11,7 +11,10 @@ const NONE: readonly PoolEntry[] = []
 
 export class Slots {
   readonly #waiting = new Map<Slot, PoolEntry[]>()
-  /** The voters with a final ballot in the last block's minute, and in the minute before it. */
+  /**
+   * `#voters` has the voters with a final ballot in the last block's minute, and `#earlierVoters` those of
+   * the minute before.
+   */
   #voters = new Set<Slot>()
   #earlierVoters = new Set<Slot>()
   #minute = 0
@@ -32,7 +35,7 @@ export class Slots {
     return this.#waiting.has(voter) || this.#voters.has(voter) || this.#earlierVoters.has(voter)
   }
 
-  /** Notes the voters of a final block with this time. */
+  /** Records the voters who have a ballot in a final block. `time` is the block's time. */
   noteBlock(voters: readonly Slot[], time: number): void {
     const minute = Math.floor(time / MINUTE_MS)
     if (minute !== this.#minute) {

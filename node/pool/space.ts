@@ -1,13 +1,14 @@
 /**
  * Counts the space that the pool's transactions use, and decides whether another one fits.
  *
- * Each group (`shares.ts`) has a guaranteed minimum. While a group is below it, its next valid transaction
- * gets through the clients' line, into the pool, and into one of the next blocks, whatever other groups send.
+ * Each group (`shares.ts`) has a guaranteed minimum. While a group uses less than its minimum, its next valid
+ * transaction gets through the queue of clients, into the pool, and into one of the next blocks, whatever
+ * other groups send.
  *
- * Other groups can use up every common limit. So the minimum is in addition to these limits: in the line
- * (`submissions.ts`), a peer's budget (`rates.ts`), the verification (`arrivals.ts`, `verification.ts`) and
- * the pool. Slots and early ballots have no common limit, and blocks give each group a turn
- * (`candidates.ts`).
+ * Other groups can use up every limit that the groups have in common. So the minimum comes on top of each
+ * common limit: in the queue of clients (`submissions.ts`), in a peer's budget (`rates.ts`), in the
+ * verification (`arrivals.ts`, `verification.ts`) and in the pool. Slots and early ballots need no minimum
+ * because they have no common limit, and blocks give each group a turn (`candidates.ts`).
  *
  * Memory stays limited, because only the network's office holders have groups. A group exceeds its minimum by
  * at most one transaction, which may have any size.
@@ -51,14 +52,14 @@ export class PoolSpace {
     return this.#waiting
   }
 
-  /** Whether the common space has a place to verify one more transaction of this sender. */
+  /** Whether one more transaction of this sender can be verified without using a guaranteed minimum. */
   mayArrive(transaction: Transaction, size: number, from: Sender, isOurs: boolean): boolean {
     const left = this.#left(transaction)
     let { count, bytes } = left
     if (from !== undefined) {
-      // Ballots from other nodes take priority over those from clients. Otherwise proposals would name many
-      // transactions that other nodes do not have yet. These limits do not apply to this node's own
-      // transactions.
+      // Ballots from other nodes have a higher limit than ballots from clients (`isOurs`). Otherwise
+      // proposals would name many transactions that other nodes do not have yet. Neither limit applies to the
+      // transactions that this node makes itself.
       count = Math.min(count, isOurs ? this.limits.maxSubmitted : MAX_VERIFIER_JOBS)
       bytes = Math.min(bytes, MAX_VERIFYING_BYTES)
     }
@@ -66,7 +67,7 @@ export class PoolSpace {
     return this.arrivals.hasRoom(from, size, free) && this.shares.hasRoom(transaction, size, left)
   }
 
-  /** Whether a transaction of this group may be verified although the common space has no place for it. */
+  /** Whether a transaction may be verified on its group's guaranteed minimum, without common space. */
   mayArriveOnMinimum(group: string, from: Sender): boolean {
     return this.#hasLittle(group) && this.arrivals.hasMinimum(from, group, this.minimum)
   }
@@ -77,7 +78,7 @@ export class PoolSpace {
     return isRepeat ? { ...entry, isRepeat } : entry
   }
 
-  /** Whether a verified transaction has a place, in the common space or in the minimum of its group. */
+  /** Whether a verified transaction fits into the pool's common space or its group's guaranteed minimum. */
   mayWait({ transaction, bytes, isRepeat }: PoolEntry): boolean {
     const { shares } = this
     return (

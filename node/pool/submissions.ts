@@ -1,15 +1,17 @@
 /**
- * The line of clients that submit transactions. A node takes no more than the network makes final, so that
- * under overload all validators have verified the ballots of the next blocks. The other ballots wait in this
- * line. Their clients get the answer later, instead of sending the same ballots again and again.
+ * The queue of clients that submit transactions. A node admits ballots to its pool no faster than the network
+ * makes them final. So even under overload, all validators have verified a ballot before it is proposed.
+ * Ballots that are not admitted yet wait in this queue. Their clients get the answer later, instead of
+ * sending the same ballots again and again.
  *
  * Requests take turns with a few transactions each, so that a voter does not wait behind thousands of ballots
  * of one client.
  *
- * Gossip bypasses this line, and can use up the common places. The line then still admits ballots of shares
- * that are below their part of the places. While the verifier is busy, the line admits only guaranteed
- * minimums (`space.ts`). The transactions of one request keep their order. Each part goes to the pool in its
- * client's turn on the thread (`network/thread.ts`).
+ * Gossip bypasses this queue, and can use up the pool's places for ballots. The queue then still admits a
+ * ballot if its share (`shares.ts`) has less than an equal part of these places. While the verifier is busy,
+ * the queue admits only transactions within a guaranteed minimum (`space.ts`). The transactions of one
+ * request keep their order. They go to the pool only when it is the client's turn to use the main thread
+ * (`network/thread.ts`).
  */
 import type { OfferedTransaction, PeerName, Transport } from '../../network/index.ts'
 import type { Chain } from '../chain/chain.ts'
@@ -34,30 +36,30 @@ export interface SubmissionsDependencies {
   readonly transport?: Pick<Transport, 'takeTurn'>
 }
 
-/** A request in the line. */
+/** A client's request in the queue. */
 interface Waiting {
   readonly from: PeerName
   readonly batch: readonly OfferedTransaction[]
   /** When the request times out, by the monotonic clock. */
   readonly until: number
-  /** How many of the request's transactions the pool has got. `parts` has their outcomes. */
+  /** How many of the request's transactions were given to the pool so far. `parts` has their outcomes. */
   taken: number
   readonly parts: Promise<readonly PoolOutcome[]>[]
-  /** The claim of its next transaction, if the line has read it. */
+  /** The group and share that the request's next transaction claims. Undefined until the queue needs them. */
   claim: Claim | undefined
 }
 
 const BUSY: PoolOutcome = { code: 'busy', detail: 'the network gets more than it can process; try again' }
 
 /**
- * Maximum number of ballots that are verified at once: as many as the pool takes from one sender
- * (`arrivals.ts`).
+ * Maximum number of ballots that are verified at once. Equal to the number that the pool takes from one
+ * sender (`arrivals.ts`).
  */
 const MAX_VERIFYING = Math.floor((MAX_SUBMITTED_JOBS * ROOM_SHARE) / (ROOM_SHARE + 1))
 
 export class Submissions {
   readonly #dependencies: SubmissionsDependencies
-  /** Number of requests in the line. */
+  /** Number of requests in the queue. */
   #length = 0
   /** The requests that wait for a place, each with the function that wakes it. */
   readonly #sleeping = new Map<Waiting, () => void>()
@@ -76,8 +78,8 @@ export class Submissions {
   }
 
   /**
-   * Gives a client's transactions to the pool as soon as it has places. Returns their outcomes in order:
-   * `busy` if there was no place for too long.
+   * Gives a client's transactions to the pool as soon as the pool has places. Returns their outcomes in
+   * order. A transaction that found no place in time gets `busy`.
    */
   async take(
     batch: readonly OfferedTransaction[],
@@ -89,7 +91,8 @@ export class Submissions {
     const one: Waiting = { from, batch, until, taken: 0, parts: [], claim: undefined }
     this.#length += 1
     try {
-      // If a timer runs, earlier requests are still waiting.
+      // A running timer means that earlier requests are still waiting, and this request must not overtake
+      // them.
       let isServed = this.#timer === undefined && this.#serve(one)
       while (one.taken < batch.length && clock.monotonic() < until) {
         if (!isServed) await this.#sleep(one, signal)
@@ -103,22 +106,22 @@ export class Submissions {
     return [...outcomes, ...batch.slice(outcomes.length).map(() => BUSY)]
   }
 
-  /** Waits for the client's turn on the thread. Returns false if the client leaves first. */
+  /** Waits for the client's turn to use the main thread. Returns false if the request is cancelled first. */
   async #getsTurn(from: PeerName, signal: AbortSignal | undefined): Promise<boolean> {
     await this.#dependencies.transport?.takeTurn?.(from, 'transactions', signal).catch(() => undefined)
     return signal?.aborted !== true
   }
 
   /**
-   * Counts the free common places. Waiting drafts and rolls do not take a place, because they could keep
-   * voters out.
+   * Counts the pool's free places for clients' transactions. Waiting drafts and rolls are not counted as
+   * occupying a place, because they could otherwise keep voters out.
    */
   #places(): number {
     const { pool } = this.#dependencies
     return Math.min(this.#most - pool.ballots, MAX_VERIFYING) - pool.verifying
   }
 
-  /** Whether the next transaction of a request may come although the common places are used up. */
+  /** Whether a request's next transaction may enter the pool although the common places are used up. */
   #mayPass({ claim, from }: Waiting): boolean {
     const { pool } = this.#dependencies
     // An empty request or a malformed transaction needs no place.
@@ -136,13 +139,14 @@ export class Submissions {
       one.claim ??= next && pool.claimOf(next.bytes)
       if (!this.#mayPass(one)) return false
     }
-    // Verifying many at once costs less for each, so a request takes turns only if others wait.
+    // A large batch is cheaper to verify per ballot, so a request is split into turns only if other requests
+    // wait.
     const turn = this.#length === 1 ? one.batch.length : SUBMISSION_TURN
     const part = one.batch.slice(one.taken, one.taken + Math.max(1, Math.min(turn, places)))
     one.taken += part.length
     one.claim = undefined
     const outcomes = pool.addMany(part, one.from, true)
-    // `take` passes on a failure only when the request has left the line.
+    // Prevents an unhandled rejection: `take` awaits the outcomes only after the request has left the queue.
     outcomes.catch(() => undefined)
     one.parts.push(outcomes)
     return true
@@ -164,8 +168,8 @@ export class Submissions {
   }
 
   /**
-   * Schedules a check for free places. The timer only wakes requests, because it runs outside the peers'
-   * turns on the thread.
+   * Schedules a check for free places. The timer only wakes the requests and does not serve them, because
+   * serving must happen in a client's turn on the main thread.
    */
   #lookSoon(): void {
     const { clock } = this.#dependencies

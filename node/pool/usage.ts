@@ -1,4 +1,4 @@
-/** Counts the transactions and the bytes that each party uses of a limit, and their sum. */
+/** Counts how many transactions and bytes each party uses, and the totals of all parties. */
 
 /** A number of transactions, and their bytes. */
 export interface Space {
@@ -24,7 +24,7 @@ export class Usage<Party> {
     return this.#byParty.get(party)
   }
 
-  /** Counts a transaction that begins (1) or ends (-1) to use the limit. */
+  /** Adds a transaction to a party's usage (`change` is 1) or removes it (-1). */
   note(party: Party, size: number, change: 1 | -1): void {
     let own = this.#byParty.get(party)
     if (own === undefined) {

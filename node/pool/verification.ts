@@ -30,8 +30,8 @@ export interface Verification extends Pick<BallotOutcome, 'accelerator' | 'made'
 const VALID: Verification = { accelerator: 'none' }
 
 /**
- * Before this protocol version, the ledger can drop a `REPEATABLE` transaction and then accept it a second
- * time.
+ * Before this protocol version, the ledger can discard the effect of a `REPEATABLE` transaction and then
+ * accept the same transaction a second time.
  */
 const STEPS_VERSION = 4
 const REPEATABLE: ReadonlySet<TransactionKind> = new Set([
@@ -56,8 +56,9 @@ export interface Verifying<T> {
 }
 
 /**
- * Verifies the transactions that are not known to be valid: ballots in batches, others one after the other.
- * The chain remembers which of the others are valid. For ballots, it asks the pool.
+ * Verifies the transactions that are not known to be valid: ballots in batches, and other transactions one at
+ * a time. The chain remembers the valid transactions that are not ballots. It asks the pool which ballots are
+ * valid.
  */
 export function verifyEntries<T extends Pick<Held, 'entry' | 'minimumOf'>>(
   all: readonly T[],
@@ -70,8 +71,8 @@ export function verifyEntries<T extends Pick<Held, 'entry' | 'minimumOf'>>(
   const others: T[] = []
   for (const one of all) {
     const { transaction, id } = one.entry
-    // Gossip forwards the accelerator with its ballot, so it must be checked even if the ballot is known to
-    // be valid.
+    // Gossip forwards an accelerator with its ballot, so the accelerator must be checked even if the ballot
+    // is known to be valid.
     const isKnown = chain.isVerified(id) && one.entry.accelerator === undefined
     if (isKnown && !REPEATABLE.has(transaction.kind)) known.push(one)
     else if (transaction.kind === 'ballot') ballots.push(one)
@@ -116,7 +117,8 @@ async function verifyOther(
 }
 
 /**
- * Whether a transaction was final before, on a network whose ledger would accept a stranger's replay of it.
+ * Whether a transaction is a replay of one that is already final. Only checked under the protocol versions
+ * whose ledger would accept the replay.
  */
 async function isRepeated(
   { transaction: { kind }, hash }: PoolEntry,
@@ -125,7 +127,8 @@ async function isRepeated(
 ): Promise<boolean> {
   if (!REPEATABLE.has(kind) || protocolVersionAt(chain.state(), chain.height() + 1) >= STEPS_VERSION)
     return false
-  // This node's trustee must resend its parts if an older node has let a stranger drop them.
+  // Let this node's own trustee resend its mixing parts. It must do so if a stranger's replay through an
+  // older node has made the ledger discard them.
   if (kind === 'mixingPart' && from === undefined) return false
   return chain.isFinal(hash)
 }
@@ -146,8 +149,8 @@ async function verifyBallots(
   }
   let outcomes = await verifier.verify(jobs, 'normal')
   if (outcomes === 'busy' && usesMinimum) {
-    // These ballots count as arrivals while they wait, so ballots in the common space cannot take their
-    // places.
+    // Wait for the verifier instead of refusing ballots that use a guaranteed minimum. They count as being
+    // verified while they wait, so ballots in the common space cannot take their places.
     await verifier.room()
     outcomes = await verifier.verify(jobs, 'normal')
   }

@@ -32,7 +32,7 @@ import { NodeError } from '../error.ts'
 import { MAX_REPORTED_FAULTS } from './limits.ts'
 
 /**
- * Requests a check of every certificate and every index entry as well. `onHeight` is called after each
+ * Pass this option to check every certificate and every index entry as well. `onHeight` is called after each
  * height.
  */
 export interface Thorough {
@@ -65,7 +65,7 @@ export async function faultsOfChain(
     } catch (error) {
       const what = damageOf(error)?.replace(PREFIX, '')
       if (what === undefined) throw error
-      // The last block is checked twice.
+      // The last block is checked twice, so the same fault can be found twice.
       if (faults.has(what)) return
       count++
       if (faults.size < MAX_REPORTED_FAULTS) faults.add(what)
@@ -76,8 +76,8 @@ export async function faultsOfChain(
 }
 
 /**
- * Returns the message of an error that reports damaged data, or undefined for errors that a repair cannot
- * solve.
+ * Returns an error's message if the error reports damaged data. Returns undefined for other errors, which a
+ * repair cannot solve.
  */
 export function damageOf(error: unknown): string | undefined {
   const isDamage =
@@ -88,7 +88,7 @@ export function damageOf(error: unknown): string | undefined {
 
 type Look = (look: () => Promise<void>) => Promise<void>
 
-/** Returns the height of the chain. Rejects at the first fault, unless `look` collects the faults. */
+/** Checks the chain and returns its height. Rejects at the first fault, unless `look` collects the faults. */
 export async function checkChain(
   database: Database,
   trust: Trust,
@@ -139,7 +139,7 @@ async function checkEntries(
 ): Promise<void> {
   const stored = await store.block(height)
   await look(async () => {
-    // Without the validator sets, signatures cannot be checked. That error is reported only once.
+    // If the validator sets could not be loaded, skip the signatures. That fault was already reported once.
     if (stored === undefined || (rules !== undefined && !proveBlock(stored, rules).ok)) throw unsigned(height)
   })
   const block = stored && decodeWholeBlock(stored.block)
@@ -161,7 +161,10 @@ async function checkEntries(
     })
 }
 
-/** Returns the last block after checking that a quorum signed it. At height 0 the id is the network id. */
+/**
+ * Returns the last block's height and id, after checking that a quorum signed the block. At height 0 the id
+ * is the network id.
+ */
 export async function checkHead(
   store: ChainStore,
   trust: Trust,
@@ -200,7 +203,10 @@ async function checkState(
     throw damaged(`the stored state has not the root of block ${height}`)
 }
 
-/** The chain store's errors have the same prefix. A list of errors omits it. */
+/**
+ * The prefix of the messages about damage, the same as in the chain store's errors. `faultsOfChain` removes
+ * it from its list.
+ */
 const PREFIX = 'the database does not add up: '
 
 function damaged(what: string): NodeError {
@@ -223,8 +229,8 @@ export interface StoredSets {
 }
 
 /**
- * Loads the validator sets from the stored state. The state is not trusted, so the last block of each set
- * must announce the next set. Returns undefined otherwise.
+ * Loads the validator sets from the stored state. The state is not trusted, so this checks that the last
+ * block of each set is certified and announces the next set. Returns undefined if the check fails.
  */
 export async function storedSets(
   store: ChainStore,

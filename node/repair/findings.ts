@@ -45,8 +45,8 @@ export interface HomeFindings extends Partial<Omit<Findings, 'database'>> {
 }
 
 /**
- * Checks a database. If it can be opened, it stays open to prevent a daemon from starting, and the caller
- * must close it.
+ * Checks a database. A sound database is returned open, so that its lock keeps a daemon from starting. The
+ * caller must close it.
  */
 export async function lookAtDatabase(
   path: string,

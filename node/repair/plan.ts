@@ -1,28 +1,29 @@
 /**
- * Decides how to repair a home. This is a pure function, so that all cases can be read here. The first goal
- * is that the validator never contradicts a statement that it signed. The second is that it votes again as
- * soon as possible.
+ * Decides how to repair a home. This is a pure function, so that all cases are in one place. The "guards" are
+ * the journal and the last-signed record. A "barrier" is a last-signed record that forbids all signatures up
+ * to a height. The first goal is that the validator never contradicts a statement that it signed. The second
+ * is that it votes again as soon as possible.
  *
- * - The record is lost and the journal is sound: the record follows exactly from the journal
+ * - The last-signed record is lost and the journal is sound: the record follows exactly from the journal
  *   (`signed-slots.ts`).
  * - The journal is lost: the validator no longer knows which block it had prepared, and its next round change
- *   would have to carry that. So it must not sign again at any height where it may have voted. A barrier
- *   ensures this. A validator signs only at the height after its head, and the block before is durable when
- *   that height begins. So no statement is above the database's height + 1, or above a height that a sound
- *   guard names.
- * - Both are lost: it is unknown whether this database is the one that the validator used when it signed, or
- *   was fetched again since. A statement at h + 1 was signed on top of a block h to which a quorum had
+ *   would have to name that block. So it must not sign again at any height where it may have voted. A barrier
+ *   ensures this. A validator signs only at the height after its head, and the head is durable before that
+ *   height begins. So no statement is above the database's height + 1, or above a height that a sound guard
+ *   names.
+ * - Both guards are lost: the database may have been fetched again after the validator last signed, so its
+ *   height is not enough. A statement at h + 1 was signed on top of a block h to which a quorum had
  *   committed, and each validator in that quorum had block h - 1 in its database. Any quorum of other
- *   validators shares an honest one with that quorum [R1]. So at least one height that they show now is h - 1
- *   or more, and two above the highest one is enough. Therefore the barrier is two above our own database,
- *   which must have caught up with theirs.
+ *   validators shares an honest validator with that quorum [R1]. So at least one of them is now at height
+ *   h - 1 or more, and a barrier two above their highest height covers the statement. Therefore the barrier
+ *   is two above the height of our own database, which must have caught up with the other validators.
  * - The database is damaged: LevelDB recovers what it can. If the result is not a complete chain, it is set
  *   aside, and the node fetches the chain from the network. The database's height then no longer tells what
  *   was signed.
  *
- * A barrier means that the others must finalise its heights without this validator, which follows them as an
- * observer. If the others are fewer than a quorum, they could never do that. Then the operator must confirm
- * that they have no block above ours.
+ * The other validators must finalise the heights up to a barrier without this validator, which follows as an
+ * observer. If the other validators are fewer than a quorum, they could never do that. Then the operator must
+ * confirm that no other node has a block above our database's height.
  */
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
 import type { Findings } from './findings.ts'
@@ -30,7 +31,7 @@ import { barrierAt, slotText } from './signed-slots.ts'
 
 export interface PlanOptions {
   readonly canOthersGoOn: boolean
-  /** Whether the operator confirms that no node has a block above this database. */
+  /** Whether the operator confirms that no node has a block above this database's height. */
   readonly isAlone: boolean
   /** The highest height at which this validator may have signed, if the operator states one. */
   readonly signedUpTo: number | undefined
@@ -49,12 +50,12 @@ export type RepairStep =
       readonly isSilent: boolean
     }
   | { readonly act: 'mend-database' }
-  /** Lets this validator vote before the other restored ones (`recovery.ts`). */
+  /** Lets this validator vote before the other restored validators (`recovery.ts`). */
   | { readonly act: 'go-first' }
 
 /**
- * The steps of a repair, or why there is none. After a crash between two steps, the home is either safe or
- * refused by the daemon.
+ * The steps of a repair, or the reason why the home cannot be repaired as requested. After a crash between
+ * two steps, either the home is safe to run or the daemon refuses to start in it.
  */
 export type Plan =
   | { readonly ok: true; readonly steps: readonly RepairStep[] }
@@ -109,7 +110,8 @@ function planBarrier(findings: Findings, { canOthersGoOn, isAlone, signedUpTo }:
 }
 
 /**
- * Returns the highest height at which this validator may have signed, or undefined if the home cannot tell.
+ * Returns the highest height at which this validator may have signed, or undefined if the home's files do not
+ * show it.
  */
 function barrierHeight(findings: Findings, signedUpTo: number | undefined): number | undefined {
   const { journal, lastSigned } = findings
@@ -117,7 +119,8 @@ function barrierHeight(findings: Findings, signedUpTo: number | undefined): numb
     'height' in journal && journal.height !== undefined && journal.height > 0 ? journal.height : undefined
   const ofRecord = lastSigned.is === 'sound' ? (lastSigned.recorded?.slot.height ?? 0) : undefined
   const head = heightOf(findings)
-  // A journal below the head does not tell what was signed since.
+  // A journal whose height is below the chain's height does not show what the validator signed at later
+  // heights.
   const isJournalOfNow = ofJournal !== undefined && ofJournal >= (head ?? 0)
   const isKnown = isJournalOfNow || ofRecord !== undefined || signedUpTo !== undefined
   if (!isKnown && (head === undefined || head === 0)) return undefined
@@ -138,10 +141,11 @@ function isNewHome({ database, journal, lastSigned }: Findings): boolean {
 }
 
 /**
- * Whether a sound journal comes from an older backup. A journal begins at a height before the validator signs
- * there. So a record above the journal's height shows that the journal is outdated. If the record is lost, a
- * journal below the head is less reliable than the database, although the node may only have observed since.
- * If the record is sound, a journal below the head is no problem, because the node begins a new one.
+ * Whether a sound journal is outdated, because it comes from an older backup. The journal always reaches a
+ * height before the validator signs there, so it is outdated if the last-signed record is higher. If the
+ * record is lost, a journal below the chain's height counts as outdated, too, although the node may only have
+ * observed those heights. If the record is sound, a journal below the chain's height is no problem, because
+ * the node begins a new journal.
  */
 function isOutOfDate({ database, journal, lastSigned }: Findings): boolean {
   if (journal.is !== 'sound') return false

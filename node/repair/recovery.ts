@@ -1,33 +1,36 @@
 /**
  * Determines what a validator may have signed before its home was restored from a backup. The backup cannot
- * say this, because the old machine may have signed until it died. So the journal and the last-signed record
+ * show this, because the old machine may have signed until it died. So the journal and the last-signed record
  * ("guards") start locked (`restored-home.ts`): no height begins, and the key signs nothing. They unlock when
- * a quorum of the other validators has told its heights. This is safe for the following reasons:
+ * a quorum of the other validators has reported its heights. This is safe for the following reasons:
  *
  * - Let s be the last height at which the old home signed. It did so on top of block s - 1, to which a quorum
- *   had committed. Each honest validator in that quorum had signed at height s - 1, and had a durable record
- *   of it before.
+ *   had committed. Each honest validator in that quorum had signed at height s - 1, and had first made its
+ *   last-signed record durable.
  * - A validator answers only while its record is at most one height above its last block (`mayTellHeight`).
  *   So each of those honest validators answers with s - 2 or more, or not at all. This holds at any later
- *   time, even if it was restored or repaired itself.
- * - Any quorum of the others shares more than f validators with that quorum, so it includes an honest one
- *   [R1]. So the highest answer H is at least s - 2, and a record at H + 2 covers everything that was ever
- *   signed. Each answer includes a certificate, so no validator can claim too much.
+ *   time, even if the answering validator was itself restored or repaired.
+ * - Any quorum of the other validators shares more than f validators with that quorum, so it includes one of
+ *   those honest validators [R1]. So the highest answer H is at least s - 2, and a record at H + 2 covers
+ *   everything that was ever signed. Each answer includes a certificate, so no validator can claim a height
+ *   that the chain has not reached.
  * - The validator set may have changed since s. When this node knows of the change, its own chain has passed
  *   s, and its own height counts like an answer. An answer from a height whose validators this node does not
  *   know yet is ignored.
  *
- * The validator also stays silent for one further height, by a mark in the journal. The record does not cover
- * that height. So a statement of this key there can only come from the original home, if that still runs. It
- * stops this node (`../agreement/own-key.ts`) before the node signs anything.
+ * A mark in the journal keeps the validator silent for one further height, which the last-signed record does
+ * not cover. A statement with this key at that height can only come from the original home, if that home
+ * still runs. Hearing the statement stops this node (`../agreement/own-key.ts`) before the node signs
+ * anything.
  *
- * Many validators may be restored at once. If the others are then one short of a quorum, those silent heights
- * would never be finalised. Then one restored validator *goes first*, if its operator says so:
+ * Many validators may be restored at once. If the validators that still vote are then one short of a quorum,
+ * those silent heights would never be finalised. Then one restored validator *goes first*, if its operator
+ * says so:
  *
- * - All other validators that were not restored must have answered. Together with this one they are exactly a
- *   quorum, so every decision needs all of them. If a block became final that no node has any more, one of
- *   them committed to it and reports it in its round changes.
- * - It votes at H + 1, above the last round in which any node has heard it.
+ * - All other validators that were not restored must have answered. Together with this validator they are
+ *   exactly a quorum, so every decision needs all of them. If a block became final that no node has any more,
+ *   one of them committed to it and reports it in its round changes.
+ * - This validator votes at height H + 1, above the last round in which any node has heard it.
  */
 
 import {
@@ -66,8 +69,8 @@ export function mayTellHeight(last: SigningSlot | undefined, height: number): bo
 }
 
 /**
- * Whether a restored validator may go first. It needs quorum - 1 others, and every earlier quorum must
- * include one of them.
+ * Whether a restored validator may go first in a network of n validators. It asks only quorum - 1 other
+ * validators, so every earlier quorum must include at least one of them.
  */
 export function canGoFirst(n: number): boolean {
   return 2 * quorum(n) >= n + 2
@@ -120,7 +123,8 @@ export class Recovery {
   }
 
   /**
-   * Whether this validator goes first. In a network of two it always does, because it can ask only one other.
+   * Whether this validator votes before the other restored validators. In a network of two it always does,
+   * because it can ask only one other validator.
    */
   get #goesFirst(): boolean {
     const n = this.#validators.length
@@ -153,7 +157,10 @@ export class Recovery {
     return this.#mayWaitForRestored ? `${text}. ${OTHERS_RESTORED}` : text
   }
 
-  /** Whether only one more answer is needed. It may never come, if that validator is also restored. */
+  /**
+   * Whether exactly one more answer is needed. That answer may never come, if the missing validator was also
+   * restored.
+   */
   get #mayWaitForRestored(): boolean {
     return !this.#goesFirst && canGoFirst(this.#validators.length) && this.#answered === this.#needed - 1
   }
@@ -182,8 +189,8 @@ export class Recovery {
     if (certificate?.ok === false) return false
     // Without a certificate, the validator has no block yet.
     const height = certificate?.value.height ?? 0
-    // The validators of that height are known only after the blocks below it have arrived. The node is asked
-    // again then.
+    // Ignore the answer for now if this node does not know the validators of that height yet. The peer is
+    // asked again after the blocks below that height have arrived.
     if (!validatorSets.isCertain(height + 1)) return true
     if (
       certificate !== undefined &&
@@ -196,7 +203,7 @@ export class Recovery {
     const key = toHex(validators.keys[validator]!)
     const before = this.#heights.get(key)
     this.#heights.set(key, Math.max(height, before ?? 0))
-    // A validator has answered a second time, and one answer is still missing.
+    // Warn once if a validator has answered a second time while one answer is still missing.
     if (before !== undefined && this.#mayWaitForRestored && !this.#hasToldOfOthers) {
       this.#hasToldOfOthers = true
       const advice = OTHERS_RESTORED
@@ -223,8 +230,8 @@ export class Recovery {
   }
 
   /**
-   * Continues at the next height, above the last round in which this validator was heard. Undefined if it was
-   * heard at a later height.
+   * Returns where a validator that goes first starts to vote: at the height after `highest`, above the last
+   * round in which it was heard. Returns undefined if it was heard at an even later height.
    */
   #first(highest: number): VotingStart | undefined {
     const height = highest + 1
@@ -232,8 +239,9 @@ export class Recovery {
     if (heard === undefined || heard.height < height)
       return { recorded: barrierAt(highest), height, isSilent: false }
     if (heard.height > height) return undefined
-    // The first slot of the next round, with an empty hash. In the current round, the validator may have
-    // signed further statements that were lost.
+    // Start in the round after the one in which the validator was last heard, because it may have signed
+    // further statements in that round that were lost. The record gets the new round's first slot, with an
+    // empty hash.
     const slot = { height, round: heard.round + 1, step: 0 }
     return { recorded: { slot, hash: new Uint8Array(32) }, height, isSilent: false }
   }

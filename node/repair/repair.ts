@@ -1,8 +1,8 @@
 /**
- * `psephos repair`: checks a home's database, journal and last-signed record, describes what to do, and does
- * it. It deletes nothing and never forgets what was signed. It works only while no daemon runs in the home.
- * The database's lock ensures this. A database that cannot be opened has no lock, but a daemon cannot start
- * with it either.
+ * `psephos repair`: checks a home's database, journal and last-signed record, plans their repair, and carries
+ * out the plan. It deletes nothing and never forgets what was signed. It works only while no daemon runs in
+ * the home. The database's lock ensures this. A database that cannot be opened has no lock, but a daemon
+ * cannot start with it either.
  */
 
 import { quorum } from '../../consensus/index.ts'
@@ -56,7 +56,8 @@ async function look(options: RepairOptions): Promise<Repair> {
   const paths = dataPaths(home.directory)
   const { finding, database } = await lookAtDatabase(paths.database, home, thorough)
   try {
-    // A restored home has no guards. Unless the operator gives a height, the node asks the other validators.
+    // A restored home has no journal and last-signed record to check. Its node will ask the other validators
+    // for their heights, unless the operator passes `--signed-up-to` or `--alone`.
     const isMarked = await isRestored(paths)
     const doesAsk = isMarked && signedUpTo === undefined && !isAlone
     const store = database && (await openStoredChain(database, home.networkId))
@@ -65,8 +66,8 @@ async function look(options: RepairOptions): Promise<Repair> {
     const guards = signatory && (await lookAtGuards(paths, signatory))
     const n = (sets?.genesisAt((store?.height() ?? 0) + 1) ?? home.genesis).validators.length
     const canOthersGoOn = n - 1 >= quorum(n)
-    // Force a barrier for a restored home, even if its guards look sound or it looks new. Only a barrier
-    // removes the mark.
+    // Force a signing barrier for a restored home, even if the home looks sound or new. Only the step that
+    // writes a barrier removes the mark `data/restored`.
     const choices = { canOthersGoOn, isAlone, signedUpTo: signedUpTo ?? (isMarked ? 0 : undefined) }
     const plan =
       isFirst === true
@@ -85,8 +86,8 @@ async function look(options: RepairOptions): Promise<Repair> {
 }
 
 /**
- * Returns undefined without a validator key, because there is nothing to guard. Without a sound database, it
- * assumes the validators of the genesis file.
+ * Returns the data that is needed to derive this validator's signatures from its journal, or undefined
+ * without a validator key. If the database is not sound, assumes the validators of the genesis file.
  */
 function signatoryOf(
   { genesis, networkId, keys }: Home,
@@ -121,7 +122,8 @@ async function carryOut(
         await keepCopy(paths.lastSigned)
         return saveLastSigned(paths.lastSigned, step.recorded)
       case 'bar':
-        // The record is written first, because it is the stronger guard if the process crashes in between.
+        // Write the last-signed record before the journal. If the process crashes in between, the record
+        // alone is the better protection against signing twice.
         await keepCopy(paths.lastSigned)
         await saveLastSigned(paths.lastSigned, step.recorded)
         await keepCopy(paths.journal)

@@ -1,8 +1,8 @@
 /**
  * Keeps a restored home from signing. While the mark `data/restored` exists, it is unknown what the validator
- * signed last, and its guards (the journal and the last-signed record) are locked until `recovery.ts` finds
- * out. The mark is removed last, when both guards are on disk. So after a crash in between, the node asks the
- * other validators again.
+ * signed last, and its guards (the journal and the last-signed record) are locked until `recovery.ts` has
+ * determined it. The mark is removed only when both guards are on disk. So after a crash before that point,
+ * the node asks the other validators again.
  */
 import { rm } from 'node:fs/promises'
 import { MAX_HEIGHT, MAX_ROUND } from '../../consensus/index.ts'
@@ -34,14 +34,14 @@ export interface VotingStart {
   readonly isSilent: boolean
 }
 
-/** Returns a start at the height after the record, at which the validator stays silent. */
+/** Returns a start of voting at which the validator also stays silent for the height after the record. */
 export function afterSilence(recorded: SignedSlot): VotingStart {
   return { recorded, height: recorded.slot.height + 1, isSilent: true }
 }
 
-/** Guards that stay locked until it is known what this validator may have signed. */
+/** A journal and last-signed record that are locked until it is known what this validator may have signed. */
 export interface LockedGuards extends Guards {
-  /** Whether the operator has decided that this validator votes before the other restored ones. */
+  /** Whether the operator has decided that this validator votes before the other restored validators. */
   readonly goesFirst: boolean
   open(start: VotingStart): Promise<void>
 }
@@ -55,7 +55,7 @@ export function lockGuards(make: (start: VotingStart) => Promise<Guards>, goesFi
   return {
     goesFirst,
     journal: {
-      // Above the height of every chain, so that no height begins.
+      // While locked, the journal reports a height above every chain, so that the runner begins no height.
       height: () => guards?.journal.height() ?? MAX_HEIGHT,
       records: () => guards?.journal.records() ?? [],
       append: (record) => journal().append(record),
@@ -79,13 +79,14 @@ export function lockGuards(make: (start: VotingStart) => Promise<Guards>, goesFi
 }
 
 /**
- * Creates the locked guards of a restored home. When they unlock, the new record covers everything that may
- * have been signed, and the journal begins after it.
+ * Creates the locked journal and last-signed record of a restored home. When they unlock, the new record
+ * covers everything that may have been signed, and the journal begins after the record.
  */
 export async function restoredGuards(paths: DataPaths): Promise<LockedGuards> {
   return lockGuards(
     async (start) => {
-      // An attempt before a crash may have left a record, and the record must never go back.
+      // An unlock that a crash interrupted may have left a higher record. Keep it, because the record must
+      // never go back.
       const known = (await readLastSigned(paths.lastSigned))?.recorded
       const isHigher = known !== undefined && compareSlots(known.slot, start.recorded.slot) > 0
       const { recorded, height, isSilent } = isHigher ? afterSilence(known) : start
@@ -107,12 +108,15 @@ export function isRestored({ restored }: DataPaths): Promise<boolean> {
   return exists(restored)
 }
 
-/** Durably records the operator's decision that this validator votes before the other restored ones. */
+/** Durably records the operator's decision that this validator votes before the other restored validators. */
 export async function markFirst({ goesFirst }: DataPaths): Promise<void> {
   await systemFiles.replace(goesFirst, utf8('Goes first of the validators that were restored.\n'))
 }
 
-/** Removes the marks when both guards are on disk. */
+/**
+ * Removes the files that mark a home as restored. Call it only when the journal and the last-signed record
+ * are on disk.
+ */
 export async function unmarkRestored({ restored, goesFirst, data }: DataPaths): Promise<void> {
   await rm(restored, { force: true })
   await rm(goesFirst, { force: true })

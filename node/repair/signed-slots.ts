@@ -1,6 +1,6 @@
 /**
- * Determines the last statement that a validator may have signed: from its journal, or as a barrier above all
- * statements.
+ * Determines the last statement that a validator may have signed. It is either derived from the journal, or
+ * replaced by a barrier that lies above all possible statements.
  */
 
 import {
@@ -32,8 +32,8 @@ export interface Signatory {
 }
 
 /**
- * Returns a record that forbids all signatures up to and including a height: its last slot, with an empty
- * hash.
+ * Returns a last-signed record that forbids all signatures up to and including a height. The record has the
+ * height's last slot and an empty hash.
  */
 export function barrierAt(height: number): SignedSlot {
   assert(Number.isSafeInteger(height) && height >= 0, 'a barrier is at a height')
@@ -42,10 +42,11 @@ export function barrierAt(height: number): SignedSlot {
 
 /**
  * Derives the last-signed record from a sound journal. The result is exact, because all inputs that led to a
- * statement were durable before it was signed. So a replay requests every statement that was signed, and
- * otherwise only those that were about to be. The validator signs nothing more below the journal's height.
+ * statement were durable before it was signed. So replaying the journal yields every statement that was
+ * signed, and otherwise only statements that were about to be signed. The validator signs nothing more below
+ * the journal's height.
  *
- * Returns undefined if a record was not written by a runner. If the validators of that height are only
+ * Returns undefined if a journal record cannot be decoded. If the validators of the journal's height are only
  * assumed, and a signature shows that the assumption is wrong, everything at that height counts as signed.
  */
 export function signedAccordingTo(

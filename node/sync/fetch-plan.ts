@@ -1,11 +1,11 @@
 /**
- * Decides which blocks to request from which peer, as a function of the blocks that are here, the requests in
+ * Decides which blocks to request from which peer, based on the blocks that have arrived, the requests in
  * progress, and the heights that peers claim. Blocks are imported in order, so the lowest missing heights
  * come first. Each range goes to one peer, and each peer has one range at a time.
  *
- * The next height to import has a request slot of its own, so that neither slow peers nor a full buffer can
- * block it. If it does not arrive in time, a second peer gets the same range. That happens sooner if this
- * node has nearly caught up, because the others may need its vote.
+ * The next block to import is exempt from the limits on requests, so that neither slow peers nor a full
+ * buffer can hold it up. If that block does not arrive in time, a second peer is asked for the same range.
+ * The wait is shorter if this node has nearly caught up, because the other validators may need its vote.
  */
 import {
   SYNC_BATCH_BLOCKS,
@@ -68,7 +68,7 @@ export function planFetches(view: FetchView): readonly FetchRange[] {
     let to = from + 1
     while (to < from + SYNC_BATCH_BLOCKS && to <= last && isWanted(to)) to++
     const end = give(from, to)
-    // No free peer has this height, so none has a higher one.
+    // No free peer has this height, so no free peer has a higher one either.
     if (end === undefined) break
     from = end
   }
@@ -80,8 +80,8 @@ function lateRange({ head, nowMs, free, underWay, hasArrived }: FetchView): Fetc
   if (hasArrived(head + 1)) return undefined
   const awaited = underWay.filter(({ from, to }) => from <= head + 1 && head + 1 < to)
   const [only] = awaited
-  // One peer that claims a near height is enough, so that a faulty peer cannot lengthen the wait by claiming
-  // a high one.
+  // The node counts as nearly caught up if any one peer claims a height near ours. So a faulty peer cannot
+  // lengthen the wait by claiming a far higher height.
   const isNear = free.some(({ height }) => head < height && height <= head + SYNC_NEAR_BLOCKS)
   const waitMs = isNear ? SYNC_GRACE_MS : SYNC_HEDGE_MS
   return awaited.length === 1 && only !== undefined && nowMs - only.sinceMs >= waitMs ? only : undefined

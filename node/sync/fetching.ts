@@ -1,13 +1,13 @@
 /**
  * Fetches missing blocks: requests ranges from several peers at once (`fetch-plan.ts` decides which),
  * verifies certificates as blocks arrive, and imports the blocks in order. The buffer holds only blocks that
- * a quorum has signed. The proofs of their ballots are accepted on that certificate for now and verified
- * later (`recheck.ts`).
+ * a quorum has signed. The proofs of their ballots are accepted on the strength of the certificates for now
+ * and verified later (`recheck.ts`).
  *
- * A peer that sends a wrong block is disconnected. If a peer sends nothing, or less than it claims, the node
- * lowers the height that it assumes for the peer. If another peer delivers a peer's range first, the slow
- * peer is not asked for a while. In all cases another peer gets the range. The node stops reading an answer
- * after BLOCKS_TIMEOUT_MS, so that a slow peer cannot keep its range.
+ * A peer that sends a wrong block is disconnected. If a peer sends nothing, or fewer blocks than it claims to
+ * have, the node lowers the height that it assumes for the peer. If another peer delivers a peer's range
+ * first, the slow peer is not asked for a while. In all cases another peer gets the range. The node stops
+ * reading an answer after BLOCKS_TIMEOUT_MS, so that a slow peer cannot keep its range.
  */
 import { type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -55,7 +55,8 @@ export class Fetching {
   #heldBytes = 0
   #highestProven = 0
   /**
-   * When the node started, or a fetched block last showed that it is behind. Peers' claims never change it.
+   * When the node started, or when a fetched block last showed that the node is behind. Peers' claims of
+   * heights never change this time.
    */
   #behindAt = 0
   #isBehind = false
@@ -64,7 +65,7 @@ export class Fetching {
    * not requested.
    */
   #unknownFrom = Number.POSITIVE_INFINITY
-  /** Aborted to wake the loop. */
+  /** Aborted to wake the loop in `run`. */
   #news = new AbortController()
   #failure: { readonly error: unknown } | undefined
 
@@ -77,19 +78,23 @@ export class Fetching {
     this.#behindAt = this.#dependencies.clock.monotonic()
   }
 
-  /** Plans again, because the chain has grown or a peer claims a higher block. */
+  /** Makes `run` plan its requests again. Call when the chain has grown or a peer claims a higher block. */
   wake(): void {
     this.#news.abort()
   }
 
-  /** Whether claims of higher blocks are still a reason to count as catching up. */
+  /**
+   * Whether a peer's claim of higher blocks is enough for this node to count as catching up. That holds for
+   * `BLOCKS_TIMEOUT_MS` after the start, or after a fetched block last showed that the node is behind.
+   */
   get mayBeBehind(): boolean {
     return this.#dependencies.clock.monotonic() - this.#behindAt < BLOCKS_TIMEOUT_MS
   }
 
   /**
-   * Whether certificates have proved that this node lacks blocks. It stays true until all proven blocks are
-   * here. Claims and block times never prolong it, because a faulty validator can choose both.
+   * Whether certificates have proved that this node lacks blocks. Stays true until the node has imported all
+   * blocks whose certificates it has verified. Claimed heights and block times never keep it true, because a
+   * faulty validator can choose those freely.
    */
   get isBehind(): boolean {
     if (this.#hasAllProven()) this.#isBehind = false
@@ -130,7 +135,8 @@ export class Fetching {
       for (const { done } of this.#underWay.values()) done.abort()
       await Promise.all(tasks)
       this.#arrived.clear()
-      // Do not wait for a dropped block, because a faulty validator may be the only one with its certificate.
+      // Forget the height of the discarded blocks. The node must not wait for them, because a faulty
+      // validator may be the only peer with their certificates.
       this.#highestProven = 0
       this.#heldBytes = 0
     }
@@ -147,8 +153,8 @@ export class Fetching {
   }
 
   /**
-   * Notes whether an imported block shows that this node is behind. A gap of one recent block does not count.
-   * Otherwise a peer could keep a node from voting by relaying each new block.
+   * Records whether an imported block shows that this node is behind. Lacking only one recent block does not
+   * count. Otherwise a peer could keep the node from voting by relaying each new block to it.
    */
   #noteProgress(): void {
     const { chain, clock } = this.#dependencies
@@ -158,8 +164,8 @@ export class Fetching {
   }
 
   /**
-   * Fetches a peer's block at the height of our head. Rejects with `fork` if a quorum has signed a different
-   * block there.
+   * Fetches a peer's block at the height of our last block. Rejects with `fork` if the peer's block differs
+   * from ours and a quorum has signed it.
    */
   async compare(peer: PeerName, signal: AbortSignal): Promise<void> {
     const { chain, clock } = this.#dependencies
@@ -176,7 +182,7 @@ export class Fetching {
     if (this.#options.validatorSets.isCertain(this.#unknownFrom)) this.#unknownFrom = Number.POSITIVE_INFINITY
     const free = standings.above(head).filter(({ peer }) => !this.#underWay.has(peer))
     const isKept = ({ peer }: { readonly peer: PeerName }): boolean => transport.isKept?.(peer) === true
-    // If a kept peer has the next block, ask it even though strangers were asked already.
+    // If a kept peer has the next block, ask that peer even if strangers were already asked for the block.
     const counts = (range: UnderWay): boolean => range.from > head + 1 || isKept(range) || !free.some(isKept)
     return planFetches({
       head,
@@ -218,7 +224,8 @@ export class Fetching {
         timer.cancel()
         timer = startTimer()
         const proven = this.#prove(chunk, range.from)
-        // If the validators of the requested height are known, the peer has sent a block of another height.
+        // `unknown-set` is excused only if this node does not know the validators of the requested height
+        // yet. Otherwise it means that the peer has sent a block of another height.
         const isEarly = !this.#options.validatorSets.isCertain(range.from)
         if (!proven.ok && proven.error.code === 'unknown-set' && isEarly) {
           this.#unknownFrom = Math.min(range.from, this.#unknownFrom)
@@ -246,8 +253,8 @@ export class Fetching {
     if (range.from === to && clock.monotonic() - range.sinceMs < SYNC_HEDGE_MS) standings.served(peer)
     if (range.from === to || done.signal.aborted || signal?.aborted === true) return
     if (range.from === first) standings.avoid(peer, SYNC_PATIENCE_MS)
-    // A peer also ends an answer when it reaches the size limit. Only a shorter answer shows that it has no
-    // more blocks.
+    // A peer also ends its answer at the size limit. So only an answer well below that limit shows that the
+    // peer has no more blocks.
     if (bytes <= SYNC_RANGE_BYTES - MAX_BLOCK_BYTES) standings.showed(peer, range.from - 1)
   }
 
@@ -270,7 +277,10 @@ export class Fetching {
     if (height <= chain.height() + 1) this.#news.abort()
   }
 
-  /** Removes the blocks that the chain has passed. If one contradicts the head, the node stops. */
+  /**
+   * Removes buffered blocks at heights that the chain already has. Stops the node if one of them differs from
+   * the chain's last block at the same height.
+   */
   async #dropOld(): Promise<void> {
     const { chain } = this.#dependencies
     for (const [height, block] of this.#arrived) {
@@ -282,7 +292,10 @@ export class Fetching {
     this.#endOvertaken()
   }
 
-  /** Ends requests whose blocks have all arrived from other peers. A late peer is not asked for a while. */
+  /**
+   * Cancels requests whose blocks have all arrived from other peers. If a cancelled request was overdue, its
+   * peer is not asked for a while.
+   */
   #endOvertaken(): void {
     const { chain, clock, standings } = this.#dependencies
     for (const { peer, from, to, sinceMs, done } of this.#underWay.values()) {

@@ -5,57 +5,75 @@ import { MAX_BLOCKS_ANSWER_BYTES } from '../peers/limits.ts'
 
 /** How often peers are asked for their height. A block that gossip lost is noticed after this time. */
 export const STATUS_INTERVAL_MS = 2000
-/** Maximum kept peers that are asked in each round. As many other peers are asked, too. */
+/**
+ * Maximum number of kept peers that are asked for their height in each round of requests. The same maximum
+ * applies separately to all other peers.
+ */
 export const MAX_STATUS_PEERS = 16
-/** How long a starting validator waits for a quorum's answers. Then it goes on with the peers it reaches. */
+/**
+ * How long a starting validator waits for a quorum to report its heights. After that, it continues with the
+ * peers that it can reach.
+ */
 export const START_WAIT_MS = 3000
 /** How often a starting validator asks for heights. */
 export const START_STATUS_INTERVAL_MS = 200
-/** How long a peer that has never told its height is not asked again. Most such peers are clients. */
+/**
+ * How long the node waits before it again asks a peer that has never reported its height. Most of these peers
+ * are clients.
+ */
 export const STATUS_SILENCE_MS = 30_000
 /** How long the node waits for a peer's answer about its height. */
 export const STATUS_TIMEOUT_MS = 2000
 /** How long the node waits for the next block of an answer. */
 export const BLOCKS_TIMEOUT_MS = 10_000
-/** How long a block may take by gossip before the node requests it. */
+/** How long the node waits for a missing block to arrive by gossip before it requests the block. */
 export const SYNC_GRACE_MS = 300
-/** Maximum blocks in one request, within the network's limit. */
+/** Maximum number of blocks in one request. It must not exceed the limit of the `blocks` protocol. */
 export const SYNC_BATCH_BLOCKS = 64
 /**
- * Maximum bytes accepted in one answer: as many as a peer sends (`MAX_BLOCKS_ANSWER_BYTES`). The node
- * requests the rest again, from any peer.
+ * Maximum bytes accepted in one answer. Equal to the most that an honest peer sends
+ * (`MAX_BLOCKS_ANSWER_BYTES`). The node requests the rest of the range again, from any peer.
  */
 export const SYNC_RANGE_BYTES: number = 16 * MIB
 /**
- * Maximum ranges of blocks fetched at once, each from a different peer. One more is allowed for the next
- * height, because all others wait for it.
+ * Maximum number of ranges of blocks that are fetched at once, each from a different peer. One extra range is
+ * allowed if it has the next block to import, because all later blocks wait for that block.
  */
 export const SYNC_RANGES = 4
 /** Maximum bytes of blocks that wait for earlier blocks: room for all requested ranges. */
 export const SYNC_BUFFER_BYTES: number = SYNC_RANGES * SYNC_RANGE_BYTES
 /**
- * How far above the head blocks are requested: two ranges for each peer. This keeps the buffer short when
- * blocks are small.
+ * How many blocks above the chain's height may be requested: two batches for each of the `SYNC_RANGES` peers.
+ * This limits the number of buffered blocks when blocks are small.
  */
 export const SYNC_WINDOW_BLOCKS: number = 2 * SYNC_RANGES * SYNC_BATCH_BLOCKS
 /**
- * How long the node waits for the next range before it asks a second peer, so that one slow peer does not
- * delay the rest.
+ * How long the node waits for the next range of blocks before it asks a second peer, so that one slow peer
+ * does not delay the import.
  */
 export const SYNC_HEDGE_MS = 3000
-/** A node that lacks at most this many blocks waits only SYNC_GRACE_MS, because a round may need its vote. */
+/**
+ * If a node lacks at most this many blocks, it asks a second peer after `SYNC_GRACE_MS` instead of
+ * `SYNC_HEDGE_MS`, because the current round may need its vote.
+ */
 export const SYNC_NEAR_BLOCKS = 4
-/** How often a validator asks for heights while a height that has begun is not final. */
+/** How often a validator asks peers for their heights while the current height is not final. */
 export const OVERDUE_STATUS_INTERVAL_MS = 500
-/** Maximum kept peers that are asked each time a height is overdue. As many other peers are asked, too. */
+/**
+ * Maximum number of kept peers that are asked in each `OVERDUE_STATUS_INTERVAL_MS`. The same maximum applies
+ * separately to all other peers.
+ */
 export const OVERDUE_STATUS_PEERS = 4
 /** How often sync logs its progress. */
 export const SYNC_PROGRESS_MS = 5000
-/** How long a peer is not asked again if it sent a wrong block or another peer delivered its range first. */
+/**
+ * How long a peer is not asked for blocks after it has sent a wrong block, or after another peer has
+ * delivered its overdue range.
+ */
 export const SYNC_AVOID_MS = 30_000
-/** How long a peer that did not deliver is not asked again. */
+/** How long a peer is not asked for blocks after it has answered a request without any block. */
 export const SYNC_PATIENCE_MS = 2000
-/** Maximum peers whose heights are remembered. */
+/** Maximum number of peers whose heights are remembered. */
 export const MAX_KNOWN_PEERS = 1024
 
 /**

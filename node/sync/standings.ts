@@ -1,7 +1,7 @@
 /**
- * Remembers the height of each peer, and which peers not to ask for a while. The height is the peer's last
- * claim. It is lowered if the peer does not deliver the blocks, so that the node does not wait for a peer
- * because of its claim alone.
+ * Remembers the height of each peer, and which peers not to ask for a while. A peer's height is the last
+ * height that it claimed. The height is lowered if the peer does not deliver the blocks, so that a false
+ * claim cannot keep the node waiting.
  */
 import { RecentMap } from '../../core/base/index.ts'
 import type { PeerName, Transport } from '../../network/index.ts'
@@ -13,23 +13,25 @@ interface Standing {
   /** The peer is not asked for blocks before this time. All times here are of the monotonic clock. */
   readonly avoidedUntil: number
   /**
-   * When the peer was last asked for blocks, or else first seen. The peer that has waited longest is next.
+   * When the peer was last asked for blocks or, if never, when it was first seen. The peer that has waited
+   * longest is asked next.
    */
   readonly askedAt: number
   /** Whether the peer delivered all blocks of its last request in time. Such peers are preferred. */
   readonly hasServed: boolean
   /**
-   * How far the peer's clock was at least ahead of ours at its last status; negative if it was behind. 0 if
-   * the duration of the request explains the difference.
+   * How far the peer's clock was ahead of ours at its last status, at least. Negative if the peer's clock was
+   * behind. 0 if the duration of the request explains the difference.
    */
   readonly clockLeadMs?: number
   /**
-   * The times of the first and last answer in the peer's current run of answers. Absent after a missed one.
+   * When the peer's current unbroken series of status answers began, and when its last answer came. Absent
+   * after a missed answer.
    */
   readonly answers?: { readonly since: number; readonly last: number } | undefined
   /**
-   * A peer that never answered is not asked for its status before this time. Most such peers are clients,
-   * which do not answer.
+   * A peer that has never answered is not asked for its status again before this time. Most of these peers
+   * are clients.
    */
   readonly silentUntil: number
 }
@@ -80,7 +82,8 @@ export class Standings {
     const clockLeadMs = time > now ? time - now : Math.min(0, time - askedAt)
     const last = this.#clock.monotonic()
     const before = this.#of(peer).answers
-    // After a long gap the run of answers begins anew, because a disconnected peer is not asked.
+    // After a long gap, begin a new series of answers. The peer was probably disconnected, and so was not
+    // asked and could not miss an answer.
     const isAgain = before !== undefined && last - before.last <= STATUS_SILENCE_MS
     this.#change(peer, { height, clockLeadMs, answers: { since: isAgain ? before.since : last, last } })
   }
@@ -90,14 +93,17 @@ export class Standings {
     this.#change(peer, this.hasAnswered(peer) ? { answers: undefined } : { silentUntil })
   }
 
-  /** Records that a peer named a height as final. Returns false if this was known. */
+  /**
+   * Records a peer's claim that a height is final. Returns false if the peer has already claimed that height
+   * or a higher one.
+   */
   claims(peer: PeerName, height: number): boolean {
     if (height <= this.#of(peer).height) return false
     this.#change(peer, { height })
     return true
   }
 
-  /** Assumes that every peer has a height that a quorum has finalised. */
+  /** Assumes that every connected peer has reached this height, which a quorum has finalised. */
   claimForAll(height: number): void {
     for (const peer of this.#connected()) this.claims(peer, height)
   }
@@ -121,9 +127,9 @@ export class Standings {
   }
 
   /**
-   * Lists the connected peers above a height that may be asked for blocks. Kept peers come first, because
-   * strangers can claim a height with any number of peer ids. Next are peers that delivered their last
-   * request, then the peers that have waited longest.
+   * Lists the connected peers that claim more than `height` and may be asked for blocks. Kept peers come
+   * first, because a stranger can claim a height under any number of peer ids. Next are the peers that served
+   * their last request in full, then the peers that have waited longest.
    */
   above(height: number): readonly { readonly peer: PeerName; readonly height: number }[] {
     const now = this.#clock.monotonic()
@@ -147,7 +153,7 @@ export class Standings {
   }
 
   #change(peer: PeerName, change: Partial<Standing>): void {
-    // A new peer id joins the end of the line.
+    // A new peer counts as just asked, so that it goes behind the peers that have waited longer.
     const before = this.#peers.get(peer) ?? { ...UNKNOWN, askedAt: this.#clock.monotonic() }
     this.#peers.set(peer, { ...before, ...change })
   }

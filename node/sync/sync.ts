@@ -1,18 +1,19 @@
 /**
- * Catches up with the chain. It learns of higher heads from status requests, gossiped blocks, and consensus
+ * Catches up with the chain. It learns of missing blocks from status requests, gossiped blocks, and consensus
  * messages of later heights, and has the missing blocks fetched (`fetching.ts`). It relies only on blocks
  * that a quorum has signed. If a peer claims heights that it cannot deliver, the claim is dropped.
  *
  * A starting validator counts as catching up until it knows the heights of a quorum. After START_WAIT_MS it
  * goes on with the peers that it can reach, so that a new network can start. Later it counts as catching up
- * whenever certificates prove that it is behind, until it has those blocks. This only saves work. The journal
- * and the last-signed record are what prevents the validator from equivocating.
+ * whenever certificates prove that it is behind, until it has imported the certified blocks. Not voting while
+ * catching up only saves work. Safety does not depend on it, because the journal and the last-signed record
+ * prevent the validator from equivocating.
  *
- * Status requests and fetching run in separate loops, so that neither waits for the other's peers. A round of
- * status requests lasts at most STATUS_TIMEOUT_MS. Peers' claims delay the start only while
- * `Fetching.mayBeBehind` is true. A faulty validator can prolong that by supplying old blocks. So from
- * BLOCKS_TIMEOUT_MS after its start on, a validator votes whenever it has all proven blocks, even if it still
- * counts as catching up.
+ * Status requests and fetching run in separate loops, so that a slow peer in one loop does not delay the
+ * other loop. A round of status requests lasts at most STATUS_TIMEOUT_MS. Peers' claims of higher blocks
+ * delay a validator's start only while `Fetching.mayBeBehind` is true. A faulty validator can prolong that
+ * state by supplying old blocks. So once BLOCKS_TIMEOUT_MS have passed since its start, a validator votes
+ * whenever it has imported all certified blocks that it knows of, even if it still counts as catching up.
  */
 import { setMaxListeners } from 'node:events'
 import { quorum } from '../../consensus/index.ts'
@@ -38,10 +39,13 @@ import {
 } from './limits.ts'
 import { Standings } from './standings.ts'
 
-/** The parts of the node that sync drives. */
+/** The callbacks through which sync controls the other parts of the node. */
 export interface SyncListener {
   readonly onMayVote: (mayVote: boolean) => void
-  /** Called for each node that answers, to ask it anything else that this node needs before it votes. */
+  /**
+   * Called for each node that answers a status request. The callback can ask that node further questions that
+   * must be answered before this node votes.
+   */
   readonly onNode: (peer: PeerName, signal: AbortSignal) => Promise<void>
 }
 
@@ -53,16 +57,16 @@ export class Sync {
   readonly #stopping = new AbortController()
   #listener: SyncListener | undefined
   #startedAt = 0
-  /** Number of status rounds so far. If there are many peers, each round asks different ones. */
+  /** Number of rounds of status requests so far. If there are many peers, each round asks different peers. */
   #turns = 0
   #isStarting = true
-  /** Whether enough peers had answered, or the time was over, at the end of a round of status requests. */
+  /** Whether a round of status requests has ended with enough answers, or after `START_WAIT_MS`. */
   #hasAskedEnough = false
   #isCaughtUp = false
   #mayVote = false
   /** Running requests for a peer's block that differs from our head. */
   readonly #comparisons = new Map<PeerName, Promise<void>>()
-  /** Running status requests for an overdue height. */
+  /** Running status requests that `expectBlock` has sent. */
   readonly #overdueAsks = new Map<PeerName, Promise<void>>()
   #overdueTimer: Timer | undefined
   #waking = new AbortController()
@@ -82,7 +86,7 @@ export class Sync {
 
   start(listener: SyncListener): void {
     this.#listener = listener
-    // Each request adds a listener while it lasts, and the number of peers bounds them.
+    // Each running request adds an abort listener. The number of peers bounds the number of requests.
     setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
     this.#startedAt = this.#dependencies.clock.monotonic()
     this.#fetching.start()
@@ -142,8 +146,8 @@ export class Sync {
   }
 
   /**
-   * Records that a peer named a height as final. A single missing block is requested only if gossip does not
-   * bring it soon.
+   * Records a peer's claim that a height is final. If only one block is missing, it is requested only if
+   * gossip does not bring it soon.
    */
   noteHeight(peer: PeerName, height: number): void {
     const { chain, clock } = this.#dependencies
@@ -162,8 +166,9 @@ export class Sync {
   }
 
   /**
-   * Polls a few nodes for their heights until the next block is final here. Other validators may already have
-   * the block and so no longer vote at this height, and a faulty proposer does not announce it.
+   * Polls a few nodes for their heights until the next block is final on this node. The other validators may
+   * already have finalised the block and stopped voting at this height, and a faulty proposer may not
+   * announce it.
    */
   expectBlock(turn = 0): void {
     const { clock, transport } = this.#dependencies
@@ -240,7 +245,8 @@ export class Sync {
   async #askStatus(): Promise<void> {
     const { transport } = this.#dependencies
     const nodes = this.#isStarting ? transport.peers().map(({ id }) => id) : this.#standings.worthAsking()
-    // Kept peers take turns among themselves, so that strangers cannot make them wait.
+    // Pick kept peers and strangers separately, so that many strangers cannot delay the requests to kept
+    // peers.
     const isKept = (peer: PeerName): boolean => transport.isKept?.(peer) === true
     const groups = [nodes.filter(isKept), nodes.filter((peer) => !isKept(peer))]
     const turn = this.#turns++
@@ -275,7 +281,8 @@ export class Sync {
         this.#standings.answered(peer, status.value, askedAt)
         await this.#listener?.onNode(peer, signal)
         if (height > chain.height()) this.#wake()
-        // Either the peer lies or the chain has forked. The peer's block at this height shows which.
+        // The peer claims a different block at our height: either it lies or the chain has forked. Fetch its
+        // block to find out.
         if (height > 0 && height === chain.height() && !equalBytes(id, chain.state().head.id))
           this.#compare(peer)
       }

@@ -57,8 +57,8 @@ export interface Actor {
 }
 
 /**
- * The transaction, or why it cannot be created. `later`: try again. `other-seed`: an operator must act.
- * `refused`: the trustee must not create it.
+ * The result of creating a transaction. Refusals: `later` means try again, `other-seed` means that an
+ * operator must act, and `refused` means that the trustee must not create the transaction.
  */
 export type Act = Result<Transaction, ActRefusal>
 export type ActRefusal = Refusal<'later' | 'other-seed' | 'refused'>
@@ -218,8 +218,9 @@ class Part {
   }
 
   /**
-   * Returns this trustee's share of the key, the sum of the shares from all members, or else the first bad
-   * share. Returns undefined if a dealing is not available.
+   * Returns this trustee's share of the key, which is the sum of the shares that all members dealt to it. If
+   * one of the dealt shares is bad, returns the first bad one instead. Returns undefined if a dealing is not
+   * available.
    */
   async #ownShare(): Promise<bigint | BadShare | undefined> {
     const { members } = this.#ceremony
@@ -230,7 +231,8 @@ class Part {
       const { dealing } = member
       assert(dealing !== undefined, 'every member has dealt')
       const dealt = await this.#actor.transaction(dealing.transaction)
-      // Any peer may have sent the dealing, so it is compared with the root of its shares in the state.
+      // The dealing may come from an untrusted peer, so check its shares against their Merkle root in the
+      // state.
       if (dealt?.kind !== 'ceremonyDealing' || !equalBytes(sharesRoot(dealt.shares), dealing.sharesRoot))
         return undefined
       const { coefficients } = polynomialOf(member)
@@ -250,8 +252,8 @@ class Part {
   }
 
   /**
-   * Whether the dealer signed this dealing for these members. A quorum's certificate is not enough, because a
-   * complaint reveals a share.
+   * Whether the dealer itself signed this dealing for these members. A complaint reveals a share, so the
+   * trustee does not rely on a quorum's certificate alone.
    */
   #isDealers({ dealer, dealt }: BadShare): boolean {
     const { draft } = this.#record

@@ -1,16 +1,16 @@
 /**
  * Lets a trustee act only under one draft for each election, and answer each step of a ceremony only once
- * (T24). The record is on disk before an answer leaves the machine.
+ * (T24). Each answer is recorded on disk before it is sent.
  *
- * The secrets themselves are bound to the draft and the members (`trustee-secrets.ts`), which needs no
- * record. The record is needed for complaints, because a complaint opens a share of the real attempt. So a
- * trustee either complains or publishes its key share, and never complains once the election has opened by
- * its own clock.
+ * The secrets themselves are bound to the draft and the members (`trustee-secrets.ts`), and that protection
+ * needs no record. But a complaint reveals a share of the real attempt, so complaints do need the record. A
+ * trustee either complains or publishes its key share, never both. It never complains after the election has
+ * opened according to this machine's clock.
  *
- * Secrets of earlier releases are not bound to the draft. The first draft that this release sees for such an
- * election counts. A dealing or complaint reveals these secrets, and the earlier release did not record its
- * answers. So the trustee sends either only if its daemon has executed the chain, or if its operator allows
- * it.
+ * Secrets of earlier releases are not bound to the draft. For an election with these older secrets, the
+ * trustee keeps to the first draft that this release sees. A dealing or complaint reveals these secrets, and
+ * the earlier release did not record its answers. So the trustee sends a dealing or complaint only if its own
+ * daemon has executed the chain, or if its operator allows it.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -41,11 +41,11 @@ export class Answers {
   readonly #actor: Actor
   readonly #dependencies: Dependencies
   readonly #publicKey: Uint8Array
-  /** The hashes of the drafts that are on record with a finished ceremony. */
+  /** The hashes of the drafts whose ceremony is recorded as finished. */
   readonly #ended = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
-  /** The finished ceremonies in which this trustee's parts follow from its seed. */
+  /** The finished ceremonies in which this trustee's published keys were found to match its seed. */
   readonly #own = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
-  /** One lane for each file, so that reading and rewriting a record is atomic. */
+  /** Serialises the access to each file, so that reading and rewriting a record is atomic. */
   readonly #files = new Lanes()
 
   constructor(actor: Actor, dependencies: Dependencies) {
@@ -54,7 +54,10 @@ export class Answers {
     this.#publicKey = trusteePublicKey(actor.seed)
   }
 
-  /** Records an election's draft, and whether its ceremony is over. Refuses if another draft is on record. */
+  /**
+   * Records an election's draft, and whether its ceremony is over. Refuses if another draft of the election
+   * is already recorded.
+   */
   async note(record: ElectionRecord): Promise<Admitted> {
     if (record.phase === 'draft') return await this.#change(record, ok)
     const hash = toHex(draftHash(this.#actor.networkId, record))
@@ -64,7 +67,7 @@ export class Answers {
     return noted
   }
 
-  /** Refuses a shuffle or decryption unless the trustee made its key under this draft. */
+  /** Refuses a shuffle or decryption unless the trustee made its key for the election's present draft. */
   async admit(place: number, election: ElectionWithCeremony): Promise<Admitted> {
     const view = stepView(this.#actor.networkId, 'decryption', election)
     if (!this.#own.has(view) && attemptSecrets(this.#actor, place, election) === undefined) return OTHER_SEED
@@ -73,8 +76,8 @@ export class Answers {
   }
 
   /**
-   * Records an answer to a step of a ceremony, and returns it if it may be sent. Undefined if it waits for
-   * the operator.
+   * Records an answer to a step of a ceremony, and returns the answer if it may be sent. Returns undefined if
+   * the answer needs the operator's permission first.
    */
   async release(duty: Duty, election: ElectionWithCeremony, answer: Transaction): Promise<Act | undefined> {
     const { record, ceremony } = election
@@ -104,7 +107,7 @@ export class Answers {
     return isOwnChain || (await gate.allowsEarlierSecrets(record, view)) ? ok(next) : WAITS
   }
 
-  /** Changes the record of an election. Refuses if another draft is on record. */
+  /** Changes the record of an election's ceremony. Refuses if another draft of the election is recorded. */
   async #change(
     record: ElectionRecord,
     change: (

@@ -23,16 +23,16 @@ import type { Chain } from '../chain/chain.ts'
 import type { Pool } from '../pool/pool.ts'
 
 /**
- * A batch of tickets that trustees open (`core/ledger/tickets/ticket-batches.ts`): the certified records of
- * the election and of the exchange.
+ * A batch of tickets that the trustees must decrypt (`core/ledger/tickets/ticket-batches.ts`), with the
+ * certified records of its election and its exchange.
  */
 export interface OpenBatch {
   readonly election: ElectionRecord
   readonly batch: TicketBatch
   readonly exchange: ElectionWithCeremony
   /**
-   * Whether the exchange counts for the election. Before protocol version 4, the ledger also takes tickets of
-   * other exchanges.
+   * Whether the batch's exchange is one that counts for the election. Before protocol version 4, the ledger
+   * also accepts tickets of exchanges that do not count.
    */
   readonly isCounting: boolean
 }
@@ -41,22 +41,24 @@ export interface TrusteeBoard {
   /** Returns the finalised elections in which this trustee may have a duty. */
   elections(): Promise<readonly ElectionWithCeremony[]>
   /**
-   * Returns the trustee's other elections whose ceremony is over, as of the last call of `elections`. Not
-   * needed if `isExecuted`.
+   * Returns the trustee's elections whose ceremony is over, as known after the last call of `elections`, so
+   * that the trustee can record their drafts. A board with `isExecuted` does not need this method.
    */
   resting?(): readonly ElectionRecord[]
   /**
-   * Returns the elections that are being decrypted, for a board whose `elections` can omit them for a while.
-   * The trustee keeps its work for them, but does not act on them.
+   * Returns all elections that are being decrypted. Needed only if `elections` can omit them for a while. The
+   * trustee keeps its background work for these elections, but acts only on the result of `elections`.
    */
   decrypting?(): readonly ElectionWithCeremony[]
-  /** Whether this machine has executed the chain, so that a quorum cannot show it a made-up state. */
+  /**
+   * Whether this machine has executed the chain itself. If so, a faulty quorum cannot show it a forged state.
+   */
   readonly isExecuted?: boolean
   /** Returns the batches of tickets in which this trustee may have a duty. */
   batches(): Promise<readonly OpenBatch[]>
   /**
-   * Checks on this machine whether the certified tally of a closed election is that of its valid ballots, and
-   * each shuffle follows from the one before.
+   * Checks on this machine that the certified tally of a closed election matches the election's valid
+   * ballots, and that each shuffle follows from the previous shuffle.
    */
   checkTally(election: ElectionWithCeremony, options: CheckOptions): Promise<TallyCheck>
   /** Returns a finalised transaction, checked against its id, or undefined if it is not available now. */
@@ -67,8 +69,8 @@ export interface TrusteeBoard {
 }
 
 /**
- * Creates the board of a daemon. A daemon executes the chain, so a tally is known to be right as soon as all
- * ballots' proofs are verified.
+ * Creates the trustee's board inside a daemon. The daemon executes the chain itself, so a tally is known to
+ * be correct as soon as the proofs of all ballots are verified.
  */
 export function createChainBoard({
   chain,

@@ -1,6 +1,6 @@
 /**
  * Keeps the transactions that an interrupted attempt at a duty has read, so that the next attempt reads only
- * the rest. A duty can need a thousand transactions, and any peer can fail to send one.
+ * the rest. A duty can need a thousand transactions, and each request to a peer can fail.
  */
 import { toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
@@ -15,7 +15,10 @@ export class Downloads {
     this.#actor = actor
   }
 
-  /** Makes an attempt at a duty. Its transactions stay in memory only if one was missing. */
+  /**
+   * Makes an attempt at a duty. Keeps the transactions that it has read only if a transaction was
+   * unavailable.
+   */
   attempt<T>(key: string, work: (actor: Actor) => Promise<T>): Promise<T> {
     const known = this.#interrupted.get(key) ?? new Map<string, Transaction>()
     this.#interrupted.delete(key)
@@ -28,7 +31,7 @@ export class Downloads {
     return work({ ...this.#actor, transaction })
   }
 
-  /** Forgets the transactions of all duties but these. */
+  /** Forgets the transactions of all duties whose key is not in `keys`. */
   keep(keys: ReadonlySet<string>): void {
     for (const key of this.#interrupted.keys()) if (!keys.has(key)) this.#interrupted.delete(key)
   }

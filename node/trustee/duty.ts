@@ -16,7 +16,10 @@ export interface Duty {
   readonly kind: 'key' | 'certificate' | 'commitment' | 'dealing' | 'share' | 'shuffle' | 'decryption'
   /** The trustee's index in the draft. */
   readonly place: number
-  /** Present if the ballots are mixed: the number of shuffles so far, and this trustee's final parts. */
+  /**
+   * Present if the ballots are mixed: the number of shuffles so far, and the parts of this trustee's shuffle
+   * or decryption that are already final.
+   */
   readonly mixing?: { readonly shuffles: number; readonly before: Publication | undefined }
 }
 
@@ -24,7 +27,7 @@ const DUTY_OF: Readonly<Record<Exclude<CeremonyStep, 'done'>, Duty['kind']>> = {
   certificates: 'certificate',
   commitments: 'commitment',
   dealings: 'dealing',
-  /** Check the dealt shares, then publish a key share or a complaint. */
+  /** In the step `keys`, a member checks the dealt shares, then publishes a key share or a complaint. */
   keys: 'share',
 }
 
@@ -36,7 +39,7 @@ export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): D
   return record.mixing?.turn === ownerOf(record.draft, ceremony, duty.place) ? duty : undefined
 }
 
-/** Like {@link dutyOf}, but also returns a shuffle that the election may need in a later turn. */
+/** Like {@link dutyOf}, but also returns the duty to shuffle if the trustee's turn may still come. */
 export function owedDutyOf(
   { record, ceremony }: ElectionWithCeremony,
   publicKey: Uint8Array,
@@ -48,8 +51,8 @@ export function owedDutyOf(
     const isKey = ceremony.step === 'dealings' && place < draft.mandatoryTrustees.length
     return { kind: isKey ? 'key' : DUTY_OF[ceremony.step], place }
   }
-  // The state has only one tally of an election, that of all finalised ballots, computed when the election
-  // closed (T22).
+  // The state has only one tally for an election. It covers all finalised ballots and was computed when the
+  // election closed (T22).
   const owner = phase === 'decrypting' ? ownerOf(draft, ceremony, place) : undefined
   if (owner === undefined) return undefined
   const isNeeded = neededOwners(record, ceremony).includes(owner)

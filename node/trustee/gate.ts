@@ -5,11 +5,11 @@
  * 2. This home has never decrypted another tally of the election. The decryption is recorded on disk before a
  *    partial decryption is created.
  * 3. The tally matches the valid ballots on the board: its sum, and the ciphertexts to mix, come from exactly
- *    the ballots that count. If trustees shuffle the ballots, each shuffle follows from the one before. The
- *    {@link TrusteeBoard} checks this itself.
+ *    the ballots that count. If trustees shuffle the ballots, each shuffle follows from the previous shuffle.
+ *    The {@link TrusteeBoard} checks this on this machine.
  * 4. At least as many voters voted as the operator's settings require, or the operator has allowed this
- *    tally. The operator must also allow it if the election closed before this home was restored from a
- *    backup, because decryptions after the backup are not on record. The operator is asked only about a
+ *    tally. The operator must also allow the tally if the election closed before this home was restored from
+ *    a backup, because decryptions after the backup are not on record. The operator is asked only about a
  *    checked tally, so that the number of voters in the question is true.
  *
  * A trustee that waits logs the reason once.
@@ -44,7 +44,7 @@ interface Dependencies {
   readonly board: Pick<TrusteeBoard, 'checkTally'>
   readonly decryptions: Decryptions
   readonly logger: Logger
-  /** Called when the decision may have changed without a new block. */
+  /** Called when the gate may now allow a decryption although no new block has arrived. */
   readonly onChange: () => void
 }
 
@@ -54,12 +54,12 @@ export class DecryptionGate {
   readonly #checks: TallyChecks
   readonly #told = new Map<string, string>()
   /**
-   * The decryptions that wait for the operator, by administrator: from its current pass, and its last
-   * complete one.
+   * The decryptions that wait for the operator, by administrator. `#found` collects them during the running
+   * pass over an administrator's duties, and `#waiting` has the result of the last complete pass.
    */
   readonly #found = new Map<string, WaitingDecryption[]>()
   readonly #waiting = new Map<string, readonly WaitingDecryption[]>()
-  /** One lane for each file, so that reading and rewriting a record is atomic. */
+  /** Serialises the access to each file, so that reading and rewriting a record is atomic. */
   readonly #files = new Lanes()
   #shown: string | undefined
   #isStopped = false
@@ -89,12 +89,15 @@ export class DecryptionGate {
     await this.#files.run('waiting', () => this.#show())
   }
 
-  /** Stops and forgets the checks of all tallies but those of these elections. */
+  /** Stops and forgets the checks of tallies, except for the given elections. */
   keepChecks(elections: readonly ElectionWithCeremony[]): void {
     this.#checks.keep(elections)
   }
 
-  /** Forgets the messages and waiting decryptions of all elections and administrators but these. */
+  /**
+   * Forgets the last log message of each election that is not in `uuids`, and the waiting decryptions of each
+   * administrator that is not in `administrators`.
+   */
   async keep(uuids: ReadonlySet<string>, administrators: ReadonlySet<string>): Promise<void> {
     for (const uuid of this.#told.keys()) if (uuid !== '' && !uuids.has(uuid)) this.#told.delete(uuid)
     for (const one of this.#waiting.keys()) if (!administrators.has(one)) this.#waiting.delete(one)
@@ -120,14 +123,14 @@ export class DecryptionGate {
     this.#found.get(toHex(administrator))?.push(waiting)
   }
 
-  /** Records a batch. Rejects if one of its tickets was opened in another batch, or if the disk fails. */
+  /** Records a batch of tickets. Rejects if a ticket was opened in another batch, or if the disk fails. */
   recordTickets(batch: TicketDecryption): Promise<void> {
     return this.#files.run('decrypted', () => this.#dependencies.decryptions.recordTickets(batch))
   }
 
   /**
-   * Records the decryption, and returns the shuffled ballots to decrypt with the tally; empty if none are
-   * mixed. Returns undefined if the trustee must wait.
+   * Records that the trustee decrypts this tally, and returns the shuffled ballots to decrypt with it. The
+   * list is empty if no ballots are mixed. Returns undefined if the trustee may not decrypt now.
    */
   async rowsToDecrypt(election: ElectionWithCeremony): Promise<MixedRows | undefined> {
     if (this.#isStopped) return undefined
@@ -135,7 +138,7 @@ export class DecryptionGate {
     const { uuid, closesAt } = election.record.draft
     const early = closesAt - clock.now()
     if (early > 0) {
-      // Clocks may differ by a few seconds, so this is no reason for a warning.
+      // Clocks may differ by a few seconds, so only a longer wait is logged as a warning.
       const level = early > TRUSTEE_RETRY_MS ? 'warn' : 'info'
       const fields = { closesAt: new Date(closesAt).toISOString() }
       this.#tell(
@@ -171,8 +174,8 @@ export class DecryptionGate {
   }
 
   /**
-   * Whether this home may open tickets of this exchange. If it was restored after the exchange, its operator
-   * must allow it.
+   * Whether this home may open tickets of the batch's exchange. If the home was restored from a backup after
+   * the exchange closed, it needs the operator's permission.
    */
   async allowsTickets({ election, batch, exchange }: OpenBatch): Promise<boolean> {
     const { draft } = election
@@ -183,7 +186,7 @@ export class DecryptionGate {
     const { networkId, publicKey } = this.#options
     const [network, trustee] = [networkId, publicKey].map(toHex) as [string, string]
     const of = { network, election: draft.uuid, trustee, kind: 'tickets' } as const
-    // The permission is for all batches of the exchange.
+    // Hash the exchange's uuid, not the batch, so that one permission covers all batches of the exchange.
     const hash = toHex(sha256(uuid))
     if (await decryptions.isAllowed(of, hash)) return true
     const closedAt = new Date(closesAt).toISOString()
@@ -195,8 +198,8 @@ export class DecryptionGate {
   }
 
   /**
-   * Whether the operator allows an answer to this view of a ceremony, with secrets that an earlier release
-   * made.
+   * Whether the operator allows the trustee to answer a ceremony step with secrets that an earlier release
+   * made. `hash` is the hash of the step's data (`views.ts`).
    */
   async allowsEarlierSecrets(record: ElectionRecord, hash: string): Promise<boolean> {
     const { draft } = record
@@ -251,7 +254,8 @@ export class DecryptionGate {
     const isRestored = restoredAt !== undefined && draft.closesAt <= restoredAt
     if (voters >= minVoters && !isRestored) return true
     if (await decryptions.isAllowed(decryption, hash)) return true
-    // If both reasons apply, report the restore, because the operator sees the number of voters anyway.
+    // If the home was restored and the tally also has few voters, report the restore, because the operator
+    // sees the number of voters anyway.
     const reason = isRestored ? 'restored' : 'few-voters'
     const closedAt = new Date(draft.closesAt).toISOString()
     this.#wait(record, { ...rest, name: draft.name, closedAt, reason })
@@ -264,13 +268,14 @@ export class DecryptionGate {
   }
 
   /**
-   * Returns the mixnet's current ciphertexts if tally and shuffles are verified. Otherwise starts that check.
+   * Returns the mixnet's current ciphertexts if the tally and the shuffles are verified. Otherwise starts to
+   * verify them and returns undefined.
    */
   checkedRows(election: ElectionWithCeremony): MixedRows | undefined {
     return this.#checks.rows(election)
   }
 
-  /** Logs a message unless it repeats the last one about this election. */
+  /** Logs a message unless it repeats the last message about this election. */
   #tell(
     election: string,
     level: 'info' | 'warn' | 'error',

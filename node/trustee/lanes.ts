@@ -1,18 +1,18 @@
 /**
- * Shares a trustee between administrators. Each administrator has a lane, whose jobs run one after the other.
- * The lanes run in parallel, so one administrator's slow job does not delay another's. If too many lanes have
- * work, they take turns, one job each.
+ * Shares a trustee's time between administrators. Each administrator has a lane, whose jobs run one after the
+ * other. The lanes run in parallel, so one administrator's slow job does not delay another's. If too many
+ * lanes have work, they take turns, one job each.
  */
 import { MAX_TRUSTEE_LANES } from './limits.ts'
 
 export class Lanes {
   /** For each busy lane, a promise that resolves when its last job ends. */
   readonly #ends = new Map<string, Promise<void>>()
-  /** The functions that start the lanes that wait for their turn. */
+  /** The callbacks that resume the lanes that wait for their turn. */
   readonly #waiting: (() => void)[] = []
   #running = 0
 
-  /** Does this work after all earlier work of its lane. */
+  /** Runs `work` after all earlier work of the same lane has ended. */
   run<T>(lane: string, work: () => Promise<T>): Promise<T> {
     const done = (this.#ends.get(lane) ?? Promise.resolve()).then(() => this.#inTurn(work))
     const leave = (): void => {
@@ -27,7 +27,7 @@ export class Lanes {
     return this.#ends.has(lane)
   }
 
-  /** Resolves when all work that was given so far has ended. */
+  /** Resolves when all work that was queued so far has ended. */
   async ended(): Promise<void> {
     await Promise.all(this.#ends.values())
   }

@@ -1,12 +1,13 @@
 /**
- * Shuffles and decrypts on threads, so that the node can go on with the chain. Each thread does one job and
- * ends, which frees the memory with its secrets: the order of the ballots, all randomness and the key.
+ * Shuffles and decrypts on worker threads, so that the main thread can keep processing blocks. Each thread
+ * does one job and ends. That frees the memory that held the job's secrets: the order of the ballots, all
+ * randomness and the key.
  */
 import type { CheckShuffle } from '../../client/index.ts'
 import type { MixJob } from '../../core/ledger/index.ts'
 import { startThread } from '../thread.ts'
 
-/** Does the work of `core/ledger/mixing/mix.ts`. Rejects if it fails or is aborted. */
+/** Runs a job of `core/ledger/mixing/mix.ts`. Rejects if the job fails or is aborted. */
 export type Mixer = (job: MixJob, signal: AbortSignal) => Promise<Uint8Array>
 
 export const mixOnThread: Mixer = async (job, signal) => {
@@ -26,7 +27,7 @@ export const mixOnThread: Mixer = async (job, signal) => {
   }
 }
 
-/** Verifies shuffles with a mixer. */
+/** Returns a function that verifies shuffles with the given mixer. */
 export function shuffleCheck(mixer: Mixer): CheckShuffle {
   return ({ json }, rows, shuffle, signal) => mixer({ kind: 'check', election: json, rows, shuffle }, signal)
 }

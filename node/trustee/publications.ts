@@ -1,7 +1,7 @@
 /**
  * Makes the shuffles and decryptions that a trustee publishes in parts. They are made in the background, in
- * the lane of their administrator, and kept only in memory. After a restart the trustee makes a new one and
- * begins with its first part, which the ledger allows.
+ * the lane of their administrator, and kept only in memory. After a restart the trustee makes the shuffle or
+ * decryption again and publishes it from its first part. The ledger allows that.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -55,7 +55,10 @@ export class Publications {
     this.#dependencies = dependencies
   }
 
-  /** Whether this work was begun and has not failed, so that it needs no new job. */
+  /**
+   * Whether the shuffle or decryption with this key needs no new job: it is running, done, or waiting for a
+   * retry.
+   */
   has(key: string): boolean {
     const work = this.#works.get(key)
     return (
@@ -96,7 +99,7 @@ export class Publications {
     return parts?.[isContinued ? before.parts : 0]
   }
 
-  /** Stops and forgets all work but that with these keys. */
+  /** Stops and forgets each shuffle or decryption whose key is not in `keys`. */
   keep(keys: ReadonlySet<string>): void {
     for (const [key, { abort }] of this.#works) {
       if (keys.has(key)) continue

@@ -1,6 +1,6 @@
 /**
- * Finds the secrets with which a trustee takes part in an attempt, and checks them against its finalised
- * parts.
+ * Derives the secrets with which a trustee takes part in an attempt at a key ceremony. Checks them against
+ * the public keys and commitments that the trustee already has on the chain.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -31,8 +31,8 @@ export interface AttemptSecrets {
    */
   readonly secret: readonly bigint[]
   /**
-   * Whether an earlier release made `keys` and `secret`. If so, they are not bound to the draft
-   * (`answers.ts`).
+   * Whether an earlier release made `keys` and `secret`. Secrets of earlier releases are not bound to the
+   * draft (`answers.ts`).
    */
   readonly isEarlier: { readonly keys: boolean; readonly secret: boolean }
 }
@@ -57,9 +57,10 @@ export function dealingPlace(networkId: Uint8Array, election: ElectionWithCeremo
 }
 
 /**
- * Returns the secrets of the trustee at a place of the draft. Undefined if its finalised parts do not follow
- * from its seed under this draft. A secret of an earlier release is chosen only if its public part is already
- * finalised. This release never publishes such a part, so a new election never has such a secret.
+ * Returns the secrets of the trustee with the index `place` in the draft. Returns undefined if its finalised
+ * keys or commitment do not follow from its seed and this draft. A secret is derived as in earlier releases
+ * only if its public part is already finalised. Only an earlier release can have published that part, so new
+ * elections never use the old derivation.
  */
 export function attemptSecrets(
   holder: Holder,
@@ -111,7 +112,10 @@ export function commitmentOf(
   return commitmentTo(step, coefficientBytes(coefficientPoints(secret)))
 }
 
-/** Derives a secret in this release's way, or else in that of earlier releases. Undefined if neither fits. */
+/**
+ * Derives a secret as this release does or, if `fits` rejects it, as earlier releases did. Returns undefined
+ * if `fits` rejects both.
+ */
 function fitting<T>(
   derive: (isEarlier: boolean) => T,
   fits: (value: T) => boolean,
@@ -123,7 +127,7 @@ function fitting<T>(
   return undefined
 }
 
-/** Whether bytes begin with the public keys of these private keys. True if there are no bytes. */
+/** Whether `bytes` begin with the public keys of these private keys. True if `bytes` is undefined. */
 function beginsWithKeys(bytes: Uint8Array | undefined, privateKeys: readonly bigint[]): boolean {
   if (bytes === undefined) return true
   const keys = concat(...privateKeys.map((key) => encodePoint(multiplySecret(GENERATOR, key))))

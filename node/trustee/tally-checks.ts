@@ -1,6 +1,4 @@
-/**
- * Runs the board's checks of tallies in the background, and remembers the newest verdict on each election.
- */
+/** Checks tallies in the background through the `TrusteeBoard`, and keeps each election's newest result. */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { reasonOf, refuse, toHex } from '../../core/base/index.ts'
@@ -16,13 +14,13 @@ interface Dependencies {
   readonly clock: Clock
   readonly board: Pick<TrusteeBoard, 'checkTally'>
   readonly logger: Logger
-  /** Called when a tally was found to be right. */
+  /** Called when a check has found a tally to be correct. */
   readonly onChange: () => void
   readonly tell: (uuid: string, level: 'warn' | 'error', message: string, fields: { reason: string }) => void
 }
 
 interface Check {
-  /** The hash of the checked data (`views.ts`). The verdict holds only for this hash. */
+  /** The hash of the checked data (`views.ts`). The check's result holds only for this hash. */
   readonly view: string
   readonly abort: AbortController
   rows?: MixedRows
@@ -34,10 +32,7 @@ export class TallyChecks {
   readonly #dependencies: Dependencies
   /** The checks by election. */
   readonly #checks = new Map<string, Check>()
-  /**
-   * An administrator's tallies are checked one after the other, because each may have a hundred thousand
-   * ballots.
-   */
+  /** One administrator's tallies are checked one at a time, because a tally may have 100,000 ballots. */
   readonly #lanes = new Lanes()
   #isStopped = false
 
@@ -52,7 +47,7 @@ export class TallyChecks {
     await this.#lanes.ended()
   }
 
-  /** Stops and forgets all checks but those of these elections' current tallies. */
+  /** Stops and forgets all checks, except for the current tallies of the given elections. */
   keep(elections: readonly ElectionWithCeremony[]): void {
     const views = new Set(elections.map((election) => tallyView(this.#networkId, election)))
     for (const [uuid, { view, abort }] of this.#checks) {
@@ -63,7 +58,8 @@ export class TallyChecks {
   }
 
   /**
-   * Returns the mixnet's current ciphertexts if tally and shuffles are verified. Otherwise starts that check.
+   * Returns the mixnet's current ciphertexts if the tally and the shuffles are verified. Otherwise starts to
+   * verify them and returns undefined.
    */
   rows(election: ElectionWithCeremony): MixedRows | undefined {
     if (this.#isStopped) return undefined

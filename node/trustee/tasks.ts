@@ -65,8 +65,8 @@ export class Tasks {
   }
 
   /**
-   * Keeps the recounts, shuffles and decryptions that these elections may still need, also between the
-   * trustee's turns. Otherwise work that takes longer than a turn would never end.
+   * Keeps the recounts, shuffles and decryptions that these elections may still need, even while it is not
+   * this trustee's turn to shuffle. Otherwise work that takes longer than one turn would never finish.
    */
   #keepWork(elections: readonly ElectionWithCeremony[]): void {
     const owed = elections.flatMap((election) => {
@@ -84,8 +84,8 @@ export class Tasks {
     const { kind, mixing } = duty
     const isCeremony = record.phase === 'draft'
     const work = workView(this.#actor.networkId, duty, election)
-    // Each part of a shuffle or decryption is a transaction of its own, signed for the trustee's present
-    // step.
+    // Each part of a shuffle or decryption is a separate transaction, and is signed for the trustee's current
+    // step. So the key includes the parts that are final and the step.
     const key = hashOf(
       work,
       mixing?.before?.digest,

@@ -1,15 +1,15 @@
 /**
  * Opens the tickets of voters who voted on paper (`core/ledger/tickets/ticket-batches.ts`). The trustee acts
- * only under the drafts that it knows (`answers.ts`). It shuffles any batch of tickets, and decrypts one only
- * if all of these conditions hold (T22):
+ * only under the drafts that it knows (`answers.ts`). It shuffles any batch of tickets, but decrypts a batch
+ * only if all of these conditions hold (T22):
  *
- * 1. Each ticket is signed by as many registrars as must sign the election's roll, the ciphertexts are those
- *    of the tickets' own ballots, and each shuffle follows from the one before. The trustee checks this
+ * 1. Each ticket is signed by as many registrars as must sign the election's roll, the ciphertexts come from
+ *    the tickets' own ballots, and each shuffle follows from the previous shuffle. The trustee checks this
  *    itself, from the signed transactions (`core/ledger/tickets/ticket-evidence.ts`).
  * 2. This home has opened none of the tickets in another batch, because two batches that differ in one ticket
  *    reveal that voter. The batch is recorded on disk before its decryption is created.
- * 3. If the exchange closed before this home was restored from a backup, the operator has allowed it, because
- *    batches after the backup are not on record.
+ * 3. If the exchange closed before this home was restored from a backup, the operator has allowed the
+ *    decryption, because batches after the backup are not on record.
  *
  * Unlike a tally, a batch needs no minimum number of voters: it reveals no vote, and its voters are struck
  * off in public.
@@ -97,13 +97,17 @@ export class TicketOpener {
     return { kind: `ticket-${step}`, key, place, owner }
   }
 
-  /** Creates the trustee's next transaction for a batch. Undefined if it has to wait for the operator. */
+  /**
+   * Creates the trustee's next transaction for a batch. Returns undefined if the trustee must wait for the
+   * operator's permission.
+   */
   async act(actor: Actor, duty: TicketDuty, open: OpenBatch): Promise<Act | undefined> {
     try {
       const { answers } = this.#dependencies
       const admitted = await answers.admit(duty.place, open.exchange)
       if (!admitted.ok) return admitted
-      // The election's draft names the registrars whose signatures count.
+      // Check the election's draft against the record, too, because it names the registrars whose signatures
+      // count.
       const known = await answers.note(open.election)
       if (!known.ok) return known
       if (duty.kind === 'ticket-shuffle') return ok(await this.#shuffle(open))
@@ -161,7 +165,7 @@ export class TicketOpener {
     return ok(undefined)
   }
 
-  /** Records a batch. Rejects if one of its tickets was opened in another batch, or if the disk fails. */
+  /** Records a batch of tickets. Rejects if a ticket was opened in another batch, or if the disk fails. */
   async #record({ election, batch }: OpenBatch): Promise<void> {
     const { gate, clock } = this.#dependencies
     await gate.recordTickets({

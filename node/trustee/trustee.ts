@@ -4,8 +4,8 @@
  * shuffles rankings and grades in its turn, and publishes its partial decryption if `gate.ts` allows it
  * (T22). It also opens the tickets of voters who voted on paper (`tickets.ts`). After a restart it repeats
  * everything that is not final yet (T23). It answers each step only once, and under one draft (`answers.ts`).
- * It works for each administrator in a lane of its own (`lanes.ts`), and goes on reading its duties
- * meanwhile.
+ * Each administrator's elections have their own queue of work (`lanes.ts`), and the trustee keeps reading its
+ * duties while that work runs.
  */
 import { AssertionFailure, refuse, Turns, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -63,9 +63,9 @@ export class Trustee {
   readonly #offered = new Map<string, Offered>()
   readonly #refused = new Map<string, number>()
   readonly #lanes = new Lanes()
-  /** The keys of all tasks at the last reading. */
+  /** The keys of all tasks that were found when the duties were last read. */
   #present: ReadonlySet<string> = new Set()
-  /** By administrator: the tasks for its next pass, and its running pass. */
+  /** For each administrator, `#due` has the tasks for the next pass, and `#passes` has the running pass. */
   #due = new Map<string, Task[]>()
   readonly #passes = new Map<string, Promise<void>>()
   #timer: Timer | undefined
@@ -92,8 +92,8 @@ export class Trustee {
   }
 
   /**
-   * Starts to check the elections: now, after each call of `look`, and regularly, because a submitted
-   * transaction may be lost while no new blocks arrive.
+   * Starts to read the duties: now, after each call of `look`, and on a timer. The timer is needed because a
+   * submitted transaction may be lost while no new blocks arrive.
    */
   start(): void {
     this.look()
@@ -111,8 +111,8 @@ export class Trustee {
   }
 
   /**
-   * Allows or forbids the trustee to act; allowed by default. A node forbids it while its state may be
-   * outdated.
+   * Allows or forbids the trustee to act. It is allowed by default. A node forbids it while the node's state
+   * may be outdated.
    */
   allow(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
@@ -120,7 +120,8 @@ export class Trustee {
   }
 
   /**
-   * Reads the duties again, because something may have been finalised. Calls during a reading cause one more.
+   * Reads the duties again, because something may have been finalised. Any number of calls during a read
+   * cause one further read.
    */
   look(): void {
     if (this.#isLooking || !this.#isActive()) return
@@ -146,7 +147,10 @@ export class Trustee {
     return this.#isAllowed && !this.#isStopped
   }
 
-  /** Reads the duties, forgets the finished ones, and starts the passes without waiting for them. */
+  /**
+   * Reads the duties, forgets the finished duties, and starts a pass for each administrator without waiting
+   * for it.
+   */
   async #assign(): Promise<void> {
     if (!this.#isActive()) return
     const tasks = await this.#tasks.read()
@@ -175,7 +179,8 @@ export class Trustee {
   }
 
   /**
-   * Makes one pass over the duties in an administrator's elections, with a limited number of transactions.
+   * Makes one pass over the duties in an administrator's elections. Submits at most
+   * `MAX_ACTS_PER_ADMINISTRATOR` transactions.
    */
   async #pass(administrator: string, tasks: Task[]): Promise<void> {
     const since = ({ key }: Task): number => this.#offered.get(key)?.at ?? this.#refused.get(key) ?? -1
@@ -190,8 +195,8 @@ export class Trustee {
   }
 
   /**
-   * Submits the transaction for a duty, unless an earlier submission may still succeed. Returns whether it
-   * did.
+   * Submits the transaction for a duty, unless an earlier submission may still succeed. Returns whether the
+   * transaction was submitted.
    */
   async #offer({ key, fields, create }: Task): Promise<boolean> {
     const { clock, board } = this.#dependencies
@@ -213,7 +218,8 @@ export class Trustee {
     if (clock.monotonic() < (this.#refused.get(key) ?? 0)) return undefined
     const attempt = this.#downloads.attempt(key, (actor) => create(actor, logger))
     const made = await attempt.catch((error: unknown) => {
-      // A faulty quorum can certify an impossible state. That must not stop the trustee in other elections.
+      // A faulty quorum can certify an impossible state for one election. The resulting error must not stop
+      // the trustee's work in other elections.
       const isImpossible = error instanceof AssertionFailure || error instanceof TypeError
       if (!isImpossible || this.#dependencies.board.isExecuted) throw error
       return refuse('refused', `the certified election contradicts itself: ${error.message}`)

@@ -1,6 +1,6 @@
 /**
- * Shares a trustee's time between administrators, so that the many drafts of one do not delay those of
- * another.
+ * Shares a trustee's time between administrators, so that one administrator's many drafts do not delay the
+ * drafts of another.
  */
 
 /** Orders items so that the groups take turns. Each group keeps its own order. */

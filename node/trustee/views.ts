@@ -1,7 +1,7 @@
 /**
- * Hashes the data that a trustee is shown; such a hash is called a view. A faulty quorum can certify
- * different contents for the same election, so a trustee files every answer, cache and verdict under the view
- * that it depends on.
+ * Hashes the data that a trustee is shown. Each hash is called a view. A faulty quorum can certify different
+ * contents for the same election. So a trustee stores each answer, cached value and result of a check under
+ * the view of the data that it depends on.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -23,8 +23,8 @@ import type { Duty } from './duty.ts'
 const hashesOf = remembered((_: ElectionDraft) => new Map<string, Uint8Array>())
 
 /**
- * Returns the SHA-256 of the network's id and a draft's transaction. The signature is zeros, because records
- * lack it.
+ * Returns the SHA-256 of the network's id and the draft's transaction. The transaction's signature is
+ * replaced by zeros, because an election's record does not contain it.
  */
 export function draftHash(
   networkId: Uint8Array,
@@ -41,7 +41,7 @@ export function draftHash(
 
 type Value = Uint8Array | string | number | bigint | boolean | undefined | readonly Value[]
 
-/** Hashes values in nested lists, in hexadecimal. */
+/** Hashes values, which may be nested lists, and returns the hash in hexadecimal. */
 export function hashOf(...values: readonly Value[]): string {
   return toHex(sha256(JSON.stringify(plain(values))))
 }
@@ -53,8 +53,8 @@ function plain(value: Value): unknown {
 }
 
 /**
- * Returns, for each duty, the hash of the ceremony before that duty's step. The step's own parts are left
- * out, because they still arrive during the step.
+ * Returns, for each duty, the hash of the ceremony's data from all earlier steps. The data of the duty's own
+ * step is left out, because it is still arriving while the trustee acts.
  */
 const stepsOf = remembered(({ attempt, members, mandatory }: Ceremony): Record<Duty['kind'], string> => {
   const certificate = hashOf(
@@ -78,7 +78,7 @@ const stepsOf = remembered(({ attempt, members, mandatory }: Ceremony): Record<D
   return { certificate, commitment, dealing, key: dealing, share, shuffle: share, decryption: share }
 })
 
-/** Hashes the draft and all steps of the ceremony before a duty. */
+/** Hashes the draft and all steps of the ceremony that come before a duty. */
 export function stepView(
   networkId: Uint8Array,
   kind: Duty['kind'],
@@ -88,8 +88,8 @@ export function stepView(
 }
 
 /**
- * Hashes everything that the check of a tally depends on. It omits the board's head, which decryptions
- * change.
+ * Hashes everything that the check of a tally depends on. Omits the head of the bulletin board, because each
+ * partial decryption changes it.
  */
 export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony): string {
   const { safeguards } = election.record
@@ -99,7 +99,8 @@ export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony)
     stepView(networkId, 'decryption', election),
     [electionKey, electionHash, roll?.hash],
     [ballots, ballotsRoot, voted, votedWeight, tally && tallyHash(tally)],
-    // The upgrade to version 4 gives earlier shuffles the step 0, which changes nothing.
+    // The upgrade to protocol version 4 assigns step 0 to existing shuffles. Omit these steps, so that the
+    // upgrade does not change the hash.
     safeguards?.shuffleSteps.flatMap(({ owner, step }) => (step === 0 ? [] : [owner, step])) ?? [],
     mixing && [
       mixing.turn === 0,
@@ -109,8 +110,8 @@ export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony)
 }
 
 /**
- * Hashes the inputs of a duty's work. It omits turns and steps, so that finished work stays usable when they
- * change.
+ * Hashes the inputs of a duty's work. Omits the mixnet's turn and step numbers, so that finished work stays
+ * usable when these numbers change.
  */
 export function workView(
   networkId: Uint8Array,
@@ -120,9 +121,11 @@ export function workView(
   const { record, ceremony } = election
   if (record.phase === 'draft') return hashOf(kind, stepView(networkId, kind, election))
   const view = tallyView(networkId, election)
-  // A decryption that is under way at the upgrade to version 4 is made again, with the proof of its factors.
+  // Include `safeguards`, so that a decryption that is under way during the upgrade to protocol version 4 is
+  // made again, with the proof of its factors.
   if (kind === 'decryption') return hashOf(kind, view, record.safeguards !== undefined)
-  // A shuffle that the ledger found false is made again.
+  // Include the number of false shuffles, so that the trustee makes a new shuffle after the ledger has found
+  // one false.
   const owner = ownerOf(record.draft, ceremony, place)
   const fault = record.mixing?.faults.find((one) => one.owner === owner && one.kind === 'false-shuffle')
   return hashOf(kind, view, fault?.times)

@@ -1,14 +1,14 @@
 /**
- * The elections that a thread has parsed, with the plans of their ballots. The thread and its owner each keep
- * this list and call it in the same order, so both forget the same elections, and the owner knows when it
- * must send an election's JSON again.
+ * A cache of the elections that a verifier thread has parsed, with the plans for verifying their ballots. The
+ * thread and the main thread each keep one cache and make the same calls in the same order. So both caches
+ * evict the same elections, and the main thread knows when it must send an election's JSON again.
  */
 import { type AnyElection, isHomomorphic } from '../../core/election/index.ts'
 import { MAX_WORKER_ELECTIONS_BYTES } from './limits.ts'
 
 /**
- * Memory of an election: a fixed part, and a part for each answer of a homomorphic question, whose plans are
- * large. Measured with 1 and 50 answers.
+ * Estimated memory of a parsed election: a fixed part, plus a part for each answer of a homomorphic question,
+ * because the verification plans of these answers are large. Measured with 1 and 50 answers.
  */
 const ELECTION_BYTES = 16 * 1024
 const ANSWER_BYTES = 8 * 1024
@@ -31,7 +31,7 @@ export class KnownElections<V> {
     return entry.value
   }
 
-  /** Adds a new election. If memory is short, forgets the least recently used ones. */
+  /** Adds a new election. If the cache exceeds its capacity, evicts the least recently used elections. */
   add(hash: string, election: AnyElection, value: V): void {
     const bytes = bytesOf(election)
     this.#entries.set(hash, { value, bytes })

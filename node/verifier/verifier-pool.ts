@@ -1,14 +1,14 @@
 /**
- * Verifies ballots on worker threads. Ballots wait in queues by urgency and go to the threads in batches of
- * bytes, also if they are for different elections. The event loop only passes on batches and results. The
- * size of a batch follows from the time that the last ones took, so that a thread is busy for only a moment
- * and urgent ballots never wait long. Ballots with accelerators are cheap only in large batches, so their
- * batches may be larger.
+ * Verifies ballots on worker threads. Ballots wait in queues by urgency and go to the threads in batches, as
+ * bytes. A batch may have ballots of different elections. The event loop only passes on batches and results.
+ * The size of a batch is calculated from the time that the last batches took, so that a thread is busy for
+ * only a moment and urgent ballots never wait long. Ballots with accelerators are cheap only in large
+ * batches, so their batches may be larger.
  *
  * If a waiting ballot is requested again, it is verified once, with the highest urgency requested. A thread
  * that dies is replaced, and its ballots are verified again, each alone at first, because one of them may be
- * the cause. A ballot whose threads die repeatedly gets the answer `busy`. If threads die one after the other
- * without a single result, the machine is faulty and the node stops.
+ * the cause. A ballot whose verification repeatedly kills its thread gets the answer `busy`. If threads die
+ * one after the other without a single result, the machine is faulty and the node stops.
  */
 import type { Worker } from 'node:worker_threads'
 import { assert, concatAll, equalBytes, ok, toHex } from '../../core/base/index.ts'
@@ -37,7 +37,7 @@ export interface VerifierPoolOptions {
   readonly onFailure: (error: unknown) => void
   readonly maxJobs?: number
   readonly meter?: Meter
-  /** Another program for the threads, for tests. */
+  /** Replaces the program that the threads run. Only for tests. */
   readonly program?: URL
 }
 
@@ -56,7 +56,10 @@ interface Asker {
   readonly call: Call
   readonly index: number
   readonly earlier: Asker | undefined
-  /** Whether this call's accelerator is the one that the thread checks. */
+  /**
+   * Whether this call's accelerator is the one that the thread checks. Two calls can bring different
+   * accelerators for one ballot.
+   */
   readonly isChecked: boolean
 }
 
@@ -67,7 +70,7 @@ interface Item {
   isUnderWay: boolean
   tries: number
   asker: Asker
-  /** When it was first requested, by the monotonic clock. */
+  /** When the ballot's verification was first requested, by the monotonic clock. */
   readonly since: number
 }
 
@@ -101,7 +104,7 @@ class VerifierPool implements BallotVerifier {
   #numbers = 0
   /** Average time for a ballot in milliseconds. The initial value is a guess. */
   #ballotMs = 1
-  /** Threads that died since the last result. */
+  /** Number of threads that have died since the last result arrived. */
   #deaths = 0
   /** Number of batches that have overtaken the waiting background ballots. */
   #overtaken = 0
@@ -185,7 +188,7 @@ class VerifierPool implements BallotVerifier {
     known.urgency = urgency
   }
 
-  /** Gives batches to threads with space, first to the one with the fewest. */
+  /** Gives batches to the threads that have space, starting with the thread that has the fewest batches. */
   #dispatch(): void {
     for (;;) {
       const [thread] = [...this.#threads].sort((a, b) => a.batches.size - b.batches.size)
@@ -198,7 +201,7 @@ class VerifierPool implements BallotVerifier {
 
   /**
    * Takes the next batch of the most urgent ballots. A busy thread gets only a full or urgent batch, because
-   * more ballots may arrive before it is free.
+   * more ballots may arrive before the thread is free.
    */
   #nextItems(isBusy: boolean): readonly Item[] {
     const first = URGENCIES.find((one) => this.#queues[one].length > 0)
@@ -256,7 +259,7 @@ class VerifierPool implements BallotVerifier {
     thread.batches.delete(number)
     this.#deaths = 0
     const now = performance.now()
-    // The last batch counts for half of the average.
+    // The newest batch has a weight of one half in the average.
     this.#ballotMs = Math.max(0.01, (this.#ballotMs + (now - thread.since) / items.length) / 2)
     const { urgency, since } = items[0]!
     const [waitedMs, tookMs] = [thread.since - since, now - thread.since]
@@ -314,9 +317,10 @@ function answer(item: Item, verdict: Verdict): void {
 }
 
 /**
- * Returns the size of a queue's next batch: `inTime` ballots, or more if they have accelerators. The bytes
- * are limited too, because `inTime` may have been measured with much smaller ballots. A ballot whose thread
- * died goes alone.
+ * Returns the size of a queue's next batch. `inTime` is the number of ballots that fit into
+ * `VERIFIER_BATCH_MS`; ballots with accelerators may exceed it. The bytes are limited too, because `inTime`
+ * may have been measured with much smaller ballots. A ballot whose thread has died before gets a batch of its
+ * own.
  */
 function batchOf(
   queue: readonly Item[],
@@ -343,7 +347,7 @@ function outcomeOf(
   return made === null ? { verdict, accelerator } : { verdict, accelerator, made }
 }
 
-/** Groups ballots by election, because each election goes to the thread once in a batch. */
+/** Groups ballots by election, because a batch names each election only once. */
 function byElection(items: readonly Item[]): ReadonlyMap<AnyElection, readonly Item[]> {
   const groups = new Map<AnyElection, Item[]>()
   for (const item of items) {

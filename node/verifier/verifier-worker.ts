@@ -1,7 +1,7 @@
 /**
- * A thread that verifies ballots. It receives batches of bytes and returns a result for each ballot. It
- * remembers only elections (`known-elections.ts`), so that its owner, `verifier-pool.ts`, need not send their
- * JSON again.
+ * A thread that verifies ballots. It receives batches of bytes and returns a result for each ballot. Its only
+ * state is a cache of elections (`known-elections.ts`), so that `verifier-pool.ts` need not send their JSON
+ * again.
  */
 import { getPriority, setPriority } from 'node:os'
 import { parentPort } from 'node:worker_threads'
@@ -35,7 +35,7 @@ export interface Batch {
   readonly elections: readonly BatchElection[]
   /** The ballots in compact form, each followed by its accelerator. */
   readonly bytes: Uint8Array
-  /** Lengths of each ballot and its accelerator, in turn. 0 if there is no accelerator. */
+  /** Two entries for each ballot: the ballot's length, then its accelerator's length (0 if absent). */
   readonly lengths: readonly number[]
   /** For each ballot, whether the thread should make an accelerator. */
   readonly wanted: readonly boolean[]
@@ -49,7 +49,7 @@ export interface Verdicts {
   readonly made: readonly (Uint8Array | null)[]
 }
 
-/** Only Linux has priorities for threads. Elsewhere this would change the priority of the whole process. */
+/** Lowers this thread's priority, but only on Linux. Elsewhere the call would affect the whole process. */
 if (process.platform === 'linux') setPriority(Math.min(getPriority() + WORKER_NICENESS, 19))
 
 const TOOLS = { withBatch: arithmetic().withBatch, random: systemRandom }
@@ -92,7 +92,7 @@ function verdictsOf({ number, elections, bytes, lengths, wanted }: Batch): Verdi
 
 type AnySentBallot = Omit<SentBallot, 'election'> & { readonly election: AnyElection }
 
-/** Verifies ballots. Only those with homomorphic answers have accelerators and are verified together. */
+/** Verifies ballots. Only ballots with homomorphic answers have accelerators and are verified together. */
 function outcomesOf(sent: readonly AnySentBallot[]): readonly BallotOutcome[] {
   const together = verifySentBallots(sent.filter(isPlain), TOOLS)
   let next = 0
@@ -103,7 +103,10 @@ function outcomesOf(sent: readonly AnySentBallot[]): readonly BallotOutcome[] {
   })
 }
 
-/** Whether a ballot can be verified in a batch. That also depends on its form, which the sender chooses. */
+/**
+ * Whether a ballot can be verified together with others: its election must be homomorphic, and the sender
+ * must not have encoded it as JSON.
+ */
 function isPlain(sent: AnySentBallot): sent is SentBallot {
   return isHomomorphic(sent.election) && !isJsonBallot(sent.encoded)
 }

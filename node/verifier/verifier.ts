@@ -31,8 +31,8 @@ export function ballotJob(
 }
 
 /**
- * `urgent` jobs block a proposal: they go before all others and are never refused. `background` jobs come
- * last, but the threads' pool gives them a small share while `normal` ones keep coming.
+ * `urgent` jobs hold up the check of a block, so they go first and are never refused. `background` jobs go
+ * last, but still get a small share of the threads while `normal` jobs keep coming.
  */
 export type Urgency = 'urgent' | 'normal' | 'background'
 
@@ -42,9 +42,9 @@ export interface BallotVerifier {
    * space for all of them.
    */
   verify(jobs: readonly BallotJob[], urgency: Urgency): Promise<readonly BallotOutcome[] | 'busy'>
-  /** Number of ballots that wait or are being verified, without those in the background. */
+  /** Number of ballots that wait or are being verified, not counting `background` jobs. */
   pending(): number
-  /** Resolves when at most half of the `normal` queue is full. Callers with many ballots wait for it. */
+  /** Resolves when less than half of the `normal` queue is full. Callers with many ballots await it. */
   room(): Promise<void>
   stop(): Promise<void>
 }

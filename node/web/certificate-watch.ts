@@ -1,4 +1,4 @@
-/** Uses a renewed certificate without a restart, and warns before an old one expires. */
+/** Switches to a renewed TLS certificate without a restart, and warns before a certificate expires. */
 import { stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { ok, type Result } from '../../core/base/index.ts'
@@ -25,12 +25,18 @@ export interface KeptCertificate {
 export interface CertificateLog {
   /** Called once a day while the certificate is about to expire. */
   expiring(expires: Date): void
-  /** Called once for each change of the files that cannot be used. The old certificate stays. */
+  /**
+   * Called once for each change of the certificate's files that leaves them unusable. The old certificate
+   * stays in use.
+   */
   refused(fault: CertificateFault): void
   renewed(expires: Date): void
 }
 
-/** Reads the certificate, and reads it again when its files change. Undefined if the settings name none. */
+/**
+ * Reads the certificate, and reads it again when its files change. The result is undefined if the settings
+ * name no certificate.
+ */
 export async function watchCertificate(
   directory: string,
   settings: CertificateSettings,
@@ -56,14 +62,15 @@ export async function watchCertificate(
       warnedAt = now
       log.expiring(new Date(current.expiresAt))
     }
-    // Files may be missing or incomplete while they are replaced, so wait until two looks find no change.
+    // Files may be missing or incomplete while they are replaced, so wait until two checks in a row find the
+    // same modification times.
     const latest = await changedAt().catch(() => used)
     const isWritten = latest === seen
     seen = latest
     if (latest === used || !isWritten) return
     const next = await readCertificate(directory, settings)
     if (!next.ok) {
-      // The next look tries again: the files may become readable or valid without being written.
+      // The next check tries again, because the files may become readable or valid without being modified.
       if (latest !== refused) log.refused(next.error)
       refused = latest
     } else if (next.value !== undefined && latest !== used) {

@@ -23,8 +23,8 @@ export interface Certificate {
 export type CertificateFault = Refusal<'certificate' | 'key'>
 
 /**
- * Reads and checks the files of the settings. Relative paths start at `directory`. Undefined if the settings
- * name none, because a proxy provides TLS.
+ * Reads and checks the certificate and key that the settings name. Relative paths start at `directory`. The
+ * result is undefined if the settings name no certificate, in which case a proxy provides TLS.
  */
 export async function readCertificate(
   directory: string,

@@ -12,7 +12,7 @@ import { SITE_FILE, type Site } from '../../client/site.ts'
 import { fromUtf8, utf8 } from '../../core/base/index.ts'
 import { cachingOf, type Headers, siteHeaders } from './headers.ts'
 
-/** The name of the genesis file, beside the pages. */
+/** The name under which the site serves the genesis file. */
 export const GENESIS_FILE = 'genesis.json'
 
 /** The inputs of a site's files. */
@@ -22,7 +22,7 @@ export interface SiteOptions {
   readonly genesis: Uint8Array
   /** The public address, such as `https://vote.town.example/`. */
   readonly address?: string | undefined
-  /** The directory of the built pages. Default: those of this release. */
+  /** The directory of the built pages. Default: the pages of this release. */
   readonly directory?: string | undefined
 }
 
@@ -32,7 +32,7 @@ export interface SiteFile {
   readonly content: Uint8Array
   /** The headers that a server must send with the file, except those that describe the transfer. */
   readonly headers: Headers
-  /** A weak entity tag (RFC 9110, 8.8.3), because the compressed content has the same one. */
+  /** A weak entity tag (RFC 9110, 8.8.3). It is weak because compressed and uncompressed content share it. */
   readonly etag: string
   /** The content compressed by the build (RFC 7932). Missing if compression gained too little. */
   readonly brotli?: Uint8Array | undefined
@@ -45,7 +45,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
   '.json': 'application/json; charset=utf-8',
 }
-/** The extension of the compressed files that the build writes beside the others. */
+/** The extension of the compressed copies that the build writes beside the original files. */
 const BROTLI = '.br'
 
 /** Returns the files of a site by name, each with its headers. */
@@ -88,8 +88,8 @@ async function readBuilt(directory: string): Promise<ReadonlyMap<string, Uint8Ar
 }
 
 /**
- * Finds the policies for trusted types that the scripts create, so that the headers allow these and no
- * others.
+ * Finds the names of the Trusted Types policies that the scripts create, so that the headers allow only these
+ * policies.
  */
 function policiesIn(files: ReadonlyMap<string, Uint8Array>): readonly string[] {
   const scripts = [...files].filter(([name]) => name.endsWith('.js'))

@@ -11,7 +11,7 @@ export interface HeaderOptions {
   readonly site: Site
   /** The public address of the pages. */
   readonly address?: string | undefined
-  /** Names of the policies for trusted types that the scripts create. */
+  /** Names of the Trusted Types policies that the scripts create. */
   readonly trustedTypes?: readonly string[] | undefined
 }
 
@@ -50,7 +50,10 @@ export function siteHeaders({ site, address, trustedTypes = [] }: HeaderOptions)
   }
 }
 
-/** Returns the `cache-control` header of a file. The content under a name with a hash never changes. */
+/**
+ * Returns the `cache-control` header of a file. A file with a hash in its name may be cached for a year,
+ * because its content never changes.
+ */
 export function cachingOf(name: string): string {
   return /-[A-Z0-9]{8}\.\w+$/.test(name) ? `public, max-age=${LONG_S}, immutable` : 'no-cache'
 }
@@ -77,14 +80,14 @@ function contentPolicy(hosts: readonly string[], trustedTypes: readonly string[]
 }
 
 /**
- * Whether the pages have a host of their own with TLS. Otherwise `strict-transport-security` would also
- * affect the host's other pages.
+ * Whether the pages are at the root of an HTTPS host. If they are below a path, `strict-transport-security`
+ * is not sent, because it would also affect the host's other pages.
  */
 function hasOwnHost(address: string | undefined): boolean {
   return address !== undefined && /^https:\/\/[^/]+\/?$/i.test(address)
 }
 
-/** The headers of answers to software. Pages of any site may read these answers. */
+/** The headers of answers to programs, as opposed to pages. Scripts on any site may read these answers. */
 export const ANSWER_HEADERS: Headers = {
   'access-control-allow-origin': '*',
   'content-security-policy': "default-src 'none'; frame-ancestors 'none'",

@@ -19,14 +19,14 @@ export function parseHttpListen(text: string): HttpAddress | undefined {
 }
 
 /**
- * Returns the sockets that listening on `place` occupies; none if it is absent or malformed. `localhost` has
- * two.
+ * Returns the sockets that a server occupies if it listens on `place` (HOST:PORT). Returns two for
+ * `localhost`, and none if `place` is absent or malformed.
  */
 export function httpSockets(place: string | undefined): readonly Socket[] {
   const address = place === undefined ? undefined : parseHttpListen(place)
   if (address === undefined) return []
   const { host, port } = address
-  // Unlike libp2p, HTTP on all IPv6 addresses also listens on the IPv4 ones.
+  // Unlike libp2p, an HTTP server that listens on `::` also listens on all IPv4 addresses.
   const hosts = host === '::' ? ['::', '0.0.0.0'] : host === 'localhost' ? ['127.0.0.1', '::1'] : [host]
   return hosts.map((one) => ({ host: one, port }))
 }

@@ -85,7 +85,10 @@ function pemOf({ cert, key }: Certificate): { readonly cert: Buffer; readonly ke
   return { cert, key }
 }
 
-/** Counts connections, refuses those of a host with too many, and closes idle ones when there are many. */
+/**
+ * Counts connections. Refuses a new connection if its host has too many, and closes idle connections when the
+ * server has many.
+ */
 function countConnections(server: Server): () => number {
   const hosts = new Map<string, number>()
   let all = 0
@@ -93,7 +96,7 @@ function countConnections(server: Server): () => number {
   server.on('connection', (socket: Socket) => {
     const host = hostOfIp(socket.remoteAddress ?? '')
     const ofHost = (hosts.get(host) ?? 0) + 1
-    // All connections of a proxy come from one host.
+    // This machine is exempt from the limit, because all connections through a local proxy come from it.
     if (ofHost > MAX_HOST_CONNECTIONS && !isLocal(host)) return void socket.destroy()
     hosts.set(host, ofHost)
     all++

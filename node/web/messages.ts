@@ -12,13 +12,13 @@ export interface ThreadOptions {
   readonly networkId: Uint8Array
   /** The bytes of the genesis file. */
   readonly genesis: Uint8Array
-  /** The directory of the built pages. Default: those of this release. */
+  /** The directory of the built pages. Default: the pages of this release. */
   readonly pages?: string | undefined
 }
 
 /** Figures for metrics. */
 export interface Figures {
-  /** The requests since the last figures, counted by "KIND OUTCOME". */
+  /** The number of requests since the last report, under keys of the form "KIND OUTCOME". */
   readonly requests: readonly (readonly [string, number])[]
   /** Number of questions that wait for the node. */
   readonly waiting: number
@@ -30,7 +30,7 @@ export interface Figures {
 /** Levels of log lines from the thread. */
 export type Level = 'error' | 'warn' | 'info'
 
-/** Messages of the thread. The node sends only pieces of answers. */
+/** Messages from the thread to the node. In the other direction, the node sends only pieces of answers. */
 export type ToNode =
   | Question
   | { readonly kind: 'ready'; readonly port: number }

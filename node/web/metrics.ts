@@ -2,7 +2,7 @@
 import { Counter, Gauge, type Registry } from 'prom-client'
 import type { Figures } from './messages.ts'
 
-/** Creates the metrics in a registry, and returns the function that takes the thread's figures. */
+/** Creates the metrics in a registry. Returns a function that updates them from the thread's figures. */
 export function createFigures(registry: Registry): (figures: Figures) => void {
   const registers = [registry]
   const requests = new Counter({
@@ -33,7 +33,7 @@ export function createFigures(registry: Registry): (figures: Figures) => void {
     }
     waiting.set(figures.waiting)
     connections.set(figures.connections)
-    // A gauge without labels would otherwise show 0.
+    // Remove the gauge if there is no certificate, because a gauge without labels would otherwise show 0.
     if (figures.expiresAt === undefined) expires.remove()
     else expires.set((figures.expiresAt - Date.now()) / 1000)
   }

@@ -36,19 +36,20 @@ export type Outcome = 'done' | 'busy' | 'invalid' | 'failed'
 type LineName = keyof typeof QUESTION_LINES
 
 /**
- * The protocols whose answers are the same for all clients. `acts` is not shared, because its answer has no
- * height: an outdated one would look as if this node had left out an act.
+ * The protocols whose answers are shared by all clients for a moment. `acts` is not shared, because its
+ * answer does not say at which height it was made. An outdated answer would look as if this node had left out
+ * an act.
  */
 const SHARED: ReadonlySet<Protocol> = new Set<Protocol>([
   ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
 ])
 const LONG: ReadonlySet<Protocol> = new Set<Protocol>(['archive', 'blocks', 'left-out', 'transactions'])
 const HEADERS = { ...ANSWER_HEADERS, 'content-type': 'application/octet-stream', 'cache-control': 'no-store' }
-/** The host name under which shared answers are requested. */
+/** The host name that the server gives to the node when it requests a shared answer. */
 const EVERYBODY = 'everybody'
 
 export class Questions {
-  /** The limit on unread answers, which the server's other answers share. */
+  /** The limit on unread answers. Files and answers of `api/` count towards the same limit. */
   readonly unread: UnreadAnswers = new UnreadAnswers()
   readonly #ask: Answerer
   readonly #lines: Readonly<Record<LineName, RequestQueue>> = {
@@ -107,7 +108,9 @@ export class Questions {
     }
   }
 
-  /** Asks the node a short question for the server itself, in a queue of its own. */
+  /**
+   * Asks the node a question on the server's own behalf, for `api/`. These questions have their own queue.
+   */
   readonly ask: Answerer = (...question) => this.#askAlone(...question)
 
   async *#askAlone(...question: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
@@ -126,7 +129,8 @@ export class Questions {
     const key = SHARED.has(protocol) ? `${protocol} ${toHex(body)}` : undefined
     const known = key === undefined ? undefined : this.#shared.known(key)
     if (known !== undefined) return known
-    // The sender controls how long a submission takes, so pass `end` to let another host take its place.
+    // The sender controls how long a submission takes, so pass `end` to let another host displace the
+    // submission.
     const leave = await (protocol === 'submit'
       ? this.#lines.ballots.enter(host, signal, end)
       : this.#lines.short.enter(host, signal))
@@ -135,7 +139,8 @@ export class Questions {
       if (key === undefined) return await collected(this.#body(question))
       // Other clients share the answer, so it is not cancelled if this browser leaves.
       const common = { ...question, host: EVERYBODY, signal: new AbortController().signal }
-      // A refusal is not shared. Otherwise a stranger could ask for a block just before it is final.
+      // A refusal is not shared. Otherwise an attacker could ask for a block just before it is final, and
+      // make all other clients get the refusal.
       const shared = await this.#shared.get(key, () => this.#unlessRefused(common))
       return shared ?? (await collected(this.#body(question)))
     } finally {
@@ -155,7 +160,8 @@ export class Questions {
     if (LONG.has(protocol)) {
       const leave = await this.#lines.long.enter(host, signal, () => response.destroy())
       if (leave === undefined) return false
-      // The node has its own rule for slow readers of archives.
+      // Archives get no time limit here, because the node has its own minimum speed for their readers
+      // (`../peers/archive-answer.ts`).
       const timer = protocol === 'archive' ? undefined : setTimeout(() => response.destroy(), READING_MS)
       try {
         response.writeHead(200, HEADERS)
@@ -174,7 +180,7 @@ export class Questions {
 
   #body({ protocol, host, body, signal }: Question): AsyncGenerator<Uint8Array> {
     const chunks = (ended: AbortSignal): AsyncIterable<Uint8Array> => this.#ask(protocol, host, body, ended)
-    // The node's side logs failures.
+    // Ignore failures here, because the node's thread logs them.
     return answerBody(protocol, chunks, { signal, onFailure: () => undefined })
   }
 }

@@ -1,22 +1,22 @@
 /**
  * The queue in which questions wait for the node. Hosts take turns, so that a host with many questions mostly
- * delays itself. A question that cannot be answered soon is refused at once, because the browser can ask
- * another node.
+ * delays itself. A question that cannot be answered soon is refused, because the browser can ask another
+ * node.
  */
 import { assert } from '../../core/base/index.ts'
 import { displace, type Holder } from '../../network/index.ts'
 import { PATIENCE_MS } from './limits.ts'
 
 export interface QueueLimits {
-  /** Maximum questions that are answered at the same time. */
+  /** Maximum number of questions that are answered at the same time. */
   readonly atOnce: number
-  /** Maximum questions of one host that are answered at the same time. */
+  /** Maximum number of one host's questions that are answered at the same time. */
   readonly atOncePerHost: number
   readonly waiting: number
   readonly waitingPerHost: number
 }
 
-/** Frees a question's place for the next one. */
+/** Frees a question's place for the next question. */
 export type Leave = () => void
 
 type Turn = (hasPlace: boolean) => void
@@ -25,13 +25,13 @@ type Turn = (hasPlace: boolean) => void
 export class RequestQueue {
   readonly #limits: QueueLimits
   readonly #patienceMs: number
-  /** The waiting questions of each host. The host that was served last comes last. */
+  /** The waiting questions of each host. The most recently served host is at the end of the map. */
   readonly #hosts = new Map<string, Set<Turn>>()
   /** The number of each host's questions that are being answered. */
   readonly #served = new Map<string, number>()
   /** All waiting questions, the newest last. */
   readonly #waiting = new Set<Holder>()
-  /** The questions that are being answered and can be displaced. */
+  /** The questions that are being answered and that another host's question may displace. */
   readonly #endable = new Set<Holder>()
   #answered = 0
 
@@ -48,8 +48,9 @@ export class RequestQueue {
 
   /**
    * Resolves when it is this question's turn. Resolves to undefined if the wait is too long, the signal is
-   * aborted, or the queue is full and no other host has clearly more waiting. Pass `end` if the client
-   * controls how long the question takes; it is called if another host takes the place.
+   * aborted, or the queue is full and no other host has clearly more waiting questions than this host. Pass
+   * `end` if the client controls how long the answer takes. Then another host may displace the question, and
+   * `end` is called.
    */
   enter(host: string, signal?: AbortSignal, end?: () => void): Promise<Leave | undefined> {
     const { atOncePerHost, waiting, waitingPerHost } = this.#limits
@@ -113,7 +114,7 @@ export class RequestQueue {
   #next(): void {
     for (const [host, turns] of this.#hosts) {
       if (!this.#hasPlace(host)) continue
-      // The host goes to the end of the map.
+      // Move the host to the end of the map, so that hosts take turns.
       this.#hosts.delete(host)
       this.#hosts.set(host, turns)
       const [turn] = turns
@@ -149,8 +150,9 @@ export class Room {
   }
 
   /**
-   * Reserves more bytes for a request. If there are too few, the host with the most bytes loses its newest
-   * request. Returns false if this host would then have the most, or exceed its limit.
+   * Reserves more bytes for a request. If too few bytes are free, ends the newest request of the host that
+   * uses the most bytes. Returns false if the requesting host would itself use the most bytes, or exceed its
+   * limit.
    */
   take(request: Held, bytes: number): boolean {
     const share = this.#hosts.get(request.host) ?? { requests: new Map<Held, number>(), bytes: 0 }

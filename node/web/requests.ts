@@ -30,7 +30,10 @@ export interface Site {
   readonly home: string
   /** Answers the addresses below `api/`. */
   readonly api: Api
-  /** The key for the pseudonyms of hosts, so that these do not reveal addresses. */
+  /**
+   * The secret key from which the pseudonyms of hosts are derived, so that a pseudonym does not reveal an IP
+   * address.
+   */
   readonly secret: Uint8Array
   readonly count: (kind: RequestKind, outcome: Outcome) => void
 }
@@ -99,11 +102,11 @@ function nameOf({ secret, isProxied }: Site, request: IncomingMessage): string {
   return `web-${name}`
 }
 
-/** Returns the client's host. A proxy appends it to `x-forwarded-for`. */
+/** Returns the client's host. Behind a proxy, that is the last entry of `x-forwarded-for`. */
 function hostOf({ headers, socket }: IncomingMessage, isProxied: boolean): string {
   const forwarded = isProxied
     ? [headers['x-forwarded-for'] ?? []].flat().join(',').split(',').at(-1)?.trim()
     : ''
-  // Accept only an IP address, because a client can write the header if the proxy does not.
+  // Accept only an IP address, because the client controls the header if the proxy does not append to it.
   return hostOfIp(forwarded !== undefined && isIP(forwarded) !== 0 ? forwarded : (socket.remoteAddress ?? ''))
 }

@@ -1,6 +1,6 @@
 /**
  * Serves the web pages on a thread of its own (`web-worker.ts`), and answers the thread's questions about the
- * chain. If the thread dies, the node goes on, and another thread takes its place.
+ * chain. If the thread dies, the node keeps running and starts a new thread.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Worker } from 'node:worker_threads'
@@ -33,7 +33,8 @@ export interface RunningWeb {
 /** Starts the server. Rejects with a `WebError` if it cannot serve the pages. */
 export async function startWeb(options: WebOptions): Promise<RunningWeb> {
   const { settings, logger, registry } = options
-  // Loaded on demand, because commands that read the settings of the pages have no metrics.
+  // Loaded on demand, because commands also import this module to read the settings of the pages, and need no
+  // metrics.
   const figures = registry && (await import('./metrics.ts')).createFigures(registry)
   const first = await serve(options, settings.listen, figures)
   // A replacement thread gets the same port, even if the settings allow any (port 0).

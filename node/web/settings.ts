@@ -46,7 +46,7 @@ export const PAGES_SETTINGS: z.ZodType<PagesSettings> = z.strictObject({
     .optional(),
 })
 
-/** Finds settings that contradict each other. Yields the path of one of them, with advice. */
+/** Finds settings that contradict each other. Yields a setting's path and advice for each conflict. */
 export function* pagesFaults({
   listen,
   address,

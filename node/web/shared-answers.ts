@@ -18,7 +18,10 @@ export class SharedAnswers<T> {
   readonly #bytesOf: (answer: T) => number
   #bytes = 0
 
-  /** If `bytesOf` is infinite for an answer, the clients that already wait get it, but it is not kept. */
+  /**
+   * If `bytesOf` returns infinity for an answer, the answer goes to the clients that already wait for it, but
+   * is not cached.
+   */
   constructor(ms: number, maxBytes: number, bytesOf: (answer: T) => number) {
     this.#ms = ms
     this.#maxBytes = maxBytes
@@ -30,7 +33,7 @@ export class SharedAnswers<T> {
     return this.#answers.get(question)?.found
   }
 
-  /** Returns the recent answer, or else calls `load`. If that gives undefined, the next call tries again. */
+  /** Returns the cached answer, or else calls `load`. If `load` resolves to undefined, nothing is cached. */
   get(question: string, load: () => Promise<T | undefined>): Promise<T | undefined> {
     const known = this.#answers.get(question)
     if (known !== undefined) return known.answer

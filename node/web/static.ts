@@ -47,7 +47,7 @@ export function sendFile(
   response.end(request.method === 'HEAD' ? undefined : content)
 }
 
-/** Whether the client has this content (RFC 9110, 13.1.2). */
+/** Whether the `If-None-Match` header shows that the client has this content cached (RFC 9110, 13.1.2). */
 function isKnown(header: string | undefined, etag: string): boolean {
   const given = (header ?? '').split(',').map((one) => one.trim())
   return given.some((one) => one === '*' || one.replace(/^W\//, '') === etag.replace(/^W\//, ''))

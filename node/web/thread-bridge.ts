@@ -1,7 +1,8 @@
 /**
  * Passes questions about the chain from the server's thread to the node, and answers back. The thread
- * requests each piece of an answer only when it can send it on, so that a slow reader costs the node nothing.
- * Bytes are copied into their own buffers, because passing a view would pass its whole buffer.
+ * requests the next piece of an answer only when the client is ready for it, so that a slow reader costs the
+ * node nothing. Bytes are copied into buffers of their own, because sending a view to another thread would
+ * send its whole underlying buffer.
  */
 import { assert, concatAll } from '../../core/base/index.ts'
 import { type Answerer, NetworkError, type Protocol } from '../../network/index.ts'
@@ -26,8 +27,8 @@ export interface Piece {
   readonly bytes: Uint8Array
   readonly lengths: readonly number[]
   /**
-   * Missing if more pieces follow. `refused` has a sentence for the client. `failed` is the node's own fault,
-   * whose details the client does not get.
+   * How the answer ends. Missing if more pieces follow. `refused` has a message for the client. `failed` is
+   * an internal error of the node, and the client gets no details.
    */
   readonly end?: 'done' | 'failed' | { readonly refused: string }
 }
@@ -42,7 +43,7 @@ interface Running {
   readonly stop: AbortController
 }
 
-/** The node's side of one thread. */
+/** The node's end of the bridge to one web thread. */
 export interface Answering {
   /** Takes a question that came from the thread. */
   readonly take: (question: Question) => void
@@ -50,7 +51,7 @@ export interface Answering {
   readonly stop: () => void
 }
 
-/** Creates the node's side. `onFailure` gets the node's own faults. */
+/** Creates the node's end of the bridge. `onFailure` is called for internal errors of the node. */
 export function answerThread(
   send: Send<Piece>,
   answer: Answerer,
@@ -107,7 +108,7 @@ async function* answered(answer: Answerer, ...question: Parameters<Answerer>): A
   yield* answer(...question)
 }
 
-/** The thread's side. */
+/** The web thread's end of the bridge. */
 export interface Asker {
   /** Asks the node. The answer fails with a `NetworkError` if the node refuses. */
   readonly ask: Answerer
@@ -115,13 +116,13 @@ export interface Asker {
   readonly take: (piece: Piece) => void
 }
 
-/** The promise of a requested piece. */
+/** The functions that settle the promise for a requested piece. */
 interface Coming {
   readonly resolve: (piece: Piece) => void
   readonly reject: (reason: unknown) => void
 }
 
-/** Creates the thread's side. */
+/** Creates the web thread's end of the bridge. */
 export function createAsker(send: Send<Question>): Asker {
   const waiting = new Map<number, Coming>()
   let count = 0
@@ -165,7 +166,7 @@ export function createAsker(send: Send<Question>): Asker {
     ask,
     take: (piece) => {
       const coming = waiting.get(piece.id)
-      // The asker may have left in the meantime.
+      // The question may have been cancelled in the meantime.
       if (coming === undefined) return
       assert(
         piece.lengths.reduce((sum, length) => sum + length, 0) === piece.bytes.length,

@@ -1,6 +1,6 @@
 /**
- * Serves translations of elections' texts from `translations/` in the node's home. Their names are their
- * hashes, so no other file can be read there.
+ * Serves translations of elections' texts from `translations/` in the node's home. Each file is named by its
+ * hash, and only files that match their hash are served, so visitors cannot read other files there.
  */
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -8,15 +8,18 @@ import { readTranslations, TRANSLATIONS_BYTES_MAX } from '../../client/index.ts'
 import type { Headers } from './headers.ts'
 import type { ReadyFile } from './static.ts'
 
-/** The directory with the files, in a node's home and beside the pages. */
+/** The name of the directory with the translations, both in a node's home and below the site's address. */
 export const TRANSLATIONS = 'translations'
 
-/** The files whose hashes were checked, so that a visitor cannot have them hashed again and again. */
+/**
+ * The contents of the files whose hashes were checked, so that a visitor cannot make the server hash a file
+ * again and again.
+ */
 const verified = new Map<string, Uint8Array>()
 
 /**
- * Returns the translation at a path of the site, or undefined if there is none or its hash differs from its
- * name.
+ * Returns the translation at a path of the site. Returns undefined if the file does not exist or its hash
+ * differs from its name.
  */
 export async function translationsAt(
   home: string,

@@ -1,4 +1,4 @@
-/** Limits the answers that stay in memory until their clients have read them. */
+/** Limits the memory of answers that clients have not finished reading. */
 import type { ServerResponse } from 'node:http'
 import { MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES, READING_MS, SMALL_ANSWER_BYTES } from './limits.ts'
 import { Room } from './request-queue.ts'

@@ -1,6 +1,6 @@
 /**
- * The thread that serves the web pages: TLS, HTTP, compression and files, so that browsers do not slow down
- * agreement. It has no key of the node, and asks the node only questions about the chain
+ * The thread that serves the web pages. It handles TLS, HTTP, compression and files, so that browsers do not
+ * slow down agreement. It has none of the node's keys, and asks the node only questions about the chain
  * (`thread-bridge.ts`).
  */
 import { randomBytes } from 'node:crypto'
@@ -22,7 +22,7 @@ import { createHandler } from './requests.ts'
 import { readyFiles } from './static.ts'
 import { createAsker, type Piece } from './thread-bridge.ts'
 
-/** Only Linux has priorities for threads. Elsewhere this would change the priority of the whole process. */
+/** Lowers this thread's priority, but only on Linux. Elsewhere the call would affect the whole process. */
 if (process.platform === 'linux') setPriority(Math.min(getPriority() + THREAD_NICENESS, 19))
 
 const port = parentPort!

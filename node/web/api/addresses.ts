@@ -1,6 +1,6 @@
 /**
- * The addresses below `api/`, for newspapers and other software: elections, results and polls as JSON and
- * CSV. An answer is made once for all who ask within some seconds.
+ * Serves the URLs below `api/` to news sites and other software: elections, results and polls as JSON and
+ * CSV. Each answer is cached for a few seconds and shared by all clients.
  */
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
@@ -28,10 +28,10 @@ export interface ApiAnswer {
   readonly file: ReadyFile
 }
 
-/** The lines of a table. */
+/** The rows of a CSV table. */
 type Table = readonly (readonly string[])[]
 
-/** Makes the content of an address; `id` is the part of the address that names an election or a poll. */
+/** Makes the content for a URL. `id` is the part of the URL that names an election or a poll. */
 type Make = (read: Reading, id: string) => Promise<object | Table>
 
 const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
@@ -73,10 +73,10 @@ const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
   ],
 ]
 
-/** The message for every error that concerns this node or its network instead of the election. */
+/** The message for every error that is caused by this node or its network, not by the requested election. */
 const UNAVAILABLE =
   'this node cannot answer now; try again in a minute, or ask the node of another institution'
-/** Codes of errors that concern the address or the election, and are answered with 404. */
+/** Error codes that are answered with 404: the URL, the election, or its result or proofs do not exist. */
 const NOT_FOUND: ReadonlySet<string> = new Set([
   'unknown-address',
   'unknown-election',
@@ -85,17 +85,17 @@ const NOT_FOUND: ReadonlySet<string> = new Set([
 ])
 
 /**
- * Answers an address, without its `api/`. `isRead` is false for a request that would write. Errors are JSON
- * with a code and a sentence.
+ * Answers a request for a path below `api/`, given without that prefix. `isRead` is false for methods other
+ * than GET and HEAD. Errors are JSON with a code and a message.
  */
 export type Api = (address: string, isRead: boolean) => Promise<ApiAnswer>
 
-/** Creates the answers from what the client reads. */
+/** Creates the API, which gets its data through `reading`. */
 export function createApi(reading: Reading): Api {
   const shared = new SharedAnswers<ApiAnswer>(
     API_SECONDS * 1000,
     MAX_API_BYTES,
-    // Never cache a 503: a stranger could cause one, and all readers would get it.
+    // Never cache a 503. Otherwise an attacker could provoke one, and all clients would get it.
     ({ status, file }) => (status === 503 ? Number.POSITIVE_INFINITY : file.content.length),
   )
   const make = async (address: string): Promise<ApiAnswer> => {

@@ -1,7 +1,7 @@
 /**
- * Reads the chain for other software with the project's own client, so that there is one way to read an
- * election. The client asks this node alone, and verifies its answers as if it were a stranger. It also keeps
- * each answer, because the answer proves to others what the client read.
+ * Reads the chain for `api/` through the project's own client library, so that elections are read in only one
+ * way. The client asks only this node, and verifies the answers as it would for any other node. The node's
+ * raw answers are kept, because they let others verify what the client has read.
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { type Client, type ClientError, clientOf, connect } from '../../../client/index.ts'
@@ -12,14 +12,14 @@ import { type Answerer, NetworkError, type Protocol, type Transport } from '../.
 /** A value that the client read, with the answers that prove it. */
 export interface Read<T> {
   readonly value: T
-  /** The chunks of the answer to a request. Empty if the client has not sent it. */
+  /** Returns the chunks of the node's answer to a request. Empty if the client did not send that request. */
   readonly answerTo: (protocol: Protocol, request: Uint8Array) => readonly Uint8Array[]
 }
 
-/** Asks the client one question. Fails with an {@link ApiError}. */
+/** Runs one query with the client. Fails with an {@link ApiError}. */
 export type Reading = <T>(ask: (client: Client) => Promise<Result<T, ClientError>>) => Promise<Read<T>>
 
-/** Why an address has no answer, with a code for programs. */
+/** An error in answering a URL below `api/`, with a code for programs. */
 export class ApiError extends Error {
   override readonly name = 'ApiError'
   readonly code: string
@@ -32,7 +32,7 @@ export class ApiError extends Error {
 /** Chunks of answers, by request. */
 type Kept = Map<string, Uint8Array[]>
 
-/** Opens a client of this node. */
+/** Opens a client whose only peer is this node. */
 export async function openReading(
   options: { readonly genesis: Uint8Array; readonly networkId: Uint8Array },
   ask: Answerer,

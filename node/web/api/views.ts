@@ -1,6 +1,6 @@
 /**
  * The JSON that other software gets below `api/`. docs/pages.md lists the fields. Releases may add fields,
- * but never remove one.
+ * but never remove a field.
  */
 
 import { numbersView } from '../../../client/counting/index.ts'
@@ -54,7 +54,7 @@ export function electionsView(
     elections: summaryViews(elections, administrators),
     height,
     time: isoTime(time),
-    // A list that leaves out elections has no certificate. Each election has one at its own address.
+    // A list that omits elections has no certificate. Each election's own URL still has a certificate.
     certificates: omitted > 0 ? [] : listCertificates(read, elections.length),
     ...(omitted > 0 && { omitted }),
   }
@@ -90,7 +90,7 @@ function summaryViews(
   })
 }
 
-/** The columns of the list as a table. */
+/** The columns of the CSV table of elections. */
 export const ELECTIONS_HEADING: readonly string[] = [
   'uuid',
   'name',
@@ -103,7 +103,7 @@ export const ELECTIONS_HEADING: readonly string[] = [
   'ballots',
 ]
 
-/** Returns the rows of the list as a table. */
+/** Returns the rows of the CSV table of elections. */
 export function electionRows(elections: readonly ElectionSummary[]): readonly (readonly string[])[] {
   return summaryViews(elections).map((view) => {
     const cells = view as Readonly<Record<string, unknown>>
@@ -150,7 +150,7 @@ export function resultView(read: Read<CertifiedElection & { readonly result: Cou
   }
 }
 
-/** Returns the file of factor proofs, which `psephos audit` takes with the archive. */
+/** Returns the file of factor proofs, which `psephos audit` reads together with the election's archive. */
 export function proofsView(record: ElectionRecord): object {
   const proofs = factorProofsOf(record)
   if (proofs === undefined)
@@ -185,8 +185,8 @@ export function pollView(read: Read<CertifiedPoll>): object {
         certificate: electionCertificate(read, uuid),
       }
     }),
-    // Proves that the next number has no election, or has one that is not part of the poll. The poll's id
-    // decides where it ends.
+    // Proves that the list of electorates is complete: the next electorate's uuid has no election, or has an
+    // election that is not part of the poll. The poll's id determines which elections are part of it.
     end: electionCertificate(read, electorateUuid(id, electorates.length)),
   }
 }
@@ -226,7 +226,10 @@ function electionCertificate(read: Read<unknown>, uuid: string): Certificate | u
   return chunk && certificateIn(chunk)
 }
 
-/** Returns a certificate for each piece of the list, because each piece has its own header. */
+/**
+ * Returns a certificate for each page of the list of elections, because each page is proved against its own
+ * block header.
+ */
 function listCertificates(read: Read<unknown>, length: number): readonly object[] {
   const found: object[] = []
   let from = 0

@@ -12,7 +12,8 @@ body { margin: 0 }
 
 /**
  * Returns the style sheet. Each page shows the uuid of the election at its foot; a uuid has only letters and
- * digits, so it needs no escaping.
+ * digits, so it needs no escaping. A table cell may break inside any word, so that tables fit a telephone. On
+ * paper and wider screens, a column of names is as wide as its longest word, up to a limit.
  */
 export function styleOf(uuid: string, texts: Texts): string {
   const pages = quoted(texts.page({ page: '{page}', pages: '{pages}' })).replace(
@@ -61,6 +62,8 @@ pre, svg { direction: ltr }
 [dir=rtl] .short { unicode-bidi: plaintext }
 pre { margin: .2em 0; white-space: pre-wrap }
 li { margin: .7em 0; break-inside: avoid }
+@media (min-width: 40em) { tbody th, .people td:not(:last-child), .count td:first-child {
+  overflow-wrap: break-word; max-width: 14em } }
 @media print { main { max-width: none; padding: 0 } h2 { margin-top: 1.8em } }
 `
 }

@@ -36,6 +36,7 @@ import {
 import { button, choices, electionForm, field, hidden } from '../frame/fields.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { tasksOf } from '../tasks/index.ts'
+import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { keptLetters } from './kept.ts'
 
 export const lettersPage: Page = electionPage({
@@ -117,10 +118,12 @@ async function screenOf(
   }
   const isReady = journal.letters !== undefined && (await exists(join(folder.path, ELECTION_FILE)))
   const editing = settingsForm(visit, uuid, { stored: journal.letters, preset }, mistakes, more.sent)
-  if (!isReady) return { ...common, body: [paragraph(t.settings), editing] }
+  const outdated = outdatedListHtml(texts, election)
+  if (!isReady) return { ...common, body: [outdated, paragraph(t.settings), editing] }
   return {
     ...common,
     body: [
+      outdated,
       paragraph(t.story),
       batches(visit, election),
       heading(t.again),

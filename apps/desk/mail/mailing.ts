@@ -29,6 +29,7 @@ import { textLanguageForm } from '../frame/language.ts'
 import { workReport } from '../frame/working.ts'
 import { votersTexts } from '../languages.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { decide, needLetters, outcomes } from './outcomes.ts'
 import { mailingForm, passwordField, serverFirst } from './parts.ts'
 import { LEFT_TO_RIGHT_MARK, pause, placeOf, progressScreen, startSending, writerOf } from './sending.ts'
@@ -85,6 +86,7 @@ async function screenOf(
     ...common,
     body: [
       workReport(visit, placeOf(mails, mailing)),
+      outdatedListHtml(texts, election),
       outcomes(visit, mails, mailing, mistakes, sent),
       mailing === 'codes' && needLetters(visit, mails),
       await nextStep(visit, mails, mailing, mistakes, sent),

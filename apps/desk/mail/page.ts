@@ -19,6 +19,7 @@ import {
 } from '../frame/components.ts'
 import { electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { linkTo, type Page, type Screen, type Visit } from '../page.ts'
+import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { serverFirst } from './parts.ts'
 import { placeOf } from './sending.ts'
 import { bookOf } from './store.ts'
@@ -53,6 +54,7 @@ function screenOf(visit: Visit, mails: MailVisit): Screen {
   return {
     ...common,
     body: [
+      outdatedListHtml(texts, election),
       paragraph(t.story),
       server.isTested
         ? paragraph(

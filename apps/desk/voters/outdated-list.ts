@@ -16,7 +16,10 @@ import { differencesOf, viewList } from './list.ts'
 /** Maximum number of names that are shown of each kind of difference. */
 const NAMES_SHOWN = 100
 
-/** Draws the warning for the page of tasks; undefined if the accepted roll matches the newest list. */
+/**
+ * Draws the warning for the pages of tasks, letters and e-mails; undefined if the accepted roll matches the
+ * newest list.
+ */
 export function outdatedListHtml({ elections }: Texts, { uuid, journal }: ElectionVisit): Html | undefined {
   if (journal.newerVoters === undefined) return undefined
   const toVoters = link(linkTo('voters', { election: uuid }), elections.outdatedLink)
@@ -42,11 +45,11 @@ export async function outdatedPeopleHtml(
     return names.length === 0 ? '0' : `${names.length}: ${shown}${names.length > NAMES_SHOWN ? ', …' : ''}`
   }
   const people = facts([
-    [t.withoutCode, some(namesOnlyIn(newest, accepted))],
-    [t.stillWithCode, some(namesOnlyIn(accepted, newest))],
+    [t.onlyNewest, some(namesOnlyIn(newest, accepted))],
+    [t.onlyAccepted, some(namesOnlyIn(accepted, newest))],
     [texts.voters.changed, some(differencesOf(accepted, newest).changed)],
   ])
-  return largePanel([paragraph(t.outdatedList), people, paragraph(t.outdatedHelp)])
+  return largePanel([paragraph(t.outdatedList), people, ...t.outdatedHelp.map((text) => paragraph(text))])
 }
 
 /**

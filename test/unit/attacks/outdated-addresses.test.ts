@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { PLACES } from '../../../apps/desk/afterwards/places.ts'
+import { versionOf } from '../../../apps/desk/folder/json-file.ts'
 import { readRecipients } from '../../../apps/office/mail/recipients.ts'
 import { readCredentials } from '../../../apps/office/voters/credentials-file.ts'
 import { electorateOf, matchPaperList } from '../../../apps/office/voters/paper-list.ts'
@@ -46,7 +47,7 @@ async function bringList(browser: DeskScene['browser'], election: string, list: 
 }
 
 describe('a registrar that has the roll of an outdated list accepted', () => {
-  it('does not make the desk send letters and e-mails to addresses that the clerk has corrected', () =>
+  it('makes the desk warn before it sends, and use the addresses that the clerk has corrected', () =>
     atADesk(
       async ({ chain, browser, folder }) => {
         const election = drafted(chain)
@@ -79,13 +80,29 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
         assert.deepEqual(streets, ['New A', 'Old B', 'New C', 'A1', 'A2', 'D', 'B1', 'B2'])
         const mails = (await readRecipients(directory)).map(({ address }) => address)
         assert.equal(mails.join(' '), 'a@new.org b@old.org c@new.org 1@a.org 2@a.org d@d.org 1@b.org 2@b.org')
-        const tasks = await browser.open(`election?election=${election}`)
-        assert.match(tasks.text, /An earlier list of voters was accepted/)
+        const warns = async (page: string, query = ''): Promise<void> => {
+          const { text } = await browser.open(`${page}?election=${election}${query}`)
+          assert.match(text, /An earlier list of voters was accepted.*See who is affected/s, page)
+        }
+        for (const page of ['election', 'letters', 'mail']) await warns(page)
+        await browser.send('mailing', { election, mailing: 'codes', does: 'agree' })
+        await warns('mailing', '&mailing=codes')
+        await browser.send('letters', {
+          election,
+          before: versionOf(null),
+          language: 'en',
+          page: 'Town hall',
+        })
+        await warns('letters')
+        const letters = (await browser.open(`letters-file?election=${election}&batch=1`)).text
+        assert.match(letters, /\bBen\b.*\bDi\b/s)
+        assert.doesNotMatch(letters, /\b(Dina|Zed)\b/)
         const people = (await browser.open(`voters?election=${election}`)).text
         assert.match(
           people,
-          /Voters without a code<\/dt><dd>2: Dina, Zed<.*still have a code<\/dt><dd>2: Ben, Di</s,
+          /Added or renamed<\/dt><dd>2: Dina, Zed<.*Removed or renamed<\/dt><dd>2: Ben, Di</s,
         )
+        assert.match(people, /still get a code.*not even on paper.*under the old name.*a new election/s)
         assert.match((await PLACES.register.find(join(directory, '..'))).join(), /register-for-mails/)
       },
       { protocolVersion: 4, registrars: 3 },

@@ -26,8 +26,8 @@ export interface ElectionWithCeremony {
   readonly record: ElectionRecord
   readonly ceremony: Ceremony
   /**
-   * The exchanges whose trustees must open tickets. Present only while the election's count waits for these
-   * tickets.
+   * The exchanges whose trustees must still decrypt the credentials of voters on paper. Present only while
+   * the election's count waits for this.
    */
   readonly exchanges?: readonly ExchangeCeremony[]
 }

@@ -27,7 +27,8 @@ import { type LightRefusal, verifyStep } from './verify.ts'
 export interface Way {
   readonly path: readonly SentLightBlock[]
   /**
-   * Keys of the head's validators. Empty if the last block of `path`, or else the genesis, announces them.
+   * Keys of the head's validators. Empty if the last block of `path` already lists them as the next
+   * validators. If `path` is empty, the genesis takes that block's place.
    */
   readonly validators: Keys
 }

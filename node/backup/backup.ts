@@ -106,7 +106,10 @@ async function copyChain(
   return head
 }
 
-/** Lists the home's files outside `data/`, by relative path. A token file outside the home is left out. */
+/**
+ * Lists the files that psephos uses in the home, outside `data/`, by relative path. Files outside the home,
+ * such as a token file, are left out.
+ */
 async function smallFiles({ directory, settings }: HomeOfNoNetwork): Promise<readonly string[]> {
   const folder = join(directory, DECRYPTED_FOLDER)
   const decrypted = (await exists(folder)) ? await readdir(folder) : []

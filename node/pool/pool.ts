@@ -147,8 +147,8 @@ export class Pool {
   find(id: string): Decoded | undefined {
     const one = this.#holdings.find(id)
     if (one === undefined || one.link !== undefined) return one?.entry
-    // Return a copy with only a fitting accelerator. The original accelerator is unchecked, and a block would
-    // otherwise keep the sender's whole message in memory.
+    // Return a copy, because a block that held the original would keep the sender's whole message in memory.
+    // The accelerator is not checked yet, so copy it only if its length fits the ballot.
     const { entry } = one
     one.copy ??= detached(entry, fitting(entry.transaction, entry.accelerator), this.#electionBy)
     return one.copy

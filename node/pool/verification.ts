@@ -149,8 +149,8 @@ async function verifyBallots(
   }
   let outcomes = await verifier.verify(jobs, 'normal')
   if (outcomes === 'busy' && usesMinimum) {
-    // Wait for the verifier instead of refusing ballots that use a guaranteed minimum. They count as being
-    // verified while they wait, so ballots in the common space cannot take their places.
+    // Some of these ballots use their group's guaranteed space (`space.ts`), so wait for the verifier instead
+    // of refusing them. While they wait, they keep their places among the transactions under verification.
     await verifier.room()
     outcomes = await verifier.verify(jobs, 'normal')
   }

@@ -21,8 +21,7 @@ const FOR_PAGES = {
 
 /**
  * Bundled CommonJS packages call `require` for Node's own modules, but ES modules have no `require`. This
- * plugin replaces the calls with imports. It leaves out the optional packages of `ws`, as if they were not
- * installed.
+ * plugin replaces the calls with imports.
  */
 const BUILTINS: Plugin = {
   name: 'builtins',

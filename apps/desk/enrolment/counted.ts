@@ -132,7 +132,10 @@ export async function countedIn(folder: ElectionFolder): Promise<Counted | undef
   return (await exists(file.path)) ? file.read() : undefined
 }
 
-/** Returns the uuids of the exchanges that have voters; undefined while more voters can still enrol. */
+/**
+ * Returns the uuids of the exchanges that have voters. Undefined if the election has no exchange, if the
+ * evidence does not suffice to sign the rolls, or if it was exported before enrolment ended.
+ */
 export function exchangesWithVoters({
   at,
   closesAt,

@@ -44,7 +44,7 @@ export interface DeskFiles {
 }
 
 export interface MailsSent {
-  /** Whether a notice or the codes have gone to all voters with an address. */
+  /** Whether the mailing of the notice or of the codes is finished: each e-mail was sent or has failed. */
   readonly isAnnounced: boolean
   /** Whether all voters got their codes by e-mail, so that no letter is needed. */
   readonly hasReplacedLetters: boolean

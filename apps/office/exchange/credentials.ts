@@ -83,9 +83,9 @@ export async function exchangedRoll(
       ballots: certified.record.voted,
       credentials: exchanged.length,
     })
-    // A voter in a reserve can copy a credential that an earlier exchange has made public. The credential
-    // then keeps the weight from the earlier exchange. With the copier's weight, the result could reveal the
-    // true owner's vote.
+    // A voter in a reserve exchange can hand in a copy of a public credential from an earlier exchange. So
+    // keep the weight from the exchange that closes first. With the copier's weight, the result could reveal
+    // the true owner's vote.
     const { closesAt } = draft
     for (const credential of exchanged) {
       const key = toHex(credential)

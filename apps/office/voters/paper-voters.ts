@@ -176,10 +176,10 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
   const { voter: found, written: line } = row
   const isNamed = nameKey(found.name) === nameKey(line.name)
   const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter((key) => key !== '')
-  // Decide whether the match is unconfirmed. With the registrar's own list, the list must have the line's
-  // number or e-mail address, or its name if the line has neither. Without that list, the register must have
-  // the line's number and address. Otherwise the line could mean a namesake who was left out of the list of
-  // missing voters.
+  // The line could mean a namesake who was left out of `missing.csv`, so the match needs confirmation. With
+  // `--voters`, the voter's row in that file must have the line's number or e-mail address (or the name, if
+  // the line has neither). Without `--voters`, the register must have every number and address that the line
+  // gives, unless it holds the voter's private credential.
   const isUnconfirmed =
     options.voters === undefined
       ? found.isSecret !== true && marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key))

@@ -51,6 +51,7 @@ const CHECKED = 20
 /** Seconds until voting begins, and how long it goes on: a base, and what all 4,097 voters add. */
 const BEGINS = { base: 45, voters: 75 }
 const LASTS = { base: 70, voters: 230 }
+/** How long the tally may take after the closing. */
 const TALLY_MS = 300_000
 /** Seconds until the desks are ready on a quiet machine. */
 const SETTLED_S = 25
@@ -67,6 +68,8 @@ export interface Size {
 interface Commune {
   readonly name: string
   readonly uuid: string
+  /** The time at which waiting for the election ends. */
+  readonly deadline: number
   readonly clerk: Clerk
   /** Choices of those who vote at home only, and of those who vote on paper, as places in the question. */
   readonly atHome: readonly number[]
@@ -108,10 +111,10 @@ async function hold(scene: Scene, clerks: readonly Clerk[]): Promise<void> {
   const keyOf = (i: number): string => network.registrarKeys[0].replace('registrar-1', `registrar-${i + 1}`)
   await Promise.all(clerks.map((clerk, i) => settle(clerk, network, { registrar: keyOf(i) })))
   say('three desks have their network and keys')
-  const { poll, elections } = await draft(scene)
+  const { poll, elections, deadline } = await draft(scene)
   const communes = COMMUNES.map(([name, counts], i): Commune => {
     const choices = choicesOf(counts, scene.size.scale)
-    return { name, uuid: elections[i]!, clerk: clerks[i]!, ...choices }
+    return { name, uuid: elections[i]!, deadline, clerk: clerks[i]!, ...choices }
   })
   const codes = await Promise.all(communes.map((commune) => prepare(scene, commune)))
   const receipts = await Promise.all(
@@ -122,7 +125,7 @@ async function hold(scene: Scene, clerks: readonly Clerk[]): Promise<void> {
     }),
   )
   for (const { uuid } of communes)
-    unwrap(await network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', TALLY_MS))
+    unwrap(await network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', deadline - Date.now()))
   say('the trustees have opened the three sums')
   for (const { clerk, name, onPaper } of communes) {
     await toTasks(clerk, TITLE, name)
@@ -158,7 +161,11 @@ async function hold(scene: Scene, clerks: readonly Clerk[]): Promise<void> {
 const TITLE = 'The road'
 
 /** The administrator drafts the poll: each commune has its own registrar. */
-async function draft({ size, directory, network }: Scene): Promise<{ poll: string; elections: string[] }> {
+async function draft({
+  size,
+  directory,
+  network,
+}: Scene): Promise<{ poll: string; elections: string[]; deadline: number }> {
   const { scale } = size
   const patience = slowness(SETTLED_S)
   const opens = Math.round(patience * (BEGINS.base + scale * BEGINS.voters))
@@ -172,7 +179,8 @@ async function draft({ size, directory, network }: Scene): Promise<{ poll: strin
   const args = ['election', 'draft', file, '--key', network.administratorKey, '--home', network.homes[0]!]
   const drafted = await psephosJson<{ poll: string; electorates: { election: string }[] }>(args)
   say(`the poll is drafted; people vote from ${opens} to ${closes} s after that`)
-  return { poll: drafted.poll, elections: drafted.electorates.map(({ election }) => election) }
+  const elections = drafted.electorates.map(({ election }) => election)
+  return { poll: drafted.poll, elections, deadline: Date.now() + 1000 * closes + TALLY_MS }
 }
 
 /**
@@ -227,11 +235,11 @@ const voterName = (i: number): string => `Voter ${i + 1}`
  */
 async function vote(
   { network, browser }: Scene,
-  { name, uuid, atHome, onPaper }: Commune,
+  { name, uuid, deadline, atHome, onPaper }: Commune,
   codes: readonly string[],
 ): Promise<readonly string[]> {
   const isOver = ({ phase }: ElectionRecord): boolean => phase !== 'draft' && phase !== 'frozen'
-  const { record } = unwrap(await network.client.waitFor(uuid, isOver, TALLY_MS))
+  const { record } = unwrap(await network.client.waitFor(uuid, isOver, deadline - Date.now()))
   const election = choiceElectionOf(record)
   assert.ok(record.phase === 'open' && election !== undefined, `${name} was not ready at the opening`)
   const later = onPaper.flatMap((_, i) => (i % TWICE === 0 ? [atHome.length + i] : []))

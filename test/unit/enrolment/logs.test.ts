@@ -118,7 +118,7 @@ describe('an enrolment desk', () => {
     const late = await entryOf(desk, 'ada@athens.example')
     const refused = await post(desk, {
       ...late.entry,
-      token: await provider.token({ ...claimsOf(late), auth_time: Math.floor(now / 1000) + 1 }),
+      token: await provider.token({ ...claimsOf(late), auth_time: Math.floor(Date.now() / 1000) + 1 }),
     })
     assert.equal(refused, 503)
     isFull.now = false

@@ -70,7 +70,7 @@ describe('the pages of a network with an exchange', () => {
 
   it('list exchanges beside their election, and count no random numbers', async () => {
     const list = await textOf('results.html', 'Elections')
-    assert.match(list, /The bridge\s+Voting begins on .*\s+Exchange of credentials: 1, 2/)
+    assert.match(list, /The bridge\s+Voting begins on .*\s+Exchange of voting codes: 1, 2/)
     assert.doesNotMatch(list, /in reserve/)
     const shown = await textOf(`results.html#${town.exchanges[0]?.uuid}`, 'Exchange of voting codes')
     assert.match(shown, /Credentials exchanged: 4/)

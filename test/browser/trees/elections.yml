@@ -1,7 +1,7 @@
 - main:
   - heading "Elections" [level=1]
   - paragraph: See the status and result of each election on this network. You can also recount an election.
-  - heading "Later" [level=2]
+  - heading "Upcoming" [level=2]
   - list:
     - listitem:
       - link "The road":

@@ -72,7 +72,7 @@ describe('the pages of a network with an exchange', () => {
     const list = await textOf('results.html', 'Elections')
     assert.match(list, /The bridge\s+Voting begins on .*\s+Exchange of voting codes: 1, 2/)
     assert.doesNotMatch(list, /in reserve/)
-    const shown = await textOf(`results.html#${town.exchanges[0]?.uuid}`, 'Exchange of voting codes')
+    const shown = await textOf(`results.html#${town.exchanges[0]?.uuid}`, 'Exchange of credentials')
     assert.match(shown, /Credentials exchanged: 4/)
     assert.doesNotMatch(shown, /Voting|voted|rankings|How many ballots/)
     await page.getByRole('link', { name: 'Go to the election' }).click()

@@ -123,7 +123,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
   it('takes the word of the clerk, not of a file, that the election has one desk @long', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const page = await bring(fileOf(3, await evidence(['ada']), { terms: { audiences: ['desk'] } }))
-      assert.match(page, /missing from: registrar 1, registrar 2/)
+      assert.match(page, /the end of enrolment: registrar 1, registrar 2/)
       assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
     }))
 
@@ -131,7 +131,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       await bring(fileOf(1, honest))
-      assert.match(await bring(fileOf(3, honest, { providerKeys: [] })), /missing from: registrar 2/)
+      assert.match(await bring(fileOf(3, honest, { providerKeys: [] })), /the end of enrolment: registrar 2/)
       assert.match(await bring(fileOf(2, honest)), /1 of 3 voters/)
       assert.equal(await signs(), true)
     }))
@@ -180,7 +180,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       for (const number of [1, 3]) await bring(fileOf(number, honest))
       for (const terms of [{}, { opensAt: 1 }]) {
         const page = await bring(fileOf(2, honest, { exportedAt, terms }))
-        assert.match(page, /missing from: registrar 2/)
+        assert.match(page, /the end of enrolment: registrar 2/)
         assert.equal(await signs(), false)
       }
       await bring(fileOf(2, honest, { exportedAt: exportedAt + 1 }))

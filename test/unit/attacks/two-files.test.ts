@@ -168,7 +168,7 @@ describe('a final file that stops the count', () => {
       await remove('registrar 3')
       assert.match(
         await bring(honest[1]!),
-        /1 of 3 voters.*missing from: registrar 3.*imported all the files/s,
+        /1 of 3 voters.*the end of enrolment: registrar 3.*imported all the files/s,
       )
       await bring(third([CY]))
       await othersSign([...honest, third([CY])], 'registrar 2')

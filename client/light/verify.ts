@@ -129,7 +129,8 @@ function verifyTiming(
   if (header.time > now + MAX_DRIFT_MS)
     return refuse(
       'from-the-future',
-      `the block of height ${header.height} is of ${headerTimeText(header.time)}, and the clock here says ${headerTimeText(now)}: one of the two is wrong`,
+      `the block of height ${header.height} is of ${headerTimeText(header.time)}, ` +
+        `and the clock here says ${headerTimeText(now)}: one of the two is wrong`,
     )
   return ok(undefined)
 }

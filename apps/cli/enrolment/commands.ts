@@ -26,7 +26,7 @@ function defineKey(enrolment: Command): void {
     .option('--until <time>', 'until when the desk may sign receipts; by default until the election opens')
     .explain(`
 Do this on the registrar's own machine, and copy only the new file to the server. With it, the desk signs
-receipts for voters. Nobody can sign a roll with it.`)
+receipts for voters. This key cannot sign a roll.`)
     .examples(
       'psephos enrolment key UUID --key registrar-1.key --out desk.key --genesis genesis.json',
       'psephos enrolment key UUID --key registrar-1.key ' +
@@ -40,7 +40,7 @@ function defineCheck(enrolment: Command): void {
     .description('try the settings of a desk before voters come')
     .explain(`
 Reads every file, asks the network, the identity provider, the mail server and the other desks, and names
-people whom no log-in finds. It changes nothing, and sends no e-mail. Exit code 1 if there is a problem.`)
+people who match no log-in. It changes nothing, and sends no e-mail. Exit code 1 if there is a problem.`)
     .examples('psephos enrolment check --config enrolment.yaml')
     .runs(async () => (await import('./prepare.ts')).runCheck)
 }

@@ -154,8 +154,8 @@ them were struck off already, a code was used before: hand out no ballot for it.
 Ballots that these voters have already cast stay public, and are never decrypted one by one. Struck-off
 voters who have not cast a ballot can no longer do so.
 
-If voters enrolled with a log-in and an exchange, registers have tickets, and nobody knows whose credential
-is whose. Give the registers of the exchanges that were held. The trustees then open the tickets: in batches
+If voters enrolled with a log-in and an exchange, registers have tickets, which do not show the owner of a
+credential. Give the registers of the exchanges that were held. The trustees then open tickets in batches
 of at least 20 of the same exchange, and the rest after the closing. A ticket that is opened alone shows its
 voter's credential, and whether a ballot was cast with it.`)
     .examples(

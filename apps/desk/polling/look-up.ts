@@ -59,7 +59,7 @@ export async function helpHtml(visit: Visit, election: ElectionVisit, help: Help
 }
 
 /**
- * Handles the search form: searches for a name, or shows the state of the person whom the clerk has chosen.
+ * Handles the search form: searches for a name, or shows the state of the selected person.
  */
 export async function takeHelp(visit: Visit, election: ElectionVisit, sent: Form): Promise<Help> {
   const t = visit.texts.voting

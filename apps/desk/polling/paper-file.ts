@@ -93,7 +93,7 @@ export function waitingIn({ waiting }: PaperFile): readonly KnownVoter[] {
   return [...voters.values()]
 }
 
-/** Returns the imported files that have a waiting voter whom this desk has not ticked off itself. */
+/** Returns the imported files in which a waiting voter is not yet ticked off at this desk. */
 export function sourcesIn({ waiting }: PaperFile): readonly string[] {
   const keyOf = voterKeyAmong(waiting)
   const own = new Set(waiting.filter(({ source }) => source === undefined).map(keyOf))

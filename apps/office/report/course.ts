@@ -59,7 +59,11 @@ export function courseSection({ acts, blocks, days }: ElectionRecords, words: Wo
       <td class="short">${t.place({ height: act.height, bound: act.bound ?? 'exact' })}</td></tr>`
   })
   return html`<table class="course"><caption>${t.caption}</caption>
-    <thead><tr><th scope="col">${t.time({ zone: machineTimeZone() })}</th><th scope="col">${t.what}</th><th scope="col">${t.block}</th></tr></thead>
+    <thead><tr>
+      <th scope="col">${t.time({ zone: machineTimeZone() })}</th>
+      <th scope="col">${t.what}</th>
+      <th scope="col">${t.block}</th>
+    </tr></thead>
     <tbody>${rows}</tbody></table>${days.length === 0 ? undefined : daysTable(days, words)}
     <p class="note">${t.note}</p>`
 }

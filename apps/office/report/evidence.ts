@@ -86,7 +86,11 @@ function blocks({ blocks: all }: ElectionRecords, { texts }: Words): Html {
         <td><code>${blockId}</code><br>${listed(signers)}</td></tr>`,
   )
   return html`<table><caption>${texts.evidence.blocks}</caption>
-    <thead><tr><th scope="col">${texts.course.block}</th><th scope="col">${texts.course.time({ zone: machineTimeZone() })}</th><th scope="col">${texts.evidence.signers}</th></tr></thead>
+    <thead><tr>
+      <th scope="col">${texts.course.block}</th>
+      <th scope="col">${texts.course.time({ zone: machineTimeZone() })}</th>
+      <th scope="col">${texts.evidence.signers}</th>
+    </tr></thead>
     <tbody>${rows}</tbody></table>`
 }
 

@@ -12,13 +12,11 @@ import { buildLocales } from '../../scripts/build/locales.ts'
 // The source imports the compiled translations, which are not in git.
 await buildLocales()
 
-// Keeps the ballots that commands store for a user out of the home directory of the person who runs the
-// tests.
-if (process.env.XDG_STATE_HOME === undefined) {
-  const state = join(tmpdir(), `psephos-test-state-${process.pid}`)
-  process.env.XDG_STATE_HOME = state
-  process.on('exit', () => rmSync(state, { recursive: true, force: true }))
-}
+// `psephos vote` stores a ballot until it is final, and sends it again before the voter's next one. Each test
+// process stores ballots in its own directory, because many tests use the same election and credential.
+const state = join(tmpdir(), `psephos-test-state-${process.pid}`)
+process.env.XDG_STATE_HOME = state
+process.on('exit', () => rmSync(state, { recursive: true, force: true }))
 
 // mocha first tries `require`, which runs a TypeScript file without removing its types if it happens to be
 // valid JavaScript: `f<{ a: boolean }>(b)` is a comparison then. mocha imports the files that it cannot

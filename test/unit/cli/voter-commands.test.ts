@@ -200,7 +200,8 @@ describe('psephos vote', () => {
     inTown(async ({ path, network, chain }) => {
       const person = aPerson('hm', 'cast')
       const args = ['vote', VOTERS_UUID, '--credential', path('credential.txt'), '--answers', '[[1,0]]']
-      const run = await runCommand([...args, '--challenge', path('c.json'), ...network], '', person)
+      const files = ['--challenge', path('c.json'), '--keep', path('kept')]
+      const run = await runCommand([...args, ...files, ...network], '', person)
       assert.equal(run.exitCode, 0, run.stderr)
       const commitment = /commitment is (\S+)/.exec(run.stderr)?.[1]
       assert.ok(commitment !== undefined && person.questions[0]!.includes(commitment))

@@ -198,6 +198,8 @@ export class HeightRun {
   }
 
   async #stepAndJournal(input: Input, brought?: WholeBlock): Promise<readonly Effect[]> {
+    const isCommit = input.type === 'message' && input.message.kind === 'commit'
+    if (isCommit && this.#signer !== undefined) this.#dependencies.sync.expectBlock(this.height)
     const before = this.#state
     const effects = this.#step(input)
     const isIdle = this.#state === before && effects.every(({ type }) => type === 'refuse')

@@ -90,7 +90,6 @@ export class Runner {
   }
 
   #work(height: number): void {
-    if (this.#options.validatorSets.selfAt(height) !== undefined) this.#dependencies.sync.expectBlock()
     void this.#post(async () => {
       if (this.#run?.height === height) await this.#run.feed({ type: 'work' })
     })

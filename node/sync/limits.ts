@@ -57,7 +57,7 @@ export const SYNC_HEDGE_MS = 3000
  * `SYNC_HEDGE_MS`, because the current round may need its vote.
  */
 export const SYNC_NEAR_BLOCKS = 4
-/** How often a validator asks peers for their heights while the current height is not final. */
+/** How often a validator asks peers for their heights between the first commit vote and the final block. */
 export const OVERDUE_STATUS_INTERVAL_MS = 500
 /**
  * Maximum number of kept peers that are asked in each `OVERDUE_STATUS_INTERVAL_MS`. The same maximum applies

@@ -103,6 +103,7 @@ export class Sync {
 
   afterCommit(): void {
     this.#overdueTimer?.cancel()
+    this.#overdueTimer = undefined
     this.#fetching.wake()
     this.#updateCaughtUp()
   }
@@ -166,13 +167,17 @@ export class Sync {
   }
 
   /**
-   * Polls a few nodes for their heights until the next block is final on this node. The other validators may
-   * already have finalised the block and stopped voting at this height, and a faulty proposer may not
-   * announce it.
+   * Polls a few nodes for their heights until this node has the final block of `height`. Other validators may
+   * have finalised that block and stopped voting, and a faulty proposer may not announce it. A validator
+   * calls this when it sees a commit vote: no block is final before honest validators have sent such votes to
+   * all.
    */
-  expectBlock(turn = 0): void {
+  expectBlock(height: number): void {
+    if (height > this.#dependencies.chain.height() && this.#overdueTimer === undefined) this.#pollSoon(0)
+  }
+
+  #pollSoon(turn: number): void {
     const { clock, transport } = this.#dependencies
-    this.#overdueTimer?.cancel()
     if (this.#stopping.signal.aborted) return
     this.#overdueTimer = clock.setTimer(OVERDUE_STATUS_INTERVAL_MS, () => {
       const nodes = this.nodes()
@@ -180,7 +185,7 @@ export class Sync {
       const others = nodes.filter((peer) => !kept.includes(peer))
       for (const peer of [kept, others].flatMap((group) => pick(group, OVERDUE_STATUS_PEERS, turn)))
         this.#onceAtATime(this.#overdueAsks, peer, () => this.#askOne(peer))
-      this.expectBlock(turn + 1)
+      this.#pollSoon(turn + 1)
     })
   }
 

@@ -1,7 +1,7 @@
 /**
- * Reads finalised blocks, for clients that follow the chain without keeping its state. The length of the
- * chain is only one peer's claim. The content of a block is certified by a quorum: the certificate signs the
- * header, and the header has the root of the transactions.
+ * Reads finalised blocks, for clients that follow the chain without keeping its state. The client cannot
+ * verify that a peer has sent the newest block. The content of a block is certified by a quorum: the
+ * certificate signs the header, and the header has the Merkle root of the transactions.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
 import { decodeBlock, encodeHeader, transactionsRoot } from '../core/ledger/index.ts'
@@ -18,7 +18,7 @@ import type { Question } from './peers.ts'
 import { credible, type Reader } from './reads.ts'
 import type { FinalisedBlock } from './types.ts'
 
-/** A block with the head that certifies it. */
+/** A block with its signed header. */
 export interface VerifiedBlock extends FinalisedBlock {
   readonly head: SignedHead
 }

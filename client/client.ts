@@ -1,4 +1,7 @@
-/** The client for `node/` and `apps/cli/`: all questions as methods, which return errors as values. */
+/**
+ * The client for `node/` and `apps/cli/`. Each function of `methods.ts` is a method that returns errors as
+ * values.
+ */
 import { ok, type Result, refuse } from '../core/base/index.ts'
 import type * as api from './api.ts'
 import { type ClientError, PsephosError } from './error.ts'
@@ -7,7 +10,9 @@ import * as methods from './methods.ts'
 import type { VotingReader } from './voting/cast.ts'
 import { prepareBallot } from './voting/prepare.ts'
 
-/** The type of a question function as a method: it takes no reader, and returns errors as values. */
+/**
+ * Turns the type of a function of `methods.ts` into a method type: no reader argument, and errors as values.
+ */
 type Method<F> = F extends (reader: VotingReader, ...rest: infer A) => Promise<infer T>
   ? (...rest: A) => Promise<Result<T, ClientError>>
   : never
@@ -16,7 +21,7 @@ type Method<F> = F extends (reader: VotingReader, ...rest: infer A) => Promise<i
  * The client's interface. No method waits for ever: each ends after `timeoutMs` or a timeout of the network.
  */
 export type Client = { readonly [K in keyof typeof methods]: Method<(typeof methods)[K]> } & {
-  /** The light client, which verifies the head of every certified answer. */
+  /** The light client, which verifies the block header that comes with every certified answer. */
   readonly light: LightClient
   /** Encrypts a ballot, to cast or challenge it. */
   prepare(
@@ -32,8 +37,8 @@ export type Client = { readonly [K in keyof typeof methods]: Method<(typeof meth
  */
 export interface PreparedBallot extends Omit<api.PreparedBallot, 'cast'> {
   /**
-   * Sends this ballot and waits until it is final. Earlier ballots that the device still keeps go first.
-   * After a failure, call it again: it sends the same ballot.
+   * Sends this ballot and waits until it is final. Stored earlier ballots of the same credential are sent
+   * first. After a failure, call it again: it sends the same ballot.
    */
   cast(timeoutMs?: number, options?: api.CastOptions): Promise<Result<api.CastBallot, ClientError>>
 }

@@ -20,7 +20,8 @@ export interface ConnectDependencies extends Omit<ClientDependencies, 'transport
   /** Sends requests to web addresses. Default: the platform's `fetch`. */
   readonly send?: Fetch | undefined
   /**
-   * Opens the database for trusted heads, and for ballots until they are final. Replaces `store` and `shelf`.
+   * Opens the database that stores trusted block headers and ballots that are not final yet. Overrides
+   * `store` and `shelf`.
    */
   readonly openDatabase?: (() => Promise<Database>) | undefined
 }
@@ -35,8 +36,8 @@ export interface Connection {
 }
 
 /**
- * Connects to a network. Throws a `PsephosError` if the database is damaged or of another network, and all
- * other errors unchanged.
+ * Connects to a network. Throws a `PsephosError` if the database is damaged or belongs to another network.
+ * Other errors pass through unchanged.
  */
 export async function connect(
   options: ClientOptions,

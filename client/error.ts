@@ -11,13 +11,13 @@ export type PsephosErrorCode =
   | 'no-peer'
   /** No peer gave an answer with valid proofs. */
   | 'untrusted-answer'
-  /** A quorum signed two conflicting chains. The client answers no further question. */
+  /** A quorum signed two conflicting chains. All later calls of this client fail. */
   | 'fork'
-  /** The newest trusted head is older than the trusting period. */
+  /** The newest trusted block header is older than `trustingPeriodMs`. */
   | 'expired'
   /** The network uses a protocol version that this release does not know; the message names the version. */
   | 'upgrade-needed'
-  /** A quorum certified a board that lacks ballots of a board that was certified earlier. */
+  /** A quorum certified a board from which previously certified ballots are missing. */
   | 'rewritten'
   /** A quorum certified a result that does not follow from the partial decryptions. */
   | 'result-wrong'
@@ -97,10 +97,10 @@ export class PsephosError extends Error {
  */
 export type ClientErrorCode =
   | PsephosErrorCode
-  /** The peers leave out acts that must exist according to the certified record of the election. */
+  /** The peers omit steps of the election, although its certified record shows that these steps happened. */
   | 'records-incomplete'
 
-/** Why a question failed. `detail` explains it to people and names the peers at fault. */
+/** Why a request to the network failed. `detail` explains it to people and names the peers at fault. */
 export type ClientError = Refusal<ClientErrorCode>
 
 /** Turns a refusal into an error to throw. */

@@ -1,6 +1,6 @@
 /**
  * Limits how many requests of a client run at once; the others wait for their turn. A peer refuses requests
- * above its limit, so a program that asks a hundred questions together would otherwise fail with `no-peer`.
+ * above its limit, so a program that makes a hundred calls at once would otherwise fail with `no-peer`.
  */
 
 /**

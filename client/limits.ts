@@ -1,34 +1,31 @@
 /** The client's limits, each with its reason. The network and the ledger define the sizes of messages. */
 
-/** Number of peers that a read asks at once. With two, an honest peer can contradict a liar. */
+/** Number of peers that a read asks at once. If one of the two lies, the other can contradict it. */
 export const READ_PEERS = 2
 /**
  * How long to wait for a slow peer, in addition to twice the time that the first usable answer took. A step
- * of a key ceremony lasts much longer, so the wait does not endanger it.
+ * of a key ceremony lasts much longer, so this wait cannot make a trustee miss the step's deadline.
  */
 export const GRACE_MS = 2000
-/** Replaces `GRACE_MS` for a peer that was late recently. */
+/** How long to wait, instead of `GRACE_MS`, for a peer that was late recently. */
 export const SHORT_GRACE_MS = 500
-/**
- * How long a peer that was late stays last in the order of asking. This time covers several steps of a key
- * ceremony.
- */
+/** How long a peer is asked last after it was late. This time covers several steps of a key ceremony. */
 export const LATE_FOR_MS = 60_000
 /**
- * How long a request to a late peer may continue after the client has stopped waiting for it. Peers are
- * allowed the same time to answer a submission.
+ * How long a request to a late peer may continue after the client has stopped waiting for it. This equals the
+ * time that a peer has to answer a submission.
  */
 export const LINGER_MS = 60_000
 /** How long any answer may take: a fixed time, plus the time to transfer its bytes on a slow mobile line. */
 export const ANSWER_PATIENCE_MS = 90_000
 export const SLOWEST_BYTES_PER_MS = 1
 /**
- * Safety margin below a peer's limit on parallel requests. A request that has ended at the client may still
- * count as open at the peer.
+ * Number of parallel requests by which the client stays below a peer's limit. A request that has ended at the
+ * client may still count as open at the peer.
  */
 export const ENDING_REQUESTS = 2
 /**
- * Maximum number of peers that get a submission. In a network of 22 validators at most 7 are faulty, so 8
+ * Maximum number of peers that get a submission. In a network of 22 validators at most 7 are faulty, so any 8
  * include an honest one.
  */
 export const SUBMIT_PEERS_MAX = 8
@@ -50,8 +47,8 @@ export const SUBMIT_BATCH_BYTES_MAX: number = 512 * 1024
 /** Maximum number of elections in one answer: ten times the number for which a network is designed. */
 export const ELECTIONS_MAX = 10_000
 /**
- * Maximum number of elections in a list that a client reads whole: three full answers. From a longer list,
- * the client reads only the live and the newest elections.
+ * Maximum length of an election list that a client reads in full; it fills three answers. From a longer list,
+ * the client reads only the unfinished and the newest elections.
  */
 export const WHOLE_LIST_MAX: number = 3 * 4096
 /**
@@ -62,16 +59,21 @@ export const ELECTIONS_PIECE_MIN = 256
 /** Maximum number of a poll's electorates that are read in parallel. Each read asks two peers. */
 export const ELECTORATES_AT_ONCE = 4
 /**
- * Maximum bytes of an answer with one record and its proofs: the largest draft, a tally and all decryptions.
+ * Maximum bytes of an answer with one election record and its proofs. It has room for the largest draft, a
+ * tally and all decryptions.
  */
 export const ANSWER_BYTES_MAX: number = 64 * 1024 * 1024
 /**
- * Maximum bytes of an archive in memory, so that it fits one buffer: about 400,000 ballots with five choices.
+ * Maximum bytes of an archive in memory, so that it fits one buffer: about 400,000 ballots for a question
+ * with five answers.
  */
 export const ARCHIVE_BYTES_MAX: number = 2 * 1024 * 1024 * 1024
 /** Maximum number of data files that one event of a board names. The Setup event has four. */
 export const EVENT_DATA_MAX = 4
-/** Maximum bytes of a data file that names other files. It contains only some hashes and numbers. */
+/**
+ * Maximum bytes of an archive's data file that refers to other files. Such a file contains only a few hashes
+ * and numbers.
+ */
 export const EVENT_DATA_BYTES_MAX = 4096
 /**
  * How long the client keeps asking peers that are too busy to send an archive. Another client may need this
@@ -87,8 +89,8 @@ export const BUSY_WAIT_MS = 5000
 export const LEFT_OUT_CHUNKS_MAX = 4096
 export const LEFT_OUT_BYTES_MAX: number = 64 * 1024 * 1024
 /**
- * Maximum characters of a receipt. It may contain every validator change that a store keeps, in base64; a
- * change of 256 validators has 33 kB.
+ * Maximum characters of a receipt. It may contain every validator change that a store keeps, in base64; one
+ * change takes 33 kB in a network of 256 validators.
  */
 export const RECEIPT_CHARACTERS_MAX: number = 16 * 1024 * 1024
 /**
@@ -96,14 +98,17 @@ export const RECEIPT_CHARACTERS_MAX: number = 16 * 1024 * 1024
  * quoted JSON, and the randomness of all proofs.
  */
 export const CHALLENGE_CHARACTERS_MAX: number = 20 * 1024 * 1024
-/** Maximum number of answers in a challenge file, and of choices in one answer. No ballot has more. */
+/**
+ * Maximum number of questions in a challenge file, and of encrypted values for one question. No ballot has
+ * more.
+ */
 export const CHALLENGE_LIST_MAX = 512
 /**
  * Maximum number of heads that a client remembers to notice a fork between two of its own reads. A head with
  * 100 signatures takes about 20 kB.
  */
 export const HEADS_REMEMBERED = 256
-/** How long to pause between the first checks whether a ballot is final: the time of a few blocks. */
+/** How long to pause at first between two checks whether a ballot is final. A few blocks take this long. */
 export const POLL_INTERVAL_MS = 250
 /**
  * Maximum pause between two checks of a ballot's or an election's status. At this pause, 1,000 waiting voters
@@ -111,14 +116,14 @@ export const POLL_INTERVAL_MS = 250
  */
 export const POLL_INTERVAL_MAX_MS = 2000
 /**
- * Maximum number of pending checks whether one ballot is final. A voter on another continent starts this many
- * checks before the first answer arrives.
+ * Maximum number of pending checks whether one ballot is final. On a slow connection, such as from another
+ * continent, this many checks start before the first answer arrives.
  */
 export const LOOKS_MAX = 4
 /**
- * Number of initial finality checks during which the client compares peers' heads in advance, because the
- * ballot is then likely to be final. Comparing in later checks too would overload the peers if many voters
- * wait.
+ * For this many checks whether a ballot is final, the client compares peers' heads in advance, because a
+ * ballot usually becomes final during the first checks. Doing so in later checks would overload the peers if
+ * many voters wait.
  */
 export const HOPEFUL_LOOKS = 8
 /**
@@ -154,8 +159,8 @@ export const REPLACED_BATCH_MS = 30_000
  */
 export const REPLACED_TRIES = 5
 /**
- * How long downloading an archive for a recount may take: a fixed time, plus the time that a slow line
- * needs for its bytes.
+ * How long downloading an archive for a recount may take: a fixed time, plus the time that a slow line needs
+ * for the bytes received.
  */
 export const RECOUNT_PATIENCE_MS = 120_000
 export const RECOUNT_BYTES_PER_MS = 64
@@ -166,7 +171,8 @@ export const RECOUNT_BYTES_PER_MS = 64
 export const EXPORT_BYTES_PER_MS = 16
 /**
  * Maximum bytes of each part of an archive. `setup`: the election or its trustees. `voter`: a line of the
- * roll. `choice`: a ciphertext with its proofs. `event`: an event with its short files and their tar headers.
+ * roll. `choice`: one ciphertext of a ballot with its proofs. `event`: an event with its short files and
+ * their tar headers.
  */
 export const ARCHIVE_PART_BYTES: Readonly<Record<'setup' | 'voter' | 'choice' | 'event', number>> = {
   setup: 5 * 1024 * 1024,
@@ -176,13 +182,14 @@ export const ARCHIVE_PART_BYTES: Readonly<Record<'setup' | 'voter' | 'choice' | 
 }
 
 /**
- * How long a page waits for the 5 kB kernel that multiplies by secrets. Then it computes without the kernel.
+ * How long a page waits for the 5 kB WebAssembly kernel that multiplies points by secret scalars. After this
+ * time, the page computes without the kernel.
  */
 export const SECRETS_WAIT_MS = 1000
 
 // ---- enrolment ------------------------------------------------------------------------------------------------------------
 /**
- * Maximum number of exchanges of one election: enough for a million voters, with a reserve for each exchange.
+ * Maximum number of exchanges of one election: enough for a million voters, with a reserve exchange for each.
  */
 export const EXCHANGES_MAX = 256
 /**
@@ -202,8 +209,8 @@ export const DAY_BALLOTS_MIN = 20
 /** Maximum number of rows in the daily turnout table: one month. */
 export const DAY_ROWS_MAX = 31
 /**
- * Maximum number of blocks searched backwards for a day's last ballot: eleven hours on a quiet network, or 20
- * MB.
+ * Maximum number of blocks searched backwards for a day's last ballot. On an idle network, these blocks cover
+ * eleven hours and take 20 MB.
  */
 export const QUIET_BLOCKS_MAX = 40_000
 
@@ -232,12 +239,12 @@ export const LIGHT_ANSWER_BYTES_MAX: number = 4 * 1024 * 1024
 export const LIGHT_TIMEOUT_MS = 60_000
 /**
  * Maximum number of peers asked for the newest head if the first two peers show a stale head. In a network of
- * 22 validators at most 7 are faulty, so 8 include an honest one.
+ * 22 validators at most 7 are faulty, so any 8 include an honest one.
  */
 export const LIGHT_PEERS_MAX = 8
 /**
- * Maximum number of blocks read in a search for motions whose ids share their first 8 digits. By chance, only
- * 1 id in 2^32 matches.
+ * Maximum number of blocks read in a search for motions whose ids share their first 8 digits. Only one in
+ * 2^32 ids has the same 8 digits by chance.
  */
 export const BLOCKS_WITH_LIKE_IDS_MAX = 16
 /**
@@ -246,7 +253,8 @@ export const BLOCKS_WITH_LIKE_IDS_MAX = 16
  */
 export const STORED_HEADS_MAX = 16
 /**
- * Maximum number of validator changes that the store keeps, to verify past heads: decades of yearly changes.
+ * Maximum number of validator changes that the store keeps to verify past heads. This is enough for decades
+ * of yearly changes.
  */
 export const STORED_ENDS_MAX = 256
 /**
@@ -255,7 +263,7 @@ export const STORED_ENDS_MAX = 256
  */
 export const FORK_CHARACTERS_MAX: number = 512 * 1024
 /**
- * How far a head may lag behind another peer's head or the clock before it is stale. The limit is three
- * heartbeats instead, if that is longer.
+ * How much older than another peer's head, or than the current time, a head may be before it is stale. If
+ * three heartbeat intervals are longer, they are the limit.
  */
 export const STALE_AFTER_MS = 30_000

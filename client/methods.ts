@@ -1,6 +1,6 @@
 /**
- * The methods of {@link Client}. Each is a function of a reader and can be imported by itself, so that a page
- * loads only what it uses.
+ * The methods of {@link Client}. Each is a function that takes a `Reader` first, and can be imported by
+ * itself, so that a page loads only what it uses.
  */
 export { exportArchive as export, exportArchiveTo as exportTo } from './archive/export.ts'
 export { readUrn as urn } from './archive/urn.ts'

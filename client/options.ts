@@ -13,8 +13,8 @@ export interface ClientOptions {
   /** Web addresses or multiaddrs of peers. The client asks them in this order. */
   readonly peers: readonly string[]
   /**
-   * Whether the client changes the first peer with each question. Otherwise it could ask the same two peers
-   * for months, and those two could conceal something.
+   * Whether each request starts with a different peer. Otherwise the client could ask the same two peers for
+   * months, and those two could withhold data.
    */
   readonly rotates?: boolean | undefined
   /**
@@ -23,12 +23,13 @@ export interface ClientOptions {
    */
   readonly canDial?: ((address: string) => boolean) | undefined
   /**
-   * How long the client may continue from a trusted head, in milliseconds of `wallClock`. Default: no limit.
+   * How long, in milliseconds by `wallClock`, a trusted block header stays usable for verifying newer ones.
+   * Default: no limit.
    */
   readonly trustingPeriodMs?: number | undefined
   /**
-   * How many validators of a trusted set must have signed a header of a later set. Default: `third`, which
-   * means more than a third of them.
+   * How many validators of a trusted set must have signed a later header, if the set has changed since.
+   * Default: `third`, which means more than a third of them.
    */
   readonly overlap?: Overlap | undefined
 }
@@ -39,22 +40,22 @@ export interface ClientDependencies {
   readonly transport: Transport
   /** Default: the randomness of the system. */
   readonly random?: Random | undefined
-  /** Monotonic time in milliseconds, used only for deadlines. Default: the system's. */
+  /** Monotonic time in milliseconds, used only for deadlines. Default: `performance.now`. */
   readonly now?: (() => number) | undefined
   readonly sleep?: ((ms: number) => Promise<void>) | undefined
-  /** Sets the timers that end the wait for a slow peer. Default: the system's. */
+  /** Sets the timers that end the wait for a slow peer. Default: `setTimeout`. */
   readonly setTimer?: SetTimer | undefined
   /**
-   * Milliseconds since 1970, used to refuse heads from the future. Without it, no head is refused for its
-   * time.
+   * The current time in milliseconds since 1970, used to refuse block headers from the future. Without it,
+   * the times of headers are not compared with a clock.
    */
   readonly wallClock?: (() => number) | undefined
   /**
-   * Milliseconds since 1970, used only to tell whether a head is fresh when `wallClock` is missing. `connect`
-   * passes the system's clock by default.
+   * The current time in milliseconds since 1970. Used only if `wallClock` is missing, and only to tell
+   * whether an answer is recent. `connect` passes `Date.now` by default.
    */
   readonly timeOfDay?: (() => number) | undefined
-  /** Stores trusted heads. Default: in memory, starting from the genesis. */
+  /** Stores trusted block headers. Default: a store in memory that starts from the genesis. */
   readonly store?: LightStore | undefined
   /** Stores signed ballots until they are final. Default: in memory. */
   readonly shelf?: BallotShelf | undefined

@@ -24,12 +24,12 @@ const BROWSER: Platform = {
   // No Web Locks here, because a lock would stop a second tab from opening the store. Sharing is safe: each
   // write is one transaction, and each entry is checked when it is read.
   openDatabase: (name) => openIndexedDatabase(name, { indexedDB, IDBKeyRange }),
-  // Without the kernel, the first multiplication by a secret takes half a second on a phone. The wait for the
-  // kernel is limited, because the web server may never send it.
+  // Without the WebAssembly kernel, the first multiplication by a secret scalar takes half a second on a
+  // phone. The wait for the kernel is limited, because the web server may never send it.
   loadSecrets: (hasNumbers = false) =>
     Promise.race([
-      // Ranks and grades also need the arithmetic kernel. Without it, encoding some numbers as a point takes
-      // thirty times as long, and the time depends on the secret numbers.
+      // Ranks and grades also need the arithmetic kernel. Without it, encoding a voter's numbers as a curve
+      // point takes thirty times as long as with it, and the time depends on the secret numbers.
       Promise.all([loadSecrets(), hasNumbers && loadArithmetic()]),
       new Promise((resolve) => setTimeout(resolve, SECRETS_WAIT_MS)),
     ]),

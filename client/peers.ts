@@ -2,9 +2,9 @@
  * The peers of a client. The client dials them when it needs them, asks several at once, and never again asks
  * a peer that has lied.
  *
- * Two addresses of the same peer count as one peer, because "two peers said so" must mean two. A peer that
- * does not answer is asked last in the next question. If it kept the client waiting, it is asked last for
- * `LATE_FOR_MS`.
+ * Two addresses of the same peer count as one peer, so that one peer cannot confirm its own answer. A peer
+ * that does not answer is asked last in the next question. If it kept the client waiting, it is asked last
+ * for `LATE_FOR_MS`.
  */
 import { type PeerName, PROTOCOL_LIMITS, type Transport } from '../network/index.ts'
 import type { ClientError } from './error.ts'
@@ -35,7 +35,10 @@ export interface Answer<T> {
   readonly value: T
 }
 
-/** The outcome of a question: answers that passed their check, lies, and peers that did not answer. */
+/**
+ * The outcome of asking peers: the answers that passed their check, the peers that lied, and the peers that
+ * did not answer.
+ */
 export interface Answers<T> {
   readonly answers: readonly Answer<T>[]
   readonly lies: readonly Fault[]
@@ -53,7 +56,10 @@ export interface Peers {
    * remaining peer answers in time.
    */
   ask<T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>>
-  /** Collects the answer of one peer. Queues the request if the peer would otherwise answer "busy". */
+  /**
+   * Collects the answer of one peer. Queues the request if too many requests to this peer are already
+   * running.
+   */
   collect(peer: PeerName, question: ShortQuestion): Promise<readonly Uint8Array[]>
   /**
    * Connects to this many peers, so that a later question need not wait for the connections. Returns at once
@@ -64,12 +70,12 @@ export interface Peers {
   leaveOut(peer: PeerName, detail: string): void
   /**
    * Discards this peer's answer to the current question, because the peer did not send what is needed to
-   * verify it. Returns a function that makes the answer count again.
+   * verify that answer. Returns a function that makes the answer count again.
    */
   doubt(peer: PeerName, detail: string): () => void
   /**
-   * Awaits one peer's short answer that is needed to check another peer's answer. Rejects after the grace
-   * period, but does not abort the request.
+   * Awaits a short answer from one peer, which the client needs to check another peer's answer. Rejects after
+   * `GRACE_MS` plus twice the recent response time, but does not abort the request.
    */
   promptly<T>(answer: Promise<T>): Promise<T>
 }
@@ -87,8 +93,8 @@ export interface PeersOptions {
   /** Whether the peer that is asked first changes with each question. */
   readonly rotates?: boolean | undefined
   /**
-   * Finds further addresses when the known peers are too few for a question. Called at most once, or with
-   * `rotates` at most once in each cycle through the peers.
+   * Finds further addresses when the known peers are too few for a question. Called at most once. With
+   * `rotates`, it may be called again after every peer has been asked first.
    */
   readonly more?: (() => Promise<readonly string[]>) | undefined
   readonly now?: (() => number) | undefined
@@ -118,13 +124,16 @@ export function createPeers(
   let turn = 0
   let hasLearned = false
   let isLearning = false
-  /** How long the answer that settled the latest question took. It estimates the speed of the connection. */
+  /**
+   * How long the latest request waited for its first sufficient answer. Used to estimate the speed of the
+   * connection.
+   */
   let paceMs = 0
   const wasLate = ({ lateAt }: Entry): boolean => lateAt !== undefined && now() - lateAt < LATE_FOR_MS
 
   /**
-   * Returns the peers in the order in which the next question asks them. With `rotates`, each new cycle
-   * through the peers forgets which of them were silent.
+   * Returns the peers in the order in which the next question asks them. With `rotates`, the silent peers get
+   * a new chance whenever the rotation starts over.
    */
   const inOrder = (askedLast: ReadonlySet<PeerName> = new Set()): Entry[] => {
     const first = rotates && entries.length > 0 ? turn++ % entries.length : 0
@@ -198,8 +207,8 @@ export function createPeers(
   }
 
   /**
-   * Finds and returns the addresses of further peers. The search is itself a question, which goes only to
-   * known peers.
+   * Finds and returns the addresses of further peers. The search itself asks only the peers that are already
+   * known.
    */
   const learn = async (): Promise<readonly Entry[]> => {
     if (more === undefined || hasLearned) return []
@@ -224,8 +233,8 @@ export function createPeers(
     const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
     const askedAt = new Map<Entry, number>()
     /**
-     * How long the answer that settled the question took. Another peer counts as late only if it takes
-     * longer.
+     * How long the first sufficient answer took. Another peer counts as late only if it takes longer than
+     * that.
      */
     let firstMs: number | undefined
     const late = await race({
@@ -308,7 +317,7 @@ function summary<T>(
   return { answers, lies, silent }
 }
 
-/** Explains why a question has no credible answer. */
+/** Explains why no peer gave an answer that passed its check. */
 export function unanswered({ lies, silent, unknownVersion }: Answers<unknown>): ClientError {
   if (unknownVersion !== undefined) return { code: 'upgrade-needed', detail: unknownVersion }
   if (lies.length > 0)

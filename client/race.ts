@@ -1,5 +1,6 @@
 /**
- * Puts one question to several peers, so that a slow peer does not hold up the other peers' answers.
+ * Sends one question (a request) to several peers, so that a slow peer does not hold up the other peers'
+ * answers.
  *
  * A question is *settled* once the answers so far are enough for the caller. Before that, the client keeps
  * waiting for a late peer and asks one more peer in parallel, so lateness alone never fails a question. Once
@@ -16,9 +17,9 @@ export const systemTimer: SetTimer = (afterMs, callback) => {
 
 export interface Race<P> {
   readonly waiting: P[]
-  /** Asks a peer, and calls `onArrival` when only the check of its answer remains. Never rejects. */
+  /** Asks a peer, and calls `onArrival` when the answer has arrived but is not checked yet. Never rejects. */
   run(peer: P, stop: AbortSignal, onArrival: () => void): Promise<void>
-  /** How many credible answers are still missing. */
+  /** Returns how many more valid answers are needed. */
   missing(): number
   /** Whether the answers so far are enough for the caller. */
   isSettled(): boolean
@@ -26,7 +27,7 @@ export interface Race<P> {
   graceMs(peer: P): number
   /** Adds newly found peers to `waiting`. Returns false if it found none. */
   learn(): Promise<boolean>
-  /** Whether two peers must never answer at the same time. */
+  /** Whether the peers must be asked one after the other, never in parallel. */
   readonly isSerial: boolean
   readonly setTimer: SetTimer
 }
@@ -40,8 +41,8 @@ interface Runner<P> {
 }
 
 /**
- * Asks peers until no answer is missing or no peer is worth waiting for. Returns the late peers that have not
- * answered.
+ * Asks peers until enough answers have arrived or no peer is left to wait for. Returns the late peers that
+ * have not answered.
  */
 export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
   const { waiting, setTimer } = rules
@@ -52,7 +53,7 @@ export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
   const wind = (runner: Runner<P>): void => {
     if (isOver) return
     runner.timer?.cancel()
-    // Wait twice as long if the answer has arrived and is being checked, because the check may itself wait
+    // Double the time limit if the answer has arrived and is being checked, because the check may itself wait
     // for another peer.
     const ms = (isSettled ? rules.graceMs(runner.peer) : GRACE_MS) * (runner.hasArrived ? 2 : 1)
     runner.timer = setTimer(ms, () => {

@@ -39,8 +39,8 @@ import { type Answers, type Peers, type Question, unanswered } from './peers.ts'
 import type { CertifiedElection, ElectionWithCeremony, Trust } from './types.ts'
 
 /**
- * The context of every question to a network: its peers, and the light client that verifies the heads of
- * their answers.
+ * Everything needed to read from a network: its peers, and the light client that verifies the block headers
+ * in their answers.
  */
 export interface Reader {
   readonly trust: Trust
@@ -51,7 +51,7 @@ export interface Reader {
   readonly sleep: (ms: number) => Promise<void>
 }
 
-/** How to decode and verify a proof under a certified head. */
+/** The functions that decode a proof and verify it against a certified block header. */
 export interface ProofCheck<P, T> {
   readonly decode: (bytes: Uint8Array) => Result<P, Refusal>
   readonly verify: (head: SignedHead, proof: P) => Result<T, Refusal>
@@ -62,18 +62,18 @@ export interface ProofCheck<P, T> {
   readonly matters?: (proof: P) => boolean
 }
 
-/** A proved value, and the head that certifies it. */
+/** A proved value, and the signed block header that certifies it. */
 export interface Proved<T> {
   readonly head: SignedHead
   readonly value: T
 }
 
-/** A proved value with its proof, from which receipts are made. */
+/** A proved value together with its proof. Receipts are made from the proof. */
 export interface ProvedAnswer<P, T> extends Proved<T> {
   readonly proof: P
 }
 
-/** Asks two peers for a proof, and returns the answer with the newer head. */
+/** Asks two peers for a proof, and returns the answer from the newer block. */
 export function askProved<P, T>(
   reader: Reader,
   protocol: Protocol,
@@ -115,7 +115,10 @@ export async function checkProof<P, T>(
   return value.ok ? ok({ head: head.value, value: value.value, proof: proof.value }) : value
 }
 
-/** Asks for `enough` certified answers. Stops waiting for slow peers only if an answer has a fresh head. */
+/**
+ * Asks for `enough` certified answers. Stops waiting for slow peers only once an answer comes from a recent
+ * block.
+ */
 export function askCertified<T extends Proved<unknown>>(
   { peers, light }: Reader,
   question: Question<T>,
@@ -124,7 +127,7 @@ export function askCertified<T extends Proved<unknown>>(
   return peers.ask({ ...question, settles: light.settlesIfFresh<T>(({ head }) => head) }, enough)
 }
 
-/** Asks two peers and returns the answer with the newer head. */
+/** Asks two peers and returns the answer from the newer block. */
 export async function askNewest<T extends Proved<unknown>>(
   reader: Reader,
   question: Question<T>,
@@ -153,7 +156,7 @@ export function requireUuid(uuid: string): void {
 
 /**
  * Returns a proved value with its height and time. Throws `unknown-election` if the value is undefined, which
- * proves that the election does not exist.
+ * means that the peer proved the election's absence.
  */
 export function existing<T extends object>(uuid: string, { head, value }: Proved<T | undefined>): T & ReadAt {
   const { height, time } = head.header
@@ -162,8 +165,8 @@ export function existing<T extends object>(uuid: string, { head, value }: Proved
 }
 
 /**
- * Returns the check for the proof of an election. The election is rebuilt from the record, and must have the
- * hash that the record names.
+ * Returns the check for the proof of an election. The check rebuilds the Belenios election from the record,
+ * and compares its hash with the record's `electionHash`.
  */
 export function electionCheck(uuid: string): ProofCheck<ElectionProof, ElectionWithCeremony | undefined> {
   return {
@@ -180,8 +183,8 @@ export function electionCheck(uuid: string): ProofCheck<ElectionProof, ElectionW
 }
 
 /**
- * Reads an election as certified by a quorum. Asks two peers if there are two, and returns the answer with
- * the newest head.
+ * Reads an election as certified by a quorum. Asks two peers if there are two, and returns the answer from
+ * the newer block.
  */
 export async function readElection(reader: Reader, uuid: string): Promise<CertifiedElection> {
   requireUuid(uuid)
@@ -189,8 +192,8 @@ export async function readElection(reader: Reader, uuid: string): Promise<Certif
 }
 
 /**
- * Reads a finalised or waiting transaction, and verifies its bytes against the id. Undefined if none of
- * the peers asked has it.
+ * Reads a finalised or pending transaction, and verifies its bytes against the id. Undefined if none of the
+ * peers asked has it.
  */
 export async function readTransaction(reader: Reader, id: Uint8Array): Promise<Transaction | undefined> {
   const question: Question<Transaction | undefined> = {
@@ -212,7 +215,7 @@ export async function readTransaction(reader: Reader, id: Uint8Array): Promise<T
 }
 
 /**
- * The proved status of a ballot and a credential, from which receipts are made. The value is undefined if
+ * The status of a ballot and a credential, with the proof that goes into a receipt. The value is undefined if
  * there is no such election.
  */
 export type ProvedBallot = ProvedAnswer<BallotProof, BallotStanding | undefined>

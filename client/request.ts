@@ -1,4 +1,7 @@
-/** A question, and the request that puts it to one peer. */
+/**
+ * The types of a *question*, which is a request to peers with a check for their answers, and the code that
+ * asks one peer.
+ */
 import type { Refusal, Result } from '../core/base/index.ts'
 import type { PeerName, Protocol, Transport } from '../network/index.ts'
 import { ANSWER_PATIENCE_MS, SLOWEST_BYTES_PER_MS } from './limits.ts'
@@ -8,7 +11,7 @@ interface AnyQuestion<T> {
   readonly request: Uint8Array
   /** Called for each peer just before it is asked. */
   readonly onAsk?: ((peer: PeerName) => void) | undefined
-  /** Called for each credible answer as it arrives, while other peers have not answered yet. */
+  /** Called as soon as an answer has passed its check, without waiting for the other peers. */
   readonly onAnswer?: ((peer: PeerName, value: T) => void) | undefined
   /**
    * Whether these answers are enough for the caller to stop waiting for late peers. By default, one answer is
@@ -28,8 +31,8 @@ export interface Question<T> extends AnyQuestion<T> {
   readonly chunksMax: number
   readonly bytesMax: number
   /**
-   * Checks an answer. If the answer's head is far ahead of the trusted head, the check may ask the same peer
-   * for the blocks in between.
+   * Checks an answer. If the answer's block is far ahead of the trusted block, the check may ask the same
+   * peer for the blocks in between.
    */
   readonly check: (
     chunks: readonly Uint8Array[],
@@ -43,8 +46,8 @@ export interface Question<T> extends AnyQuestion<T> {
 export type ShortQuestion = Omit<Question<unknown>, 'check' | 'onAnswer' | 'settles'>
 
 /**
- * A question whose answer is too long to keep in memory. It is checked while it arrives, and `read` limits
- * its time.
+ * A request whose answer is too long to keep in memory. `read` checks the answer while it arrives, and must
+ * enforce its own time limit.
  */
 export interface LongQuestion<T> extends AnyQuestion<T> {
   readonly read: (chunks: AsyncIterator<Uint8Array>, peer: PeerName) => Promise<Result<T, Refusal>>

@@ -21,8 +21,8 @@ export interface Site {
    */
   readonly network: string
   /**
-   * Web addresses of nodes that answer the page's questions; any of them may lie, so name several
-   * institutions. The page's own folder is `./`.
+   * Web addresses of the nodes from which the page reads. Any node may lie, so name nodes of several
+   * institutions. `./` stands for the page's own folder.
    */
   readonly hosts: readonly string[]
   readonly office?: Office | undefined

@@ -1,4 +1,4 @@
-/** The types that the parts of a client share: its trust, its errors and its certified answers. */
+/** The types that the client's modules share: the genesis that it trusts, and its certified answers. */
 import type { Counts, UnsignedAnyBallot } from '../core/election/index.ts'
 import type {
   Amendment,
@@ -26,8 +26,8 @@ export interface ElectionWithCeremony {
   readonly record: ElectionRecord
   readonly ceremony: Ceremony
   /**
-   * The exchanges whose trustees must still decrypt the credentials of voters on paper. Present only while
-   * the election's count waits for this.
+   * The exchanges whose trustees must still decrypt the credentials of voters who voted on paper. Present
+   * only while the tally waits for these decryptions.
    */
   readonly exchanges?: readonly ExchangeCeremony[]
 }
@@ -45,13 +45,16 @@ export interface CertifiedElection extends api.ReadAt, ElectionWithCeremony {}
 export interface Electorate {
   readonly name: string
   readonly read: CertifiedElection
-  /** Recomputed on this device; absent until the election is tallied. */
+  /** The result, recomputed on this device; absent until the election is tallied. */
   readonly result?: Counts
   /** The totals of the paper ballots, if there are any, as soon as enough registrars agree on them. */
   readonly paper?: PaperTotals
 }
 
-/** A poll with all its electorates. The electorates are read one by one, so their heights may differ. */
+/**
+ * A poll with all its electorates. The electorates are read one by one, so they may be certified at different
+ * block heights.
+ */
 export interface CertifiedPoll {
   readonly id: string
   readonly name: string
@@ -69,7 +72,10 @@ export interface CertifiedPoll {
   readonly paper?: PaperTotals
 }
 
-/** Phase, voters and ballots of an election. Any turnout can serve as a {@link BoardMark}. */
+/**
+ * The phase of an election and its numbers of voters and ballots. A `Turnout` is also a valid
+ * {@link BoardMark}.
+ */
 export interface Turnout extends api.ReadAt, ElectionSummary {}
 
 /** The state of a board at one height. Keep it to verify later that no ballot has vanished. */
@@ -87,12 +93,15 @@ export type VoterStanding = api.VoterStatus &
     | {
         readonly isOnRoll: true
         readonly weight: bigint
-        /** The credential's line in Belenios' list, counted from 0. */
+        /** The credential's position on the roll, counted from 0. */
         readonly place: number
       }
   )
 
-/** Public keys of the validators of the next block, and all convictions so far. */
+/**
+ * Public keys of the validators of the next block, and all convictions of validators that signed conflicting
+ * messages.
+ */
 export interface CertifiedValidators extends api.ReadAt {
   readonly keys: readonly Uint8Array[]
   readonly convictions: readonly Conviction[]
@@ -123,8 +132,8 @@ export interface CertifiedGenesis extends api.ReadAt {
    */
   everyone(office: Office): readonly Party[]
   /**
-   * Returns the name under which a key holds an office at a height, or last held it before. `height` defaults
-   * to the next block's height.
+   * Returns the name of the office holder with this key at a height. For a former holder, returns the last
+   * name that it had. `height` defaults to the next block's height.
    */
   nameOf(office: Office, key: Uint8Array, height?: number): string | undefined
 }

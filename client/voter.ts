@@ -1,4 +1,4 @@
-/** The methods of `psephos/client`, on any platform. Its entries are `programs.ts` and `pages.ts`. */
+/** Implements `psephos/client` for all platforms. The entry points are `programs.ts` and `pages.ts`. */
 
 import { randomBytes } from '@noble/hashes/utils.js'
 import { equalBytes, fromHex, toHex } from '../core/base/index.ts'
@@ -46,8 +46,8 @@ export interface Platform
   /** Whether this platform can dial an address. */
   readonly canDial: (address: string) => boolean
   /**
-   * Loads the kernel for computing with a credential and, with `hasNumbers`, the kernel for encrypting
-   * rankings or grades. Never rejects, and takes a second at most.
+   * Loads the WebAssembly kernel that computes with a credential. With `hasNumbers`, also loads the kernel
+   * that encrypts rankings or grades. Never rejects, and takes a second at most.
    */
   readonly loadSecrets?: (hasNumbers?: boolean) => Promise<unknown>
   /** The kinds of addresses that this platform can dial, for error messages. */
@@ -100,7 +100,8 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     },
     election: async (uuid) => {
       known = await readElection(reader(), uuid)
-      // Load the kernels now, because a voter who looks at an election will type a credential next.
+      // Load the WebAssembly kernels now, because a voter who looks at an election will type a credential
+      // next.
       void loadKernels()
       return electionOf(known)
     },
@@ -275,8 +276,8 @@ async function openSession(options: OpenOptions, { canDial, openDatabase, dials,
 }
 
 /**
- * Parses the genesis file as the client's root of trust. Throws if the file is invalid or is not that of the
- * network in `network`.
+ * Parses the genesis file as the client's root of trust. Throws if the file is invalid or belongs to another
+ * network than `network`.
  */
 function trustIn({ genesis, network }: OpenOptions): Trust {
   const networkId = networkIdOf(genesis)
@@ -297,7 +298,7 @@ function trustIn({ genesis, network }: OpenOptions): Trust {
 }
 
 /**
- * Parses a network id, ignoring case and the blanks and punctuation that copying adds. A shortened id is
+ * Parses a network id, ignoring case and the whitespace and punctuation that copying adds. A shortened id is
  * refused, because somebody can create another network whose id begins with the same digits.
  */
 export function parseNetworkId(text: string): Uint8Array | undefined {

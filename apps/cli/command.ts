@@ -25,8 +25,8 @@ export class Command extends Base {
   }
 
   /**
-   * Sets the function that runs the command. `load` imports it when the command runs, so that `--help` stays
-   * fast.
+   * Sets the function that runs the command. `load` imports that function only when it is needed, so that
+   * `--help` stays fast.
    */
   runs(load: () => Promise<Body>): this {
     return this.action(async (...given) => {
@@ -44,14 +44,14 @@ export class Command extends Base {
   }
 
   network(): this {
-    // The passphrase is needed only for a home without a peer id file. Every command accepts the option
-    // anyway, so that scripts can always pass it.
+    // Accept the passphrase option in every command, so that scripts can always pass it. It is needed only if
+    // a node's home directory has no peer id file.
     return this.#peers().addOption(passphrase('of the keys in the home').hideHelp())
   }
 
   /**
-   * Like {@link network}, for a command that signs with an office's key and waits until its transaction is
-   * final.
+   * Like {@link network}, for a command that signs with the key of an administrator or registrar, and waits
+   * until its transaction is final.
    */
   networkWithKey(key: string): this {
     return this.#peers().requiredOption('--key <file>', key).passphrase('of the key, if it is encrypted')

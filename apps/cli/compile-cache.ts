@@ -1,7 +1,7 @@
 /**
  * Switches on Node's compile cache (from Node.js 22.8 on), which shortens the start of later runs.
  *
- * Node's default place is in the shared temporary directory, where another user could plant code for a
+ * Node's default cache is in the shared temporary directory, where another user could plant code for a
  * process that holds keys. So the cache is the folder `psephos` in the user's own cache directory. If that
  * directory is missing, read-only or writable by others, psephos runs without a cache.
  */

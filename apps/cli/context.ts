@@ -6,7 +6,7 @@ import type { Output } from './output.ts'
 export interface Terminal {
   /**
    * Asks a question and returns the line that the person types; rejects with `interrupted` if the input ends,
-   * or if the signal withdraws the question.
+   * or if the signal aborts.
    */
   ask(question: string, typing: 'shown' | 'hidden', signal?: AbortSignal): Promise<string>
 }
@@ -14,9 +14,12 @@ export interface Terminal {
 export interface Surroundings extends Pick<Prompter, 'signal'> {
   /** Standard input. A command reads it only if an option says so. */
   readonly stdin: AsyncIterable<Uint8Array | string>
-  /** Undefined if there is no person to ask. */
+  /** The interactive terminal; undefined if no person can be asked, as in a script. */
   readonly terminal?: Terminal
-  /** Undefined if standard output is not a terminal, or if there is no keyboard. */
+  /**
+   * The screen for full-screen commands; undefined if standard output is not a terminal, or if there is no
+   * keyboard.
+   */
   readonly screen?: Screen
   /** The cost of new keystores (scrypt's n). Only tests set it, to override the default. */
   readonly scryptN?: number
@@ -32,10 +35,10 @@ export interface Surroundings extends Pick<Prompter, 'signal'> {
 
 export interface Context extends Surroundings, Output, Prompter {}
 
-/** The options that answer a command's questions beforehand. */
+/** The command-line options that answer a command's prompts in advance. */
 export interface Answers {
   /** A file with the current passphrase of the keys, or `-` for standard input. */
   readonly passphraseFile?: string
-  /** Whether to skip the question before an action. */
+  /** Whether to skip the confirmation prompt before an action. */
   readonly yes?: boolean
 }

@@ -17,14 +17,14 @@ export interface Failure {
 const KNOWN: ReadonlySet<string> = new Set(['OfficeError', 'NodeError', 'StorageError', 'NetworkError'])
 
 /**
- * The errors that restarting a daemon may cure. The daemon then exits with 75, which tells a supervisor to
+ * The errors that restarting a daemon may fix. The daemon then exits with 75, which tells a supervisor to
  * restart it. After any other error, a person must act first.
  */
 const TRANSIENT: ReadonlySet<string> = new Set([
   'storage-failed',
   'failed',
   'internal',
-  // These codes come directly from the storage and the network, because the daemon does not translate them.
+  // The following codes come directly from the storage and the network; the daemon passes them on unchanged.
   'full',
   'closed',
   'unreachable',

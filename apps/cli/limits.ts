@@ -1,14 +1,12 @@
 /** Limits of the commands, each with its reason. */
 
-/**
- * Maximum size of a receipt: the client's limit on its characters, which are ASCII and so take one byte each.
- */
+/** Maximum size of a receipt file. It equals the client's limit in characters, because a receipt is ASCII. */
 export const RECEIPT_BYTES_MAX: number = 16 * 1024 * 1024
-/** Maximum size of a challenge: the client's limit on its characters, times three bytes per character. */
+/** Maximum size of a challenge file: the client's limit in characters, times three bytes per character. */
 export const CHALLENGE_BYTES_MAX: number = 60 * 1024 * 1024
 /**
- * Maximum number of challenges that one command checks. The command compares every pair, and no voter makes
- * this many.
+ * Maximum number of challenges that one command checks. There is a limit because the command compares every
+ * pair of challenges; no voter needs this many.
  */
 export const CHALLENGES_MAX = 64
 /** Maximum number of threads for an audit. More threads than cores do not help. */
@@ -31,7 +29,7 @@ export const PROTOCOL_VERSION_MAX = 4
 export const DEMO_VALIDATORS_MAX = 32
 /** Maximum number of voters in a demo. For more voters, use `psephos load`. */
 export const DEMO_VOTERS_MAX = 10_000
-/** Maximum number of minutes for voting in `psephos demo --open`: one school lesson. */
+/** Maximum number of minutes for voting in `psephos demo --open`: enough for a school lesson. */
 export const DEMO_MINUTES_MAX = 90
 /** How long a command waits for its transaction to become final. */
 export const FINALITY_TIMEOUT_S = 60
@@ -44,8 +42,8 @@ export const TIMEOUT_S_MAX = 86_400
 export const DAEMON_START_TIMEOUT_MS = 300_000
 export const DAEMON_STOP_TIMEOUT_MS = 10_000
 /**
- * How long a trustee without a validator waits between two polls of the network. This is often enough to meet
- * a key ceremony's deadlines, and is little work for the peers.
+ * How long a trustee without a validator waits between two polls of the network. This interval is short
+ * enough to meet a key ceremony's deadlines, and causes little work for the peers.
  */
 export const POLL_S = 2
 /**
@@ -53,7 +51,7 @@ export const POLL_S = 2
  * longer than an hour.
  */
 export const POLL_S_MAX = 3600
-/** Maximum number of ballots in one file: one for each voter of the largest roll. */
+/** Maximum number of ballots in a load test's file: one for each voter of the largest roll. */
 export const MAX_PREPARED_BALLOTS = 1_048_576
 /**
  * Maximum size of a file of prepared ballots, which is read into memory at once. It fits {@link
@@ -78,22 +76,25 @@ export const LOAD_RATE_MAX = 100_000
 /** How long a load test may last, including its warm-up: an hour. */
 export const LOAD_S_MAX = 3600
 /**
- * How long a due ballot waits so that it can share a request with other ballots. A request's overhead costs
- * as much as several ballots.
+ * How long a load test may delay a ballot to send it in one request with other ballots. A request's overhead
+ * costs as much as several ballots.
  */
 export const LOAD_GATHER_MS = 100
 /**
- * Maximum number of ballots in one request. A peer verifies this many in a moment; the network would allow
- * far more.
+ * Maximum number of ballots in one request of a load test. The network would allow far more, but a peer
+ * verifies this many quickly.
  */
 export const LOAD_BATCH_BALLOTS = 256
 /** Maximum size of one request: half of the network's limit for a batch. */
 export const LOAD_BATCH_BYTES: number = 512 * 1024
-/** Maximum number of simultaneous requests to one peer. A peer answers at most eight at once. */
+/**
+ * Maximum number of simultaneous requests from a load test to one peer. A peer serves at most eight requests
+ * at once.
+ */
 export const LOAD_REQUESTS_PER_PEER = 6
 /**
  * How long to wait before sending a ballot again after a peer was busy or did not answer. This gives the peer
- * time to work off its queue.
+ * time to empty its queue.
  */
 export const LOAD_REST_MS = 250
 /**
@@ -102,8 +103,8 @@ export const LOAD_REST_MS = 250
  */
 export const LOAD_REST_MAX_MS = 1000
 /**
- * How long to wait between two polls when the next block is expected. It is shorter than a block interval,
- * because polling can add this much to each measured time.
+ * How long a load test waits between two polls for the next block. Polling can add this much to each measured
+ * time, so it is shorter than the block interval.
  */
 export const LOAD_LOOK_MS = 40
 /**
@@ -119,23 +120,24 @@ export const LIGHT_WATCH_MS = 500
 /** Maximum value of `--trusting-period`: ten years. Without that option, trust never expires. */
 export const TRUSTING_DAYS_MAX = 3650
 /**
- * The number of blocks between a decision and its effect on a test network, so that a rehearsal takes seconds
- * instead of an hour.
+ * The number of blocks between a decision and its effect on a test network. It is small, so that a decision
+ * takes effect in seconds instead of an hour.
  */
 export const TESTNET_NOTICE_BLOCKS = 10
 /**
  * How long validators have to approve a proposal that names no height, as a multiple of the network's notice
- * period. With a notice period of an hour, they have a day.
+ * period (the minimum time between a decision and its effect). With a notice period of an hour, they have a
+ * day.
  */
 export const APPROVAL_NOTICES = 24
 /**
  * Minimum number of digits of a motion's id that a person must type. Among a thousand motions, two ids are
- * unlikely to share this many by chance.
+ * unlikely to share this many digits by chance.
  */
 export const MOTION_DIGITS_MIN = 8
 /**
- * Minimum number of digits of a motion's id for approving it without being asked. Making two motions whose
- * ids share this many digits takes 2^80 hashes.
+ * Minimum number of digits of a motion's id that a person must type to approve it without a confirmation
+ * prompt. Making two motions whose ids share this many digits takes 2^80 hashes.
  */
 export const SAFE_ID_DIGITS = 40
 export const HEIGHT_MAX = 999_999_999
@@ -144,8 +146,8 @@ export const TOP_INTERVAL_MS = 1000
 /** The width of the output of `top` when there is no terminal. */
 export const TOP_COLUMNS = 120
 /**
- * The range in which commands look for free ports, excluding its end. Linux gives ports from 32,768 upwards
- * to programs that ask for any port.
+ * The range in which commands look for free ports, excluding its end. It ends at 32,768, because Linux
+ * assigns the ports from there upwards automatically.
  */
 export const FREE_PORTS: readonly [number, number] = [20_000, 32_768]
 export const MAX_PORT_TRIES = 1000

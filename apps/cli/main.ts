@@ -2,7 +2,10 @@
 /** The executable `psephos`. `--version` loads no commands, because scripts call it often. */
 import { readFileSync, writeSync } from 'node:fs'
 
-/** Reads the version from package.json, which is two folders above both the source and the built program. */
+/**
+ * Reads the version from package.json, which is two folders above this file, both in the source and in the
+ * build.
+ */
 function version(): string {
   try {
     const { name, version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
@@ -31,6 +34,6 @@ function print(line: string): void {
   try {
     writeSync(1, line)
   } catch {
-    // The reader has closed the pipe.
+    // Ignore the error: the program that reads the output has closed the pipe.
   }
 }

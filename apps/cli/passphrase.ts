@@ -94,8 +94,8 @@ export async function readSecret(file: string, sources: Sources): Promise<string
 
 async function readPassphrase(file: string, sources: Sources): Promise<string> {
   const text = await readSecretText(file, PASSPHRASE_BYTES_MAX, sources)
-  // A passphrase file that everybody can read causes only a warning, because containers and service
-  // supervisors choose the modes of the files that they mount.
+  // A passphrase file that everybody can read causes only a warning, because users cannot always set the
+  // permissions of files that a container or service supervisor mounts.
   const about =
     file === '-' || process.platform === 'win32' ? undefined : await stat(file).catch(() => undefined)
   if (about?.isFile() === true && (about.mode & 0o004) !== 0)

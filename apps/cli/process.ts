@@ -24,8 +24,8 @@ function signal(): AbortSignal {
 }
 
 /**
- * Calls `act` at each SIGHUP, which asks a daemon to reload its settings. If the terminal was closed, SIGHUP
- * ends the process, which is its default effect.
+ * Calls `act` at each SIGHUP, which asks a daemon to reload its settings. If the SIGHUP comes from a closed
+ * terminal, the process ends instead, as it would without a handler.
  */
 function onHangUp(act: () => void): void {
   const terminals = [0, 1, 2].filter(isatty)
@@ -46,7 +46,8 @@ export async function runProcess(version: string): Promise<void> {
     process.on('uncaughtException', reject)
   })
   uncaught.catch(() => undefined)
-  // A reader that closes the pipe (`psephos audit x | head`) is not an error. The command ends normally.
+  // Ignore EPIPE, so that the command ends normally if the next program closes the pipe (`psephos audit x |
+  // head`).
   for (const stream of [process.stdout, process.stderr]) {
     stream.on('error', (error: NodeJS.ErrnoException) => {
       if (error.code !== 'EPIPE') throw error

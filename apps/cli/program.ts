@@ -59,8 +59,8 @@ const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
 
 /**
  * Creates the program. When a command starts, `contextOf` is called with the command's options. If `wanted`
- * names a command, the other commands may be left out, because defining all of them takes longer than running
- * some of them.
+ * names a command, the other commands may be left out, because defining all commands takes longer than a
+ * short command takes to run.
  */
 export function createProgram(
   version: string,

@@ -25,7 +25,7 @@ const DAEMONS: ReadonlySet<string> = new Set([
   'psephos enrolment run',
 ])
 
-/** The commands that run a node or work on its data. Their subcommands count too. */
+/** The commands that run a node or work on its data. Their subcommands are included. */
 const OF_NODES: readonly string[] = [
   ...DAEMONS,
   'psephos demo',
@@ -117,8 +117,8 @@ function withInner(command: Command): readonly Command[] {
 }
 
 /**
- * Handles an error of the library commander. It also throws after `--help` and `--version`, which succeed;
- * every other error is wrong usage.
+ * Handles an error that the library commander throws. Commander also throws after `--help` and `--version`,
+ * which count as success. Every other error means wrong usage.
  */
 function ofCommander(
   error: CommanderError,

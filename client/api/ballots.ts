@@ -15,12 +15,12 @@ export interface Choice {
    * For each question, a list of numbers, one for each of its `answers`:
    *
    * - an ordinary question: 1 for each chosen answer, 0 for the others. If the question allows a blank vote,
-   *   its entry comes first.
-   * - `kind: 'lists'`: 1 for the chosen list and for each chosen candidate of it, 0 for all others. Exactly
-   *   one list and at least one candidate are chosen.
-   * - `kind: 'numbers'`: a number from 0 to 255 for each answer, as the counting method wants it. For a
-   *   ranking: 1 for the first place, 2 for the second, and 0 for answers without a place. For grades: 1 for
-   *   the best grade, 2 for the next. For points: the points. A ballot of zeros is blank.
+   *   the number for blank comes first.
+   * - `kind: 'lists'`: 1 for the chosen list and for each chosen candidate on that list, 0 for all others.
+   *   Exactly one list and at least one candidate are chosen.
+   * - `kind: 'numbers'`: a number from 0 to 255 for each answer, whose meaning depends on the counting
+   *   method. For a ranking: 1 for the first place, 2 for the second, and 0 for answers without a place. For
+   *   grades: 1 for the best grade, 2 for the next. For points: the points. A ballot of zeros is blank.
    */
   readonly answers: readonly (readonly number[])[]
 }
@@ -86,8 +86,8 @@ export interface PreparedBallot {
   cast(timeoutMs?: number, options?: CastOptions): Promise<CastBallot>
   /**
    * Returns the text of a file that reveals what was encrypted. `psephos challenge check` verifies the file
-   * on another device. The file must contain the changes of the validator set; if no peer has sent them, this
-   * method throws and reveals nothing.
+   * on another device. Throws, and reveals nothing, if no peer has sent the changes of the validator set that
+   * the file must contain.
    */
   challenge(): string
 }
@@ -95,13 +95,13 @@ export interface PreparedBallot {
 /** A credential that this device generated for a voter. */
 export interface Enrolment {
   /**
-   * The private credential. The voter keeps it and casts with it. Nobody else has a copy, and nobody can
-   * replace it.
+   * The private credential. The voter keeps it and casts ballots with it. Nobody else has a copy, and nobody
+   * can replace it.
    */
   readonly credential: string
   /**
-   * The public part: a line of JSON for the registrar, who builds the roll from all these lines with
-   * `psephos credentials collect`.
+   * The public credential, in a line of JSON for the registrar, who builds the roll from the lines of all
+   * voters with `psephos credentials collect`.
    */
   readonly entry: string
 }
@@ -109,18 +109,18 @@ export interface Enrolment {
 /** A new credential that replaces the code in a voter's letter. It has not been sent to the exchange yet. */
 export interface PreparedExchange {
   /**
-   * The id (UUID) of the exchange that accepts the letter now: the exchange named in the letter, or its
-   * reserve if that exchange was abandoned.
+   * The id (UUID) of the exchange that accepts the letter now: the exchange named in the letter, or the
+   * reserve exchange if the named one was abandoned.
    */
   readonly exchange: string
   /** The id (UUID) of the election in which the voter votes with the credential. */
   readonly election: string
   /**
-   * The private credential. Nobody else has a copy. Store it before you call `cast`: the letter is worth
-   * nothing afterwards.
+   * The private credential. Nobody else has a copy. Store it before you call `cast`: afterwards the code in
+   * the letter cannot recover it.
    */
   readonly credential: string
-  /** Until when the letter can be exchanged, in milliseconds since 1970. */
+  /** The deadline for exchanging the letter's code, in milliseconds since 1970. */
   readonly closesAt: number
   /**
    * Whether this letter has already been exchanged. If somebody else exchanged it, the voter should tell the
@@ -153,7 +153,8 @@ export interface ReceiptContent extends ReadAt {
   readonly election: string
   readonly tracker: string
   /**
-   * Whether this ballot counted for its credential at that height. A later ballot may have replaced it since.
+   * Whether this ballot counted for its credential at the receipt's height. A later ballot may have replaced
+   * it since.
    */
   readonly counts: boolean
 }
@@ -165,7 +166,7 @@ export interface Standing extends ReadAt {
   readonly tracker: string
   readonly phase: Phase
   readonly isOnBoard: boolean
-  /** Whether this is the ballot that counts for its credential. */
+  /** Whether this ballot counts for its credential. At most one ballot of a credential counts. */
   readonly counts: boolean
   /**
    * Whether the voter was struck off the roll after voting on paper. No ballot of this credential counts
@@ -191,6 +192,6 @@ export interface VoterStatus extends ReadAt {
    * then.
    */
   readonly isStruckOff: boolean
-  /** The tracker of the ballot that counts for this credential. Missing if none does. */
+  /** The tracker of the ballot that counts for this credential. Missing if no ballot counts. */
   readonly tracker?: string
 }

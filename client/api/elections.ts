@@ -18,7 +18,7 @@ export interface Question {
   readonly kind?: 'lists' | 'numbers'
   /** For kind `lists`: the number of answers that belong to each list. A list's first answer is its name. */
   readonly lists?: readonly number[]
-  /** With `numbers`: the counting method, as JSON that Belenios defines. */
+  /** For kind `numbers`: the counting method, in the JSON format that Belenios defines. */
   readonly extra?: string
 }
 
@@ -30,11 +30,11 @@ export interface ListedElection {
   readonly uuid: string
   readonly name: string
   readonly phase: string
-  /** The id of the poll to which the election seems to belong. `Voter.poll` verifies it. */
+  /** The id of the poll that the election claims to belong to. `Voter.poll` verifies the claim. */
   readonly poll?: string
   /**
-   * If this entry seems to be an exchange of credentials, the id of the election that it serves.
-   * `Voter.exchanges` verifies it.
+   * If this election claims to be an exchange of credentials: the id of the election that it serves.
+   * `Voter.exchanges` verifies the claim.
    */
   readonly exchangeFor?: string
 }
@@ -74,8 +74,8 @@ export interface Election extends ReadAt {
    */
   readonly result?: Votes
   /**
-   * For each question of kind `numbers`, the numbers of each ballot as voters gave them, in random order; an
-   * empty row for other questions. Present once the election is tallied, if it has such a question.
+   * The decrypted ballots of each question of kind `numbers`, in random order. Other questions have an empty
+   * row. Present only if the election is tallied and has a question of kind `numbers`.
    */
   readonly numbers?: readonly Votes[]
   /** Number of voters struck off the roll after voting on paper. */
@@ -85,7 +85,7 @@ export interface Election extends ReadAt {
    * `result`.
    */
   readonly paper?: PaperCount
-  /** The id of the poll to which the election seems to belong. `Voter.poll` verifies it. */
+  /** The id of the poll that the election claims to belong to. `Voter.poll` verifies the claim. */
   readonly poll?: string
   /**
    * If this is an exchange of credentials, the id of the election that it serves. Nobody votes in an
@@ -100,11 +100,14 @@ export interface Electorate {
   readonly election: Election
 }
 
-/** A poll over several electorates, which answer the same questions. It is proved that none is missing. */
+/**
+ * A poll: several electorates that answer the same questions. The client has verified that no electorate is
+ * missing.
+ */
 export interface Poll {
   readonly id: string
   readonly name: string
-  /** The electorates are read one by one, so their heights may differ. */
+  /** The electorates are read one by one, so they may be certified at different block heights. */
   readonly electorates: readonly Electorate[]
   /** The sum of the results so far, without paper ballots. */
   readonly result?: Votes
@@ -113,8 +116,8 @@ export interface Poll {
   /** The names of the electorates whose description or translations differ from the first electorate's. */
   readonly otherDescriptions?: readonly string[]
   /**
-   * Whether the sums `result` and `paper` are complete: each electorate has a result, and a count of paper
-   * ballots if voters were struck off.
+   * Whether the sums `result` and `paper` are complete. Each electorate needs a result, and an electorate
+   * with struck-off voters also needs a count of its paper ballots.
    */
   readonly isComplete: boolean
 }

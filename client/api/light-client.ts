@@ -6,8 +6,8 @@ export interface OpenOptions {
   readonly genesis: Uint8Array
   /**
    * The expected network id: 64 hexadecimal digits, as psephos prints them. A genesis file of another network
-   * is refused. Take the id from a source that the server of the genesis file does not control, such as print
-   * or another site.
+   * is refused. Do not take the id from the server that supplies the genesis file; use a printed letter or
+   * another site.
    */
   readonly network?: string
   /**
@@ -18,15 +18,15 @@ export interface OpenOptions {
    */
   readonly peers?: readonly string[]
   /**
-   * Where the client stores its trusted heads, and ballots until they are final: the name of an IndexedDB
-   * database in a web page, the directory of a LevelDB database in Node.js. Several tabs can share a store,
-   * but only one Node.js program can have it open at a time. Without a store, each client starts again from
-   * the genesis file.
+   * Where the client stores the block headers that it trusts, and ballots that are not final yet. This is the
+   * name of an IndexedDB database in a web page, or the directory of a LevelDB database in Node.js. Several
+   * tabs can share a store, but only one Node.js program can have it open at a time. Without a store, each
+   * client starts again from the genesis file.
    */
   readonly store?: string
   /**
-   * How long, in milliseconds, a trusted head stays usable for verifying newer heads. Default: no limit,
-   * because trust begins with the genesis file.
+   * How long, in milliseconds, a trusted block header stays usable for verifying newer ones. Default: no
+   * limit, because trust begins with the genesis file.
    */
   readonly trustingPeriodMs?: number
   /** Receives a sentence about each peer that lied, or that did not answer while others did. */
@@ -64,7 +64,7 @@ export interface Followed {
   readonly head: Head
   /** The height of the trusted head before the call. */
   readonly from: number
-  /** Ids of the peers that showed a head of this chain. */
+  /** Ids of the peers that sent a valid block header of this chain. */
   readonly peers: readonly string[]
 }
 
@@ -76,13 +76,14 @@ export interface LightClient {
   /** The network id, 64 hexadecimal digits: the hash of the genesis file. */
   readonly network: string
   /**
-   * The newest trusted head. It may come from the store; a new client starts with the genesis at height 0.
+   * Returns the newest trusted block header, which may come from the store. A new client starts with the
+   * genesis at height 0.
    */
   head(): Head
   /**
-   * Follows the chain to the newest head that the peers show, and stores it. At least two peers are asked.
-   * Fails with `fork` if there are two certified blocks at one height. More than a third of the validators
-   * are faulty then, and the client answers no further question. If the signal is aborted, the promise
+   * Follows the chain to the newest block that the peers show, and stores its header. At least two peers are
+   * asked. Fails with `fork` if there are two certified blocks at one height. A fork means that more than a
+   * third of the validators are faulty, so all later calls fail. If the signal is aborted, the promise
    * rejects.
    */
   sync(options?: { readonly signal?: AbortSignal }): Promise<Followed>

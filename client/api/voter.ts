@@ -23,16 +23,18 @@ export interface Voter extends LogInVoter {
   /** The light client that certifies all answers. */
   readonly light: LightClient
   /**
-   * Lists all elections of the network, with a proof that none is missing. If there are more than 12,288,
-   * lists only the live and the newest elections.
+   * Lists all elections of the network, and verifies that none is missing. If there are more than 12,288,
+   * lists only the unfinished and the newest elections.
    */
   elections(): Promise<readonly ListedElection[]>
   /** Reads an election as certified by a quorum. Asks two peers and returns the newer answer. */
   election(uuid: string): Promise<Election>
-  /** Reads the certified exchanges that are valid for an election. Empty if the election uses no exchange. */
+  /**
+   * Reads the valid exchanges of an election from certified state. Empty if the election uses no exchange.
+   */
   exchanges(uuid: string): Promise<readonly Election[]>
   /**
-   * Generates a credential for a voter, offline, in elections whose voters make their own. `name` is the
+   * Generates a credential offline, for an election in which voters make their own credentials. `name` is the
    * voter's name or number in the registrar's list. Store the credential before you hand in the entry.
    */
   enrol(voter: { readonly election: string; readonly name: string }): Enrolment
@@ -55,18 +57,18 @@ export interface Voter extends LogInVoter {
    * voter can cast again: the new ballot replaces the old one.
    *
    * If the ballot is not final in time, `cast` fails with `not-final-in-time`, and the message names the
-   * peers that accepted it. Cast again through other peers. The store keeps the ballot, and the next `cast`
-   * with this credential first makes it final. Otherwise a peer could hold the old ballot back and publish it
-   * after the new one. If the old ballot does not become final in time, `cast` fails with `earlier-not-final`
-   * and does not cast the new one.
+   * peers that accepted it. In that case, cast again through other peers. The store keeps the ballot, and the
+   * next `cast` with this credential first waits until the old ballot is final. Otherwise a peer could hold
+   * the old ballot back and publish it after the new one. If the old ballot does not become final in time,
+   * `cast` fails with `earlier-not-final` and does not cast the new one.
    */
   cast(order: Order): Promise<CastBallot>
   /** Encrypts the choices but sends nothing yet. The voter can then challenge this device before casting. */
   prepare(choice: Choice): Promise<PreparedBallot>
   /**
-   * Resends a ballot until it is final, for example after the program was closed while casting it. It needs
-   * neither the credential nor the choices. Returns undefined if the store does not have the ballot with this
-   * tracker.
+   * Resends a ballot until it is final, for example after the program was closed while casting it. Resending
+   * needs neither the credential nor the choices. Returns undefined if the store does not have the ballot
+   * with this tracker.
    */
   resume(
     ballot: { readonly election: string; readonly tracker: string; readonly timeoutMs?: number } & Pick<

@@ -1,7 +1,7 @@
 /**
- * Checks, file by file, that an archive is a board that ends in the certified board head. Each event must
- * follow from the previous event, and the files between two events must be exactly the data that the later
- * event names. So the check keeps only the data that the next event needs.
+ * Checks, file by file, that an archive is a board whose last event is the one that a quorum certified. Each
+ * event must follow from the previous event, and the files between two events must be exactly the data that
+ * the later event names. So the check keeps only the data that the next event needs.
  */
 import {
   equalBytes,
@@ -36,8 +36,8 @@ export interface BoardCheck {
 
 /**
  * Creates a check that an archive ends in the board head `certified`. No hash covers the archive's timestamp,
- * or the order and number of its data files. The check also requires these to be as nodes write them;
- * otherwise audits and comparisons would blame the validators for a peer's changes.
+ * or the order and number of its data files. The check still requires both to be exactly as nodes write them.
+ * Otherwise audits and comparisons would blame the validators for a peer's changes.
  */
 export function createBoardCheck(certified: BoardHead, timestamp?: number): BoardCheck {
   /**

@@ -1,9 +1,9 @@
 /**
  * Counts the ballots of a board while its archive arrives. Each ballot is verified, must have a credential on
  * the accepted roll, and replaces earlier ballots of the same credential. Rankings and grades are not added
- * up: their ciphertexts must be those of exactly the ballots that count, and each shuffle must follow from
- * the one before. Memory grows with the number of voters (some 200 bytes each, and 200 for each ranking), and
- * with the ballots that were replaced.
+ * up: the first shuffle must take exactly the ciphertexts of the ballots that count, and each later shuffle
+ * the output of the previous one. Memory use is about 200 bytes for each voter and 200 for each ranking, and
+ * also grows with the number of replaced ballots.
  *
  * There are two kinds of errors. If the board's events do not follow from each other, the peer invented them,
  * and this class throws. If an invalid ballot or shuffle is on a board that ends in the certified head, then
@@ -60,7 +60,10 @@ export interface CountVerifier {
   ): Promise<readonly { readonly verdict: Result<void, Refusal<string>> }[] | 'busy'>
 }
 
-/** Verifies a shuffle, given as JSON, and returns its compact form, or no bytes if the shuffle is false. */
+/**
+ * Verifies a shuffle, given as JSON, and returns its compact form, or an empty array if the shuffle is
+ * invalid.
+ */
 export type CheckShuffle = (
   election: AnyElection,
   before: MixedRows,
@@ -82,7 +85,7 @@ interface Weighed {
   readonly weight: bigint
 }
 
-/** Maximum number of data files before the event that names them. */
+/** Maximum number of data files that may precede one event in the archive. */
 const UNNAMED_FILES = 4
 
 export class Count {
@@ -97,14 +100,17 @@ export class Count {
   /** The id of the ballot that counts for each credential. Ids and credentials are in hexadecimal. */
   readonly #counting = new Map<string, string>()
   /**
-   * The ballots that a later one with the same credential replaced. Their ciphertexts are still in the sum
-   * and must be taken out.
+   * The ballots that were replaced by a later ballot of the same credential. Their ciphertexts are still in
+   * the sum and must be subtracted.
    */
   readonly replaced: { readonly id: Uint8Array; readonly weight: bigint }[] = []
   /** The encrypted rankings and grades of the ballots that count, by credential. */
   readonly #numbers = new Map<string, readonly EncodedCiphertext[]>()
   readonly #shufflers = new Set<number>()
-  /** The ciphertexts to shuffle or decrypt next, when the board has reached the certified head. */
+  /**
+   * The ciphertexts to shuffle or decrypt next. Valid once `take` has reached the board's last certified
+   * event.
+   */
   rows: MixedRows = []
   #tally: ReturnType<typeof emptyTally>
   #batch: { readonly id: string; readonly ballot: AnyBallot }[] = []
@@ -122,7 +128,7 @@ export class Count {
     this.#tally = emptyTally(election.questions)
   }
 
-  /** Processes the next part of the archive. Returns true when the board has reached the certified head. */
+  /** Processes the next part of the archive. Returns true after the board's last certified event. */
   async take(part: ArchivePart): Promise<boolean> {
     if (part.kind === 'header') return false
     const { kind, hash, content } = part
@@ -158,8 +164,8 @@ export class Count {
   }
 
   /**
-   * Describes the first invalid ballot or shuffle so far. Until the archive has reached the certified head,
-   * the peer may have invented that ballot or shuffle.
+   * Describes the first invalid ballot or shuffle so far. Until `take` has reached the board's last certified
+   * event, the peer may have invented that ballot or shuffle.
    */
   get flaw(): string | undefined {
     return this.#fault
@@ -169,8 +175,8 @@ export class Count {
   fault(): string | undefined {
     const { draft, mixing, tally, voted, votedWeight } = this.#record
     if (this.#fault !== undefined) return this.#fault
-    // The trustees who shuffled must be able to decrypt together. Otherwise fewer trustees could link votes
-    // to voters.
+    // The trustees who shuffled must be enough to decrypt together. Otherwise a group that is too small to
+    // decrypt could still link votes to voters.
     const decryptions = [...this.#shufflers].map((owner) => ({ owner }))
     if (mixing?.turn === 0 && neededOwners({ draft, decryptions }, this.#ceremony).length > 0)
       return 'too few trustees have shuffled the ballots'
@@ -193,7 +199,8 @@ export class Count {
       throw new Error('the archive is of another election, or has another roll')
     const text = this.#unnamed.get(toHex(credentials))
     if (text === undefined) throw new Error('the archive lacks the roll')
-    // The roll's hash is certified, so its points were already verified.
+    // The roll's hash is certified, so the validators have already verified that its credentials are valid
+    // points.
     const lines = JSON.parse(text) as readonly string[]
     for (const [i, line] of lines.entries()) {
       const [credential = '', weight = '1'] = line.split(',')

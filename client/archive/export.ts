@@ -1,7 +1,7 @@
 /**
- * Exports the archive of an election. The client believes an archive only if its events, recomputed one by
- * one, end in the board head that a quorum certified, and if it contains exactly the data that those events
- * name (T25). The audit checks what the data *say*.
+ * Exports the archive of an election. The client recomputes the archive's events one by one. The last event
+ * must be the one that a quorum certified, and the archive must contain exactly the data that the events name
+ * (T25). Only an audit verifies the content of that data.
  *
  * The archive is checked while it arrives and is written to a sink, so the client never holds all of it.
  */
@@ -25,10 +25,10 @@ import { checkProof, credible, electionCheck, type Proved, type Reader, readElec
 import { createBoardCheck } from './board-check.ts'
 import { pacedParts } from './pace.ts'
 
-/** The certified record to which an archive belongs, and where it was read. */
+/** An exported archive's certified election record, with the height and time at which it was read. */
 export interface CertifiedExport extends ReadAt {
   readonly record: ElectionRecord
-  /** Size of the archive. */
+  /** Size of the archive in bytes. */
   readonly bytes: number
 }
 
@@ -79,9 +79,9 @@ export async function exportArchive(
 }
 
 /**
- * Exports an archive piece by piece. The client first asks two peers for the current head of the board. It
- * does not accept an older archive, even a certified one, because that peer may be late or may withhold the
- * end of the board; it asks the next peer instead. If all peers are too busy, it asks them again later.
+ * Exports an archive piece by piece. The client first asks two peers for the current head of the board. If a
+ * peer then sends an older archive, even a certified one, the client asks the next peer, because the sender
+ * may be behind or may withhold the end of the board. If all peers are too busy, it asks them again later.
  * Rejects with the error that the sink throws.
  */
 export async function exportArchiveTo(
@@ -96,7 +96,8 @@ export async function exportArchiveTo(
     const opening = isoTime(draft.opensAt)
     throw new PsephosError('not-open', `election ${uuid} has no board yet: it opens at ${opening}`)
   }
-  // Also aborted when the sink fails. No peer is at fault then, and no other peer needs to be asked.
+  // Aborted by the caller's signal, and when the sink fails. A failing sink is no peer's fault, so no other
+  // peer is asked.
   const stop = new AbortController()
   const { signal } = options
   signal?.throwIfAborted()
@@ -128,8 +129,8 @@ export async function exportArchiveTo(
           `the board of ${uuid} has ${board.height + 1} events, but the peers send archives with fewer; try again, or name other peers`,
         )
       const { head, value } = credible(reader, found)[0]!
-      // If the peer's chain head is older than the record read at the start, keep that record. Both records
-      // have the same board, but the peer's may lack strikes and paper totals.
+      // If the peer is at a lower height than the first read, return the record of the first read. Both
+      // records have the same board, but the peer's may lack struck-off voters and paper totals.
       const { record, height, time } =
         head.header.height < known.height ? known : { ...head.header, record: value.record }
       return { record, bytes: value.bytes, height, time }
@@ -150,14 +151,14 @@ interface Speed {
 const BUSY = /(?:^|: )busy\b/
 const OLDER = /has an older board than others/
 
-/** Whether any peer failed to answer for this reason. */
+/** Whether any peer failed to answer with an error that matches `reason`. */
 function says({ silent, unknownVersion }: Answers<unknown>, reason: RegExp): boolean {
   return unknownVersion === undefined && silent.some(({ detail }) => reason.test(detail))
 }
 
 /**
- * Returns the request for an archive. It accepts the first peer that has the whole board, and writes the
- * archive to the sink while checking it.
+ * Returns the request for an archive. The request accepts the first peer that has the whole board. It writes
+ * the archive to the sink while checking it.
  */
 function archiveQuestion(
   reader: Reader,

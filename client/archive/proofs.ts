@@ -1,4 +1,7 @@
-/** Extracts the factor proofs from a certified record. They are saved beside the archive. */
+/**
+ * Extracts the factor proofs from a certified record, to save them beside the archive. They are the trustees'
+ * additional proofs for their partial decryptions.
+ */
 import { encodeProofsFile, type FactorProofs } from '../../core/election/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
 

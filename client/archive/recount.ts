@@ -1,7 +1,7 @@
 /**
  * Checks a tally for a trustee without a validator. It reads the board's archive from one peer, verifies all
- * ballots and shuffles, and adds the ballots up. The board must end in the head that a quorum certified, so
- * no peer can omit or add anything. If a peer is silent, slow, behind or lies, the next one is asked.
+ * ballots and shuffles, and adds the ballots up. The board must end with the event that a quorum certified,
+ * so no peer can omit or add anything. If a peer is silent, slow, behind or dishonest, the next one is asked.
  *
  * The client drops a peer at its first invalid ballot or shuffle. If no peer has a valid board, the client
  * reads the invalid archive to the end, to learn whether a quorum certified it.
@@ -23,9 +23,9 @@ export interface CheckOptions {
 }
 
 /**
- * The outcome of checking a tally. On success, it holds the mixnet's current ciphertexts; none if no ballots
- * are mixed. `later`: the check may succeed later. `wrong-tally`: a quorum certified a wrong tally or a false
- * shuffle.
+ * The outcome of checking a tally. On success, it holds the ciphertexts to shuffle or decrypt next; none if
+ * the election needs no shuffle. `later`: the check may succeed later. `wrong-tally`: a quorum certified a
+ * wrong tally or an invalid shuffle.
  */
 export type TallyCheck = Result<MixedRows, Refusal<'later' | 'wrong-tally'>>
 
@@ -39,11 +39,11 @@ interface RecountClock {
 interface RecountSource {
   readonly networkId: Uint8Array
   readonly transport: Pick<Transport, 'dial' | 'peers' | 'request'>
-  /** Multiaddrs. Peers that are already connected are also asked. */
+  /** The multiaddrs of the peers to ask. Peers that are already connected are asked, too. */
   readonly peers: readonly string[]
   readonly client: Pick<Client, 'transaction'>
   readonly clock: RecountClock
-  /** Called for each recount, which stops the verifier when it ends. */
+  /** Starts a ballot verifier for one recount. The recount stops the verifier when it ends. */
   readonly startVerifier: () => CountVerifier & { stop(): Promise<void> }
   readonly checkShuffle: CheckShuffle
 }

@@ -1,5 +1,6 @@
 /**
- * Reads the ballots that voters have replaced by voting again. One voter can replace thousands of ballots.
+ * Reads the ballots that voters have replaced by voting again. They are fetched in batches, because one voter
+ * can replace thousands of ballots.
  */
 import { toHex } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'

@@ -1,10 +1,10 @@
 /**
- * Verifies that the archive of a closed election and the ballots of struck-off voters together are all
- * ballots that were ever cast. Peers send the ballots of struck-off voters. The certified
- * record has the number of all ballots and the root of their list. The registrars' signed lists say who was
- * struck off, and their signatures are verified here. The tickets that trustees have opened are verified, too
- * (`records/opened.ts`). This proves that no ballot was left out for any other reason, and that the archive
- * has no ballot of a struck-off voter.
+ * Verifies that every ballot cast in a closed election is either in the archive or belongs to a struck-off
+ * voter. Peers send the ballots of struck-off voters. The certified record has the number of all ballots and
+ * the Merkle root of their list. The registrars' signed lists say who was struck off, and their signatures
+ * are verified here. The tickets that trustees have opened are verified, too (`records/opened.ts`). This
+ * proves that no ballot was left out for any other reason, and that the archive has no ballot of a struck-off
+ * voter.
  */
 import { equalBytes, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { type ByteSource, ballotId, sourceOf, tracker } from '../../core/election/index.ts'
@@ -66,8 +66,8 @@ export async function readUrn(
 }
 
 /**
- * Returns the credentials, in hexadecimal, that at least `threshold` registrars have struck off in signed
- * lists.
+ * Returns the credentials, in hexadecimal, that appear in the signed strike-off lists of at least `threshold`
+ * registrars.
  */
 async function readStruckOff(reader: Reader, acts: readonly Act[], threshold: number): Promise<Set<string>> {
   const strikers = new Map<string, Set<string>>()
@@ -110,7 +110,7 @@ function archivedIds(
   return ids.subarray(0, count * ID_BYTES)
 }
 
-/** Whether the archived ballots and the left-out ballots together give the certified root. */
+/** Whether the archived and the left-out ballots together give the certified Merkle root of all ballots. */
 function areAll({ ballots, ballotsRoot }: ElectionRecord, archived: Uint8Array, leftOut: LeftOut): boolean {
   if (archived.length / ID_BYTES + leftOut.size !== ballots) return false
   const ids = new Uint8Array(ballots * ID_BYTES)

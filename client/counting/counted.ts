@@ -16,7 +16,7 @@ export interface Counted {
   readonly answers: readonly string[]
   readonly method: Method
   readonly settings: CountSettings
-  /** The names of the grades, best first, if the method has grades. */
+  /** The names of the grades, best first, if the counting method uses grades. */
   readonly grades: readonly string[]
   readonly outcome: MethodOutcome
 }
@@ -30,7 +30,7 @@ export function countNumbers(question: NumbersQuestion, ballots: Numbers): Count
   return { answers: question.answers, method, settings, grades, outcome }
 }
 
-/** Counts the blank ballots, which give no answer a number. */
+/** Counts the blank ballots. A ballot is blank if all its numbers are 0. */
 export function blankIn(ballots: Numbers): number {
   return ballots.filter((numbers) => numbers.every((number) => number === 0)).length
 }

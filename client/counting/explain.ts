@@ -43,7 +43,7 @@ export function explainCount(original: Counted, words: CountWords): readonly Cou
 
 /**
  * Says by which method a question will be counted, and for how many seats. Undefined if the question states
- * no known method. For an exchange, returns the text that explains exchanges, since it has no votes to count.
+ * no known method. An exchange has no votes to count, so its text explains what an exchange is.
  */
 export function methodText(question: NumbersQuestion, { texts, number }: CountWords): string | undefined {
   if (exchangeIn([question]) !== undefined) return texts.exchange
@@ -68,8 +68,8 @@ export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords
 
 /**
  * Explains the result of a question by the counting method that the question states. If the method is
- * unknown, only shows how often each answer got each number. With `hasPaper` it also shows no winners,
- * because winners computed without the paper ballots would mislead.
+ * unknown, only shows how often each answer got each number. `hasPaper` has the same effect, because winners
+ * computed without the paper ballots would mislead.
  */
 export function explainNumbers(
   question: NumbersQuestion,
@@ -148,8 +148,8 @@ function tieText(
 }
 
 /**
- * Highest rank or grade with a table column of its own; the number of answers applies instead if it is
- * higher. All higher values share one column, because an unusual value can identify a voter.
+ * Ranks or grades up to this value, or up to the number of answers if that is higher, each get a table
+ * column. All higher values share one column, because an unusual value can identify a voter.
  */
 const COLUMNS_MAX = 10
 

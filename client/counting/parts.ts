@@ -24,7 +24,7 @@ export interface TablePart {
   readonly texts: number
 }
 
-/** A chart of each answer's grades, from the best to the worst. A table beside it has the same figures. */
+/** A chart of each answer's grades, from the best to the worst. A table beside it shows the same numbers. */
 export interface PicturePart {
   readonly kind: 'picture'
   readonly caption: string
@@ -64,7 +64,8 @@ export function votesText(
 }
 
 /**
- * Lists the answers of a ranking with their places. If two answers share first place, the next one is third.
+ * Lists the answers of a ranking with their places. If two answers share first place, the next answer is in
+ * third place.
  */
 export function placesIn(
   ranking: RankedOutcome['ranking'],

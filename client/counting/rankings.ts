@@ -4,8 +4,8 @@ import { type CountPart, placesFor, placesIn, textPart, votesText } from './part
 import type { CountWords } from './texts.ts'
 
 /**
- * Explains a pairwise comparison: the ranking, the table of pairs and, if the winner lost a direct
- * comparison, the chains of wins that decided.
+ * Explains a pairwise comparison: the ranking and the table of pairs. If the winner lost against another
+ * answer, also shows the chains of wins that decided the result.
  */
 export function pairsParts(
   outcome: PairsOutcome,

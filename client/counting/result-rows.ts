@@ -1,5 +1,5 @@
 /**
- * Draws results as the rows of CSV files and spreadsheets. Programs rely on these columns and their order.
+ * Converts results to the rows of CSV files and spreadsheets. Programs rely on these columns and their order.
  */
 import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/index.ts'
 import { type ElectionRecord, votersOnPaper } from '../../core/ledger/index.ts'
@@ -26,7 +26,10 @@ const OTHER_DESCRIPTION = 'warning: another description than the first electorat
 /** Matches a visible character. U+2800 and U+1D159 are excluded because these symbols look like a space. */
 const VISIBLE = /[^\p{Z}\p{C}\p{M}\p{Default_Ignorable_Code_Point}\u2800\u{1d159}]/u
 
-/** Returns the columns for these questions. Rankings and grades add a column that names each row's figure. */
+/**
+ * Returns the columns for these questions. With rankings or grades, the extra column `figure` says what the
+ * number in each row means.
+ */
 export function resultHeading(
   questions: readonly AnyQuestion[],
   heading: readonly string[] = RESULT_HEADING,
@@ -39,7 +42,10 @@ export function resultRows(record: ElectionRecord, result: Counts): readonly (re
   return rowsOf({ ...recordFigures(record), result })
 }
 
-/** Returns the rows of a poll: the sum, each electorate with a result, warnings, and what the sum lacks. */
+/**
+ * Returns the rows of a poll: the total, each electorate with a result, warnings, and the counts missing from
+ * the total.
+ */
 export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
   const { otherDescriptions = [] } = poll
   const electorates = poll.electorates.map((one) => ({ ...one, name: labelOf(one) }))
@@ -73,8 +79,8 @@ function gapRows({ name, read, result, paper }: Electorate): readonly (readonly 
 }
 
 /**
- * Returns a row for each answer, and then the numbers of ballots and voters. With `hasPaper`, rankings and
- * grades name no winners.
+ * Returns a row for each answer, and then the numbers of ballots and voters. With `hasPaper`, no winners are
+ * named for ranked or graded questions.
  */
 function rowsOf(figures: Figures, hasPaper = hasPaperBallots(figures)): readonly (readonly string[])[] {
   const { questions, turnout } = resultModel(figures)
@@ -98,7 +104,7 @@ function rowsOf(figures: Figures, hasPaper = hasPaperBallots(figures)): readonly
   ]
 }
 
-/** Returns a row for each figure in the tables that explain a count of rankings or grades. */
+/** Returns a row for each number in the tables that explain the result of a ranked or graded question. */
 function numberRows({ question, ballots }: NumbersResult, hasPaper: boolean): readonly (readonly string[])[] {
   const { texts } = PLAIN_ENGLISH
   return explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaper).flatMap((part) => {

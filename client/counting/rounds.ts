@@ -34,12 +34,12 @@ export function roundsParts(
   ]
 }
 
-/** Exhausted votes are added up in millionths of a vote. */
+/** Denominator for adding up exhausted votes, whose ballots rank no remaining answer. */
 const PARTS = 1_000_000n
 
 /**
- * Adds up the votes that were exhausted before a round: their ballots rank no answer that is still in the
- * count.
+ * Adds up the votes that were exhausted before a round. A vote is exhausted when all answers that its ballot
+ * ranks are elected or excluded.
  */
 function endedBefore(rounds: readonly Round[], round: number): Fraction {
   const parts = rounds

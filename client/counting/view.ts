@@ -1,13 +1,13 @@
 /**
  * Writes a count as JSON, for programs. Answers that win, tie or drop out are given by name; lists of numbers
- * have the order of `answers`.
+ * are in the order of `answers`.
  */
 
 import { decimalText, type Fraction, type MethodOutcome } from '../../core/election/counting/index.ts'
 import { exchangeIn, type NumbersQuestion } from '../../core/election/internal.ts'
 import { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
 
-/** Decimal places of votes. */
+/** Number of decimal places for fractional votes. */
 const PLACES = 5
 
 export function countView({ answers, method, outcome, grades }: Counted): object {

@@ -1,6 +1,7 @@
 /**
- * Finds out who can really decrypt an election, and who decides on its roll. The administrator writes every
- * name in a draft, so only keys are compared with the certified holders of the network's offices.
+ * Finds out who can really decrypt an election, and who decides on its roll. The administrator can write any
+ * name into a draft. So names are ignored, and the draft's keys are compared with the certified keys of the
+ * network's trustees, registrars and administrators.
  */
 import { equalBytes, toHex } from '../../core/base/index.ts'
 import {
@@ -16,11 +17,14 @@ import type { CertifiedGenesis } from '../types.ts'
 /** An election, or a draft that is not published yet. */
 export interface Drafted {
   readonly record: { readonly draft: ElectionDraft; readonly administrator?: Uint8Array | undefined }
-  /** If the ceremony is missing, no trustee counts as left out. */
+  /**
+   * The key ceremony, which may have left out some trustees. Without it, all trustees of the draft are
+   * members.
+   */
   readonly ceremony?: Ceremony | undefined
 }
 
-/** The certified holders of offices. */
+/** The network's certified trustees, registrars and administrators. */
 export type Offices = Pick<CertifiedGenesis, 'next' | 'nameOf'>
 
 /**
@@ -68,8 +72,8 @@ export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Cust
 }
 
 /**
- * Identifies a trustee of a draft by its key. A trustee of the network gets its certified name, not the
- * draft's.
+ * Identifies a trustee of a draft by its key. A trustee of the network gets its certified name, not the name
+ * in the draft.
  */
 export function keyHolder({ name, publicKey }: Party, offices: Offices): KeyHolder {
   const certified = offices.nameOf('trustee', publicKey)
@@ -91,8 +95,8 @@ function isSameHolder(a: KeyHolder, b: KeyHolder): boolean {
 const NAME_MAX = 64
 
 /**
- * Removes line breaks, changes of direction and quotation marks, with which a name could hide the words
- * around it.
+ * Removes line breaks, direction marks and quotation marks, because a name could use them to hide or fake the
+ * text around it.
  */
 function plain(name: string): string {
   const characters = [...name.replace(/[\p{C}\p{Z}"“”„‟«»「」＂″]+/gu, ' ').trim()]

@@ -22,7 +22,10 @@ export interface Custody {
    * were left out of the key ceremony.
    */
   readonly members: readonly KeyHolder[]
-  /** Trustees that were left out of the key ceremony, if any. They can hold shares of an exchange's key. */
+  /**
+   * Trustees that were left out of the key ceremony, if any. They can still hold key shares of the election's
+   * exchanges, which have their own ceremonies.
+   */
   readonly leftOut?: readonly KeyHolder[]
   readonly threshold: number
   /** Trustees that can each decrypt alone, including those that were left out of the key ceremony. */

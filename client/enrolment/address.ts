@@ -7,7 +7,8 @@ const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\//
 
 /**
  * Normalises the address of an enrolment server. Throws unless the address uses HTTPS or is on this machine,
- * because the token of a log-in is as valuable as a password until the voter's entry is stored.
+ * because the server receives the log-in token. Until the voter's entry is stored, that token is as valuable
+ * as a password.
  */
 export function deskAddress(address: string): string {
   const found = webAddress(address.trim())

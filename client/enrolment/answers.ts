@@ -9,13 +9,13 @@ type Types<T> = { readonly [K in keyof T]-?: 'string' | 'number' }
 
 /**
  * Whether a value has this type. Numbers are versions or times, so they must be finite and not negative:
- * calendars cannot write every negative time, and JSON cannot store infinity.
+ * `Intl` cannot format every negative time, and JSON cannot store infinity.
  */
 function hasType(value: unknown, type: 'string' | 'number'): boolean {
   return typeof value === type && (typeof value !== 'number' || (Number.isFinite(value) && value >= 0))
 }
 
-/** Returns the fields of these types; undefined if one is missing. */
+/** Picks the fields named in `types` from `value`. Undefined if a field is missing or has the wrong type. */
 function fieldsIn<T>(value: unknown, types: Types<T>): T | undefined {
   if (typeof value !== 'object' || value === null) return undefined
   const names = Object.keys(types)
@@ -41,7 +41,7 @@ function withShortTexts<T extends object>(fields: T): T {
 
 export function parseRefusal(json: unknown): DeskRefusal | undefined {
   const fields = fieldsIn<DeskRefusal>(json, { code: 'string', message: 'string' })
-  // Programs pass the code on as their own error code, so it must not be a sentence.
+  // Programs pass the code on as their own error code, so accept only a short identifier.
   return fields && /^[a-z-]{1,40}$/.test(fields.code) ? withShortTexts(fields) : undefined
 }
 

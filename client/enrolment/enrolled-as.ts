@@ -1,10 +1,11 @@
 /**
  * Verifies in whose name an entry was stored. The enrolment server at which a voter logs in can give the
- * device another person's token, and the device cannot tell that from the token. So each server signs a
- * statement that names the token's owner.
+ * device another person's token, and the device cannot detect this by reading the token. So each server signs
+ * a statement that names the token's owner.
  *
  * The statement is separate from the receipt, because devices store receipts and must not store names. The
- * statement is signed, because a server can pass on the receipts of other servers as its own answer.
+ * statement needs its own signature, because a server could forward another server's receipt and add a false
+ * name.
  */
 import { utf8 } from '../../core/base/index.ts'
 import { sha256Hex } from '../../core/crypto/index.ts'
@@ -12,7 +13,7 @@ import { parsePerson } from './answers.ts'
 import { isSigned, type ReceiptFacts, registrarsIn, ticketsHash } from './receipts.ts'
 import type { DeskReceipt, EnrolledAs } from './types.ts'
 
-/** An entry with its log-in, and the election that it is for. */
+/** The tickets of an entry, the token of its log-in, and its network and election. */
 type TokenFacts = Pick<ReceiptFacts, 'network' | 'election' | 'tickets'> & { readonly token: string }
 
 /** A verified receipt, and the person that the same enrolment server named as the entry's owner. */
@@ -44,8 +45,8 @@ export function signedPerson(json: unknown, deskKey: string, facts: TokenFacts):
 
 /**
  * Returns the person that at least `needed` registrars name, so that a single enrolment server cannot choose
- * the name. A receipt without a name never counts as agreement, although older servers send no name: a
- * cheating server could pass on other servers' receipts and drop the names.
+ * the name. A receipt without a name never counts as agreement, although older servers send no name.
+ * Otherwise a cheating server could forward other servers' receipts and drop the names.
  */
 export function agreedPerson(receipts: readonly NamedReceipt[], needed: number): EnrolledAs | 'unconfirmed' {
   const people = receipts.flatMap(({ person }) => person ?? [])

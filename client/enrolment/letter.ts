@@ -1,7 +1,8 @@
 /**
- * Lets a voter enrol with a letter instead of a log-in. The letter has the private part of a ticket, which
- * the voter's device exchanges for a credential that it generates. So not even the people who printed the
- * letter learn who votes. If the exchange is abandoned, the same letter is valid for its reserve exchange.
+ * Lets a voter enrol with a letter instead of a log-in. The letter contains the private code of a ticket. The
+ * voter's device generates a credential and exchanges the ticket for it. So not even the people who printed
+ * the letter learn who votes. If the exchange is abandoned, the same letter is valid for its reserve
+ * exchange.
  */
 
 import { isoTime } from '../../core/base/index.ts'
@@ -64,8 +65,8 @@ export async function prepareExchange(
 }
 
 /**
- * Reads an exchange and the election that it serves. If the exchange was abandoned, reads its reserve
- * instead. Throws if letters cannot be exchanged now.
+ * Reads an exchange and the election that it serves. If the exchange was abandoned, reads the reserve
+ * exchange that replaces it. Throws if letters cannot be exchanged now.
  */
 async function openExchange(
   reader: VotingReader,

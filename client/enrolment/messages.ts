@@ -18,7 +18,7 @@ export interface DeskNotice {
   readonly closesAt: number
   /** The addresses of all enrolment servers of the election. Each entry goes to all of them. */
   readonly desks: readonly string[]
-  /** The name, as in the genesis file, of the registrar that runs this enrolment server. */
+  /** The name of the registrar that runs this enrolment server, as written in the genesis file. */
   readonly registrar: string
   /** The name under which voters know the identity provider. */
   readonly provider: string
@@ -38,7 +38,10 @@ export interface DeskKey {
   readonly signature: string
 }
 
-/** A ticket that a voter hands in. It has a proof, and also a ballot if it belongs to an exchange. */
+/**
+ * A ticket that a voter hands in. It is a public credential with a proof of ownership. A ticket for an
+ * exchange also has a ballot.
+ */
 export interface HandedTicket {
   /** The id (UUID) of the election or exchange. */
   readonly election: string
@@ -57,7 +60,7 @@ export interface Entry {
   readonly network: string
   readonly tickets: readonly HandedTicket[]
   readonly salt: string
-  /** The provider's signed ID token, whose nonce is `logInNonce` of network, tickets and salt. */
+  /** The identity provider's signed ID token. Its nonce is `logInNonce(network, tickets, salt)`. */
   readonly token: string
 }
 
@@ -72,7 +75,7 @@ export interface EntryReceipt {
   readonly signature: string
 }
 
-/** Why an enrolment server refuses an entry or a log-in. The texts for voters depend on the code. */
+/** Why an enrolment server refuses an entry or a log-in. The code selects the text that the voter sees. */
 export type DeskRefusalCode =
   /** The request is malformed. */
   | 'malformed'
@@ -95,9 +98,9 @@ export type DeskRefusalCode =
   | 'several-on-list'
   /** The enrolment server has an entry from a later log-in of the same person. */
   | 'newer-entry'
-  /** Another entry came from the same log-in, and that entry may count. The voter must log in again. */
+  /** This log-in was already used for another entry, which may count. The voter must log in again. */
   | 'log-in-used'
-  /** The provider does not answer. */
+  /** The identity provider does not answer. */
   | 'provider-down'
   /** The enrolment server is overloaded, or its disk is full. */
   | 'busy'

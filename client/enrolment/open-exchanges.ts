@@ -36,14 +36,14 @@ export async function openExchanges(reader: Reader, uuid: string): Promise<reado
 
 /**
  * Throws if the election's administrator drafted an invalid exchange for it. Ignores an exchange by another
- * administrator, because any administrator could draft one.
+ * administrator, who could otherwise block the enrolment.
  */
 async function requireNoFalseExchange(reader: Reader, election: CertifiedElection): Promise<void> {
   const uuid = exchangeUuid(election.record.draft.uuid, 0)
   const found = await readIfThere(reader, uuid)
   if (found === undefined || !equalBytes(found.record.administrator, election.record.administrator)) return
-  // Ignore an exchange that was drafted after the election, or the administrator could end the enrolment at
-  // will.
+  // Ignore an exchange that was drafted after the election. Otherwise the administrator could end the
+  // enrolment at will.
   if (isDraftedAfter(found.record, election.record)) return
   const fault = exchangeFault(found.record, election.record) ?? 'it is the reserve of no exchange'
   throw new PsephosError(

@@ -27,15 +27,15 @@ import type { HandedTicket } from './messages.ts'
 import { openExchanges, type ReadyExchange } from './open-exchanges.ts'
 import type { PreparedLogIn } from './types.ts'
 
-/** A ticket without its proof, and its private code. */
+/** A ticket that has no proof yet, together with the ticket's private code. */
 interface Drawn {
   readonly code: string
   readonly ticket: HandedTicket
 }
 
 /**
- * Makes the credential, its tickets and the log-in's nonce. The tickets are in the same groups as those of
- * `earlierEntry`.
+ * Makes the credential, its tickets and the log-in's nonce. If an exchange is split into groups, the new
+ * ticket is in the same group as the ticket in `earlierEntry`.
  */
 export async function prepareLogIn(
   reader: Reader & { readonly random: Random },
@@ -56,8 +56,8 @@ export async function prepareLogIn(
     drawn.map(({ ticket }) => ({ election: ticket.election, credential: fromHex(ticket.credential)! })),
     salt,
   )
-  // Enrolment servers see tickets and ballots. Without this proof, a server could submit them under another
-  // person's log-in.
+  // Enrolment servers see tickets and ballots. The proof binds each ticket to this log-in's nonce, so that a
+  // server cannot submit the ticket under another person's log-in.
   const proven = drawn.map(({ code, ticket }) => {
     const { proof } = enrolmentTexts(createEnrolment(ticket.election, nonce, code, random))
     return { ...ticket, proof }
@@ -67,8 +67,8 @@ export async function prepareLogIn(
 }
 
 /**
- * Chooses one group for each weight, and returns its exchange and its reserve. Keeps the group of the earlier
- * entry; otherwise picks one at random.
+ * Chooses one group for each weight, and returns that group's exchange and reserve exchange. Keeps the group
+ * of the earlier entry; without an earlier entry, picks a group at random.
  */
 function chosenExchanges(
   exchanges: readonly ReadyExchange[],

@@ -25,8 +25,8 @@ export function deskKeyBytes(
 }
 
 /**
- * Returns the hash of an entry's tickets, in hexadecimal. Line breaks can separate the tickets, because
- * proofs and ballots contain none.
+ * Returns the hash of an entry's tickets, in hexadecimal. A line break is a safe separator, because proofs
+ * and ballots contain no line break.
  */
 export function ticketsHash(tickets: readonly HandedTicket[]): string {
   const lines = tickets.map(({ election, credential, proof = '', ballot = '' }) =>
@@ -80,12 +80,12 @@ export function registrarsIn(receipts: readonly DeskReceipt[]): number {
  * Returns the refusals that cast doubt on an entry although a majority of registrars gave receipts. `desk` is
  * the enrolment server at which the voter logged in.
  *
- * If the majority depends on the receipt from `desk`, every refusal except `unreachable` is returned. `desk`
- * may have obtained a second log-in for a forged entry, and could form a majority for that entry with a
- * server that refused the voter's.
- *
- * Otherwise a refusal is returned only if `desk` itself says that it holds another entry of the person. An
- * entry from an earlier log-in at a cheating server can arrive just before the voter's entry.
+ * - If the majority depends on the receipt from `desk`, returns every refusal except `unreachable`. `desk`
+ *   may have obtained a second log-in for a forged entry. Together with a server that refused the voter's
+ *   entry, it could form a majority for the forged one.
+ * - Otherwise returns a refusal only if `desk` itself says that it holds another entry of the person. Such a
+ *   refusal from another server is ignored, because a cheating server can submit an entry from an earlier
+ *   log-in just before the voter's entry arrives.
  *
  * If a server supplied some of the addresses, pass the addresses that the voter gave as `named`. Only named
  * addresses count as other servers, because a server can list itself under a second address.
@@ -101,7 +101,9 @@ export function doubtsIn(
   return refusals.filter((one) => OTHER_ENTRY.has(one.code) && webAddress(one.desk) === deskAddress(desk))
 }
 
-/** The refusal codes that mean that an enrolment server holds another entry of the same person. */
+/**
+ * The codes with which an enrolment server refuses an entry because it holds another one of the same person.
+ */
 const OTHER_ENTRY: ReadonlySet<DeskFailure['code']> = new Set(['log-in-used', 'newer-entry'])
 
 /** Verifies a signature. Signature and key are in hexadecimal; returns false if either is malformed. */

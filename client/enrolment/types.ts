@@ -16,8 +16,8 @@ export interface PreparedLogIn {
    */
   readonly entry: string
   /**
-   * Whether an exchange prevents registrars from seeing who votes. If false, tell the voter that they can see
-   * it.
+   * Whether an exchange prevents registrars from seeing who votes. If false, tell the voter that the
+   * registrars can see this.
    */
   readonly hidesWhoVotes: boolean
 }
@@ -77,8 +77,8 @@ export interface HandedIn {
   readonly receipts: readonly DeskReceipt[]
   readonly refusals: readonly DeskFailure[]
   /**
-   * How many registrars must give a receipt: more than half of the enrolment servers. An election has at most
-   * one server for each registrar.
+   * How many registrars must give a receipt: more than half of the number of enrolment servers, or of
+   * registrars if there are fewer registrars.
    */
   readonly needed: number
   /**
@@ -116,9 +116,9 @@ export interface LogInVoter {
   prepareLogIn(voter: {
     readonly election: string
     /**
-     * The `entry` of this device's previous attempt. The new entry stays in the same exchange groups.
-     * Otherwise an enrolment server could steer voters into one group by refusing entries for all other
-     * groups.
+     * The `entry` of this device's previous attempt. If the exchanges split voters into groups, the new entry
+     * stays in the previous entry's groups. Otherwise an enrolment server could steer voters into one group
+     * by refusing entries for all other groups.
      */
     readonly earlierEntry?: string | undefined
   }): Promise<PreparedLogIn>

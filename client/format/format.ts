@@ -1,7 +1,7 @@
 /**
- * The one formatter for the clerk's desk, reports and pages. It uses the digits 0 to 9 in every language, as
- * voting codes and the translated texts do. It removes the direction marks that `Intl` puts into Arabic
- * numbers, because the desk's pages would show these marks as replacement characters.
+ * Formats numbers, times and names for the clerk's desk, reports and pages. It uses the digits 0 to 9 in
+ * every language, as voting codes and the translated texts do. It removes the direction marks that `Intl`
+ * puts into Arabic numbers, because the desk's pages would show these marks as replacement characters.
  */
 import { calendarTime } from '../../core/base/index.ts'
 
@@ -62,7 +62,7 @@ export function createFormat(tag: string): Format {
   const date = (ms: number, options: Intl.DateTimeFormatOptions): string => {
     const text = dates(options).format(calendarTime(ms))
     // Spell out the Russian word for "year". Its abbreviation ends in a full stop, so a sentence that ends
-    // with a date would have two.
+    // with a date would have two full stops.
     return language === 'ru' ? text.replace(/\sг\./, ' года') : text
   }
   const time = (ms: number, options: Intl.DateTimeFormatOptions): string =>

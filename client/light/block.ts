@@ -1,7 +1,7 @@
 /**
- * Light blocks: the part of a block that convinces a client that does not execute it. A light block has a
- * header, its signatures, and the keys of the validators. The keys need no trust, because the header contains
- * their root.
+ * Light blocks: the parts of a block that a client needs to verify it without executing its transactions. A
+ * light block has a header, its signatures, and the keys of the validators. The keys can be verified, because
+ * the header contains their Merkle root.
  */
 
 import { type Certificate, decodeCertificate, encodeCertificate } from '../../consensus/index.ts'
@@ -28,17 +28,20 @@ export interface SignedHead {
   readonly certificate: Certificate
 }
 
-/** A signed head with the keys of its validators. */
+/** A header and its certificate, with the keys of the validators at that height. */
 export interface SignedHeader extends SignedHead {
   readonly validators: Keys
 }
 
-/** A signed header with the keys of the next height's validators, from which a client can continue. */
+/**
+ * A signed header with the keys of the next height's validators. A client needs these keys to verify later
+ * blocks.
+ */
 export interface LightBlock extends SignedHeader {
   readonly nextValidators: Keys
 }
 
-/** A trusted head, from which later heads are verified: a verified block, or the genesis at height 0. */
+/** The block from which the client verifies later blocks: a verified block, or the genesis at height 0. */
 export interface LightHead extends ReadAt {
   readonly networkId: Uint8Array
   /** The block id, 64 hexadecimal digits. */
@@ -59,7 +62,7 @@ export function trustedFrom({ header, id, nextValidators }: LightBlock): LightHe
   return { networkId, height, time, blockId: id, validators: nextValidators }
 }
 
-/** Decodes a certified head. */
+/** Decodes a block header and its certificate. */
 export function signedHead(head: CertifiedHead): Result<SignedHead, Refusal<'malformed'>> {
   const header = decodeHeader(head.header)
   if (!header.ok) return refuse('malformed', `header: ${header.error.detail}`)
@@ -111,12 +114,12 @@ export function sentHeader({ validators, ...head }: SignedHeader): SentLightBloc
   return { ...certifiedHead(head), validators, nextValidators: [] }
 }
 
-/** Encodes a head. */
+/** Encodes a block header and its certificate. */
 export function certifiedHead({ header, certificate }: SignedHead): CertifiedHead {
   return { header: encodeHeader(header), certificate: encodeCertificate(certificate) }
 }
 
-/** Whether these keys are all different and have this root. */
+/** Whether these keys are all different and have the Merkle root `root`. */
 export function isSetOf(keys: Keys, root: Uint8Array): boolean {
   return new Set(keys.map(toHex)).size === keys.length && equalBytes(validatorsRoot(keys), root)
 }

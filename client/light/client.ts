@@ -1,13 +1,14 @@
 /**
  * The light client. It decides which headers belong to the network's chain, using the headers that peers send
  * and the validators' signatures. It starts from the genesis file or from its store. Every certified answer
- * depends on the light client.
+ * depends on the light client. A *head* is a block header with its certificate.
  *
  * The light client does not believe a header because a peer says so. It verifies the header by the rules of
- * `verify.ts`, and if necessary also blocks in between (`climb.ts`). These rules cannot detect that more than
- * a third of the validators signed two chains. So the client compares each head with that of another peer
- * (`witnesses.ts`). Two certified blocks at one height prove a fork. The client stores the proof and answers
- * no further question, because people must decide which of the two chains is the network's.
+ * `verify.ts`, and if necessary also the blocks between it and a trusted header (`climb.ts`). These rules
+ * cannot detect that more than a third of the validators signed two chains. So the client compares each head
+ * with another peer's head (`witnesses.ts`). Two certified blocks at one height prove a fork. The client
+ * stores the proof and fails all later calls, because people must decide which of the two chains is the
+ * network's.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
@@ -30,15 +31,15 @@ export interface Followed {
   readonly head: LightHead
   /** The height of the trusted head before the call; 0 is the genesis. */
   readonly from: number
-  /** The head that each peer showed. All of them belong to one chain. */
+  /** The head that each peer showed. All these heads belong to one chain. */
   readonly peers: readonly (ReadAt & { readonly peer: PeerName })[]
-  /** The cost of the call: the numbers of verified light blocks, of requests, and of bytes received. */
+  /** The cost of the call: light blocks verified, requests sent and bytes received. */
   readonly blocks: number
   readonly requests: number
   readonly bytes: number
 }
 
-/** Returns the error with which every question fails once a fork is known. */
+/** Returns the error with which every call fails once a fork is known. */
 export function forkError({ first, second, shownBy }: Fork): ClientError {
   const [one, other] = shownBy?.map((peer) => ` (from ${peer})`) ?? ['', '']
   return {
@@ -60,7 +61,7 @@ export class LightClient {
   readonly #store: LightStore
   readonly #peers: Peers
   readonly #witnesses: Witnesses
-  /** How far a head may lag behind another head or the clock before it is stale. */
+  /** How much older than another peer's head, or than the current time, a head may be before it is stale. */
   readonly #staleAfterMs: number
   /** Verified headers, by block id, with their encoded certificates. The oldest are dropped first. */
   readonly #verified = new Map<string, { readonly whole: SignedHeader; readonly certificate: Uint8Array }>()
@@ -116,9 +117,9 @@ export class LightClient {
   }
 
   /**
-   * Returns a check that ends a certified read as soon as an answer has a fresh head. An answer with an old
-   * head is still valid, but the client keeps waiting for other peers. So a wrong clock or a stalled chain
-   * delays a read, but does not fail it.
+   * Returns a check that ends a read as soon as one answer comes from a recent block (see `#freshFrom`). An
+   * answer from an older block is still valid, but the client keeps waiting for other peers. So a wrong clock
+   * or a stalled chain delays a read, but does not fail it.
    */
   settlesIfFresh<T>(headOf: (answer: T) => Pick<SignedHead, 'header'>): (answers: readonly T[]) => boolean {
     const from = this.#freshFrom()
@@ -126,7 +127,7 @@ export class LightClient {
   }
 
   /**
-   * Returns the earliest time that a head may have to count as fresh: one heartbeat and one round timeout
+   * Returns the earliest time at which a head still counts as fresh: one heartbeat and one round timeout
    * before now. "Now" is the clock's time or the time of the newest known head, whichever is later.
    */
   #freshFrom(): number {
@@ -143,8 +144,8 @@ export class LightClient {
 
   /**
    * Follows the chain to the newest head that the peers show, and stores it. At least two peers are asked.
-   * Fails with `fork` if they contradict each other or the store, and with `expired` if the trusted head is
-   * older than the trusting period. If the signal is aborted, the promise rejects.
+   * Fails with `fork` if the peers contradict each other or the store, and with `expired` if the trusted head
+   * is older than the trusting period. If the signal is aborted, the promise rejects.
    */
   async sync({ signal }: { readonly signal?: AbortSignal } = {}): Promise<Result<Followed, ClientError>> {
     const trusted = this.#store.newest()
@@ -190,8 +191,8 @@ export class LightClient {
 
   /**
    * Verifies that a head belongs to the network's chain. If necessary, asks the peer that sent the head for
-   * blocks in between. Pass `isCompared` as false if the answer only decides when to ask again. Then the
-   * client sends no requests to compare the head with those of other peers.
+   * the blocks that link it to a trusted block. With `isCompared` false, sends no requests to compare the
+   * head with other peers' heads. Use that only for an answer that merely decides when to ask again.
    */
   async verify(head: CertifiedHead, peer: PeerName, isCompared = true): Promise<Result<SignedHead, Refusal>> {
     const refused = this.#refusal(this.#store.newest())
@@ -199,8 +200,8 @@ export class LightClient {
     const signed = signedHead(head)
     if (!signed.ok) return signed
     const { id } = signed.value
-    // A cached header counts only with the same certificate. Receipts contain the certificate, so it must
-    // have been verified, too.
+    // Use the cached header only if the certificate is the same. The certificate goes into receipts, so a
+    // different one must be verified, too.
     const known = this.#verified.get(id)
     if (known !== undefined && equalBytes(known.certificate, head.certificate)) {
       await this.#witnesses.hold(known.whole, peer, false)
@@ -220,14 +221,15 @@ export class LightClient {
 
   /**
    * Starts comparing this peer's chain with the heads of other peers, so that {@link verify} need not wait
-   * for the comparison. Call it when sending the peer a question whose answer matters.
+   * for the comparison. Call it when sending the peer a request whose answer the caller will rely on.
    */
   expect(peer: PeerName): void {
     this.#witnesses.expect(peer)
   }
 
   /**
-   * Returns the error that makes every question fail now, if there is a fork or the trusted head has expired.
+   * Returns an error if a fork is known or the trusted head has expired. Every call then fails with this
+   * error.
    */
   #refusal(newest: LightHead): ClientError | undefined {
     const fork = this.fork()
@@ -300,8 +302,8 @@ export class LightClient {
       const step = verifyStep(from, whole, this.#pastTiming(), this.#options.overlap)
       if (step.ok) return ok(whole)
       if (step.error.code !== 'not-enough-trust') {
-        // The validators may have signed a second block at the trusted height. Ask this peer for its block
-        // there.
+        // The validators may have signed a second block at the trusted height. Ask this peer for its block at
+        // that height.
         const trusted = store.at(from.height)
         if (step.error.code === 'not-adjacent' && trusted) await this.#witnesses.compare(trusted, peer)
         return step
@@ -362,10 +364,7 @@ export class LightClient {
     for (const { length } of chunks) this.#bytes += length
   }
 
-  /**
-   * Stores the blocks of a verified path. If one contradicts a trusted block, stores the proof of the fork
-   * instead.
-   */
+  /** Stores a verified path. If one of its blocks contradicts a trusted block, stores the fork instead. */
   async #keep(path: Path): Promise<void> {
     const store = this.#store
     for (const block of path) {

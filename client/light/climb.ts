@@ -1,12 +1,12 @@
 /**
- * Verifies the way from a trusted block to a head, with light blocks from one peer. The peer hints at the
- * heights at which the validator set changed; the verification does not depend on these hints. Each light
- * block is a step. If too few trusted validators signed a step's block, the client asks the peer for the
- * block halfway there, and so on. With correct hints no such bisection is needed, so the cost grows with the
- * number of validator changes and not with the number of blocks.
+ * Verifies that a head follows from a trusted block, using light blocks from one peer. As hints, the peer
+ * sends the blocks at which the validator set changed; false hints cannot make an invalid head pass. If too
+ * few trusted validators signed a block, the client asks for the block halfway between it and the trusted
+ * block, and so on. With correct hints no such bisection is needed, so the cost grows with the number of
+ * validator changes and not with the number of blocks.
  *
- * Each step is verified, and each answer and the whole way have limits. A peer that breaks a rule is lying,
- * and the verification ends.
+ * Every block is verified. The size of each answer and the total number of blocks are limited. A peer that
+ * breaks a rule is lying, and the verification ends.
  */
 import { ok, type Result, refuse } from '../../core/base/index.ts'
 import {
@@ -23,7 +23,7 @@ import { type LightRefusal, type Overlap, type Timing, verifyStep } from './veri
 /** Sends a request for light blocks to one peer. Rejects if the peer does not answer. */
 export type AskLight = (request: LightRequest) => Promise<readonly Uint8Array[]>
 
-/** Wraps a request for light blocks as a question. The caller adds the check. */
+/** Wraps a request for light blocks as a `Question` for peers. The caller adds the `check` function. */
 export function lightQuestion(
   request: LightRequest,
   signal?: AbortSignal,
@@ -69,8 +69,8 @@ export function lightBlocksOf(
 }
 
 /**
- * Verifies the way to the last of these light blocks, which the peer sent when asked for blocks above the
- * trusted height.
+ * Verifies that the last block of `answer` follows from `trusted`. `answer` holds the light blocks that the
+ * peer sent when asked for blocks above the trusted height.
  */
 export async function climb(
   trusted: LightHead,
@@ -84,8 +84,8 @@ export async function climb(
   let from = trusted
   let seen = 0
   /**
-   * Advances to a block if it follows in one step. Returns false if too few trusted validators signed the
-   * block.
+   * Makes a block the trusted one if `verifyStep` accepts it. Returns false if too few trusted validators
+   * signed the block.
    */
   const advance = (block: LightBlock): Result<boolean, LightRefusal> => {
     const step = verifyStep(from, block, timing, overlap)
@@ -99,8 +99,8 @@ export async function climb(
   for (let requests = 0; ; requests++) {
     seen += blocks.length
     if (seen > LIGHT_BLOCKS_MAX) return tooFar(`more than ${LIGHT_BLOCKS_MAX} light blocks`)
-    // All blocks of an answer but the last are hints: advance over as many as possible. The last block
-    // becomes the next goal.
+    // All blocks of an answer except the last are hints. Verify them in order until one lacks enough trusted
+    // signers. The last block becomes the next goal.
     for (const hint of blocks.slice(0, -1)) {
       const isReached = advance(hint)
       if (!isReached.ok) return isReached

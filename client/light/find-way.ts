@@ -32,7 +32,8 @@ export async function findWay(
       const path = answer.ok ? await climb(genesisTrusted(trust), answer.value, asks(peer)) : answer
       if (!path.ok) return path
       const way = wayOver(path.value.slice(0, -1), head, path.value.at(-1)!.validators, trust)
-      // The peer has not lied, so throw: the peer then counts as silent, and may be asked again.
+      // The peer has not lied, so throw instead of returning a refusal. It then counts as silent, and may be
+      // asked again.
       if (!arrives(way)) throw new Error('shows no way from the genesis that can be verified offline')
       return ok(way)
     },

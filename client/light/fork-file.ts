@@ -3,7 +3,7 @@
  * file is one line of canonical JSON with the keys psephos ("fork"), version (1), network, height, first,
  * second. `first` and `second` each have block (its id), header and certificate (as sent, in base64), and
  * validators. Hashes and keys are hexadecimal. Anyone who has the genesis file can check it offline. If the
- * validators have changed since, the check also needs a light client's store.
+ * validators have changed since the genesis, the check also needs a light client's store.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
@@ -47,7 +47,7 @@ const FORK = objectShape({
   second: SIGNED,
 })
 
-/** Returns the text of the file. */
+/** Returns the text of the file that proves a fork. */
 export function forkFile({ first, second }: Fork): string {
   const { networkId: network, height } = first.header
   const [one, other] = [signedBlock(first), signedBlock(second)]
@@ -59,8 +59,8 @@ function signedBlock(signed: SignedHeader): Parameters<typeof SIGNED.write>[0] {
 }
 
 /**
- * Verifies that a file proves a fork of this network. The validators must follow from the genesis file or
- * from the store.
+ * Verifies that a file proves a fork of this network. Each of the two headers must follow in one step from
+ * the genesis or from a block in the store.
  */
 export function verifyForkFile(
   json: string,

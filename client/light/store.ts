@@ -1,7 +1,7 @@
 /**
- * The trusted blocks of a light client: the blocks at which the validator set changed, from which headers of
- * any height can be verified, and the newest heads. The number of blocks is limited, so all of them are in
- * memory, and also in a database if there is one. The store also keeps the proof of a fork.
+ * Stores a light client's trusted blocks: the newest heads, and the blocks at which the validator set
+ * changed. The latter let the client verify a header of any height. The number of blocks is limited, so all
+ * of them are in memory, and also in a database if there is one. The store also keeps the proof of a fork.
  *
  * Each block is verified before it is written to the database, and checked again when it is read. A damaged
  * store is refused, and the light client can start again from the genesis.
@@ -42,7 +42,10 @@ import {
 } from './block.ts'
 import { verifyOwn } from './verify.ts'
 
-/** Two certified blocks at one height. More than a third of the validators are faulty. */
+/**
+ * Two different certified blocks at one height. They prove that more than a third of the validators are
+ * faulty.
+ */
 export interface Fork {
   readonly first: SignedHeader
   readonly second: SignedHeader
@@ -83,8 +86,8 @@ export function memoryLightStore(trust: Trust): LightStore {
 }
 
 /**
- * Opens the store in a database of its own, or creates it in an empty database. Errors of the database are
- * thrown unchanged.
+ * Opens the store in a database that holds nothing else, or creates the store if the database is empty.
+ * Database errors are thrown unchanged.
  */
 export async function openLightStore(
   trust: Trust,
@@ -128,7 +131,7 @@ function keyAt(height: number): Uint8Array {
   return concat(Uint8Array.of(1), toBigEndian(BigInt(height), 8))
 }
 
-/** Decodes a stored block or header; undefined unless its own validators signed it. */
+/** Decodes a stored block or header. Undefined unless a quorum of that block's validators signed it. */
 function stored<T extends SignedHeader>(
   bytes: Uint8Array | undefined,
   decode: (sent: SentLightBlock) => Result<T, Refusal>,

@@ -5,15 +5,20 @@
  * Widder, Zamfir, "Tendermint Blockchain Synchronization and Light Client", 2020). The rules below name its
  * conditions.
  *
- *  L1  The header is of this network. Its validators are all different and have the root that the header names. [LCV-INV-TP, ValidatorsHash]
+ *  L1  The header is of this network. Its validators are all different and have the root that the header
+ *      names. [LCV-INV-TP, ValidatorsHash]
  *  L2  The trusted header is not older than the trusting period, if there is one. [LCV-INV-TP.1]
- *  L3  The header is higher and later than the trusted one. If a clock is given, the header is at most MAX_DRIFT_MS ahead of it.
- *  L4  Adjacent (one height above): it names the trusted block as its parent and has the validators that the trusted header announced.
- *  L5  Skipping (further above): more than a third of the validators that the trusted header announced signed it, each counted once by
- *      key, whatever its index. At most f of them are faulty, so at least one honest validator signed. [LCV-FUNC-VALID, "trusting" overlap]
- *      A client may require a quorum of them instead. Then even f + 1 faulty validators cannot lead it to a validator set of their own.
+ *  L3  The header is higher and later than the trusted one. If a clock is given, the header is at most
+ *      MAX_DRIFT_MS ahead of it.
+ *  L4  Adjacent (one height above): it names the trusted block as its parent and has the validators that the
+ *      trusted header announced.
+ *  L5  Skipping (further above): more than a third of the validators that the trusted header announced signed
+ *      it, each counted once by key, whatever its index. At most f of them are faulty, so at least one honest
+ *      validator signed. [LCV-FUNC-VALID, "trusting" overlap] A client may require a quorum of them instead.
+ *      Then even f + 1 faulty validators cannot lead it to a validator set of their own.
  *  L6  A quorum of its own validators signed it. [TMBC-VAL-COMMIT]
- *  L7  This release knows its protocol version. In a later version, the other fields may have another meaning.
+ *  L7  This release knows its protocol version. In a later version, the other fields may have another
+ *      meaning.
  *
  * Deviations: all validators have equal power. The quorum is defined in `core/base/quorum.ts`; for sets whose
  * size is a multiple of three, it is one less than Tendermint's "more than two thirds", and as safe. Adjacent
@@ -49,7 +54,8 @@ export interface Timing {
   /** Milliseconds since 1970. */
   readonly now: number
   /**
-   * How long after its block's time a trusted header can be used to verify another header. Default: no limit.
+   * How long a trusted header may be used to verify other headers, counted from its block's time. Default: no
+   * limit.
    */
   readonly trustingPeriodMs?: number | undefined
 }
@@ -85,8 +91,8 @@ export function verifyStep(
 }
 
 /**
- * Checks rule L7: this release knows the protocol version. This check comes last, so that only the network's
- * validators can announce a new version.
+ * Checks rule L7: this release knows the protocol version. This check comes last, so that a forged header
+ * cannot make the client demand an upgrade.
  */
 function verifyVersion({ header: { height, version = 1 } }: SignedHeader): Result<void, LightRefusal> {
   const newest = newestOf(RELEASE)
@@ -114,7 +120,10 @@ export function verifyOwn(
   return signed.ok ? signed : refuse('no-quorum', `certificate: ${signed.error.detail}`)
 }
 
-/** Checks rule L2 (the trusting period), and the part of rule L3 that refuses headers from the future. */
+/**
+ * Checks rule L2 (the trusting period), and the part of rule L3 that refuses a header too far ahead of the
+ * clock.
+ */
 function verifyTiming(
   trusted: LightHead,
   { header }: SignedHeader,
@@ -140,7 +149,10 @@ export function isExpired({ time }: LightHead, { now, trustingPeriodMs }: Timing
   return trustingPeriodMs !== undefined && time + trustingPeriodMs <= now
 }
 
-/** Checks rule L4: the next block names the trusted block as its parent, and has the announced validators. */
+/**
+ * Checks rule L4: the next block names the trusted block as its parent, and has the validators that the
+ * trusted block announced.
+ */
 function verifyAdjacent(
   trusted: LightHead,
   { header, validators }: SignedHeader,
@@ -174,7 +186,7 @@ function isSameSet(a: Keys, b: Keys): boolean {
   return a.length === b.length && a.every((key, i) => equalBytes(key, b[i]!))
 }
 
-/** Formats a time for people. A header may contain any number, even one that is not a date. */
+/** Formats a time for people. A header's time may be too large for a `Date`. */
 function headerTimeText(ms: number): string {
   return ms <= LAST_DATE_MS ? new Date(ms).toISOString() : `${ms} ms`
 }

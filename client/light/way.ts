@@ -23,12 +23,12 @@ import {
 import { isEnd, type LightStore } from './store.ts'
 import { type LightRefusal, verifyStep } from './verify.ts'
 
-/** The blocks and keys between the genesis and a head. */
+/** The light blocks and validator keys that link the genesis to a head. */
 export interface Way {
   readonly path: readonly SentLightBlock[]
   /**
-   * Keys of the head's validators. Empty if the last block of `path` already lists them as the next
-   * validators. If `path` is empty, the genesis takes that block's place.
+   * Keys of the head's validators. Empty if they are already known as the next validators of the last block
+   * of `path`, or from the genesis if `path` is empty.
    */
   readonly validators: Keys
 }
@@ -52,7 +52,10 @@ export function wayOver(
   return { path: blocks.map(sentLightBlock), validators: decidesAt(announced, header) ? [] : keys }
 }
 
-/** Verifies that the way leads from the genesis to the head. It uses no clock, so no block is too old. */
+/**
+ * Verifies that the way leads from the genesis to the head. The trusting period does not apply, so old
+ * receipts stay valid.
+ */
 export function verifyWay(
   { path, validators: given }: Way,
   head: CertifiedHead,
@@ -79,7 +82,7 @@ export function verifyWay(
 
 /**
  * Encodes a head with only a quorum of its signatures, since more signatures prove nothing more. Keeps all
- * signatures if the way's blocks do not announce the head's validators.
+ * signatures if the head's validators differ from those that the way's last block announced.
  */
 export function withQuorum(head: SignedHead, { path, validators }: Way, trust: Trust): CertifiedHead {
   if (validators.length > 0) return certifiedHead(head)

@@ -14,7 +14,7 @@ import type { Peers } from '../peers.ts'
 import type { SignedHeader } from './block.ts'
 import type { LightStore } from './store.ts'
 
-/** The heads that peers have shown. */
+/** Remembers and compares the heads that peers have shown. */
 export interface Witnesses {
   /**
    * Compares a peer's verified head with other peers' heads, and stores any fork found. Returns a refusal if
@@ -25,11 +25,11 @@ export interface Witnesses {
   /** Asks a peer for its block at the height of `known`, and compares that block with `known`. */
   compare(known: SignedHeader, peer: PeerName): Promise<Result<void, Refusal>>
   /**
-   * Begins the comparison that {@link hold} is likely to need for the next head of this peer. Returns at once
-   * and never fails.
+   * Starts in advance the comparison that {@link hold} will probably need for this peer's next head. Returns
+   * at once and never fails.
    */
   expect(peer: PeerName): void
-  /** The time of the highest head that was verified. */
+  /** Returns the time of the newest verified head. */
   latest(): number
 }
 
@@ -125,8 +125,8 @@ export function createWitnesses(
     try {
       const same = await peers.promptly(comparison).catch(async (error: unknown) => {
         if (isFresh) throw error
-        // This peer's head is old, so keep waiting for the other peer instead of treating it as late. But the
-        // other peer's answers may be forged, so they do not count until it replies.
+        // This peer's head is old, so keep waiting for the other peer, which has a higher head. The other
+        // peer's answers may be forged, so they do not count until it shows its block at this height.
         const undo = peers.doubt(other.peer, detail)
         const late = await comparison
         undo()

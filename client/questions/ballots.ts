@@ -1,6 +1,6 @@
 /**
- * Reads whether a voter is on the roll, which ballots are on the board, and which of them counts for a
- * credential. A negative answer is certified, too.
+ * Reads whether a voter is on the roll, which ballots are on the board, and which ballot counts for a
+ * credential. The absence of a voter or ballot is proved, too.
  */
 import { equalBytes, fromBase64 } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker as trackerOf } from '../../core/election/index.ts'
@@ -33,8 +33,8 @@ export async function readVoter(
 }
 
 /**
- * Reads whether the ballot with a tracker, as Belenios writes it, is on the board, and its position. Replaced
- * ballots stay on the board.
+ * Reads the position on the board of the ballot with this tracker (in Belenios' base64). The position is
+ * missing if the ballot is not on the board. Replaced ballots stay on the board.
  */
 export async function readPlace(
   reader: Reader,
@@ -47,7 +47,7 @@ export async function readPlace(
   return { ...(onBoard && { position: onBoard.position }), height, time }
 }
 
-/** Converts a tracker into a ballot id. Ignores blanks, which people add when they copy a tracker. */
+/** Converts a tracker into a ballot id. Ignores whitespace, which people add when they copy a tracker. */
 export function ballotIdOf(tracker: string): Uint8Array {
   const id = fromBase64(withoutBlanks(tracker), 32)
   if (id !== undefined) return id
@@ -56,8 +56,8 @@ export function ballotIdOf(tracker: string): Uint8Array {
 }
 
 /**
- * Reads the status of a ballot. `given` is its public credential; without it, the client fetches the ballot
- * from peers to find the credential.
+ * Reads the status of a ballot. `given` is the ballot's public credential; without it, the client fetches the
+ * ballot from peers to find the credential.
  */
 export async function readStanding(
   reader: Reader,
@@ -105,8 +105,8 @@ async function storedBallot(reader: Reader, uuid: string, id: Uint8Array): Promi
 }
 
 /**
- * Reads the ballot that currently counts for a public credential; undefined if none does. The check of a
- * challenge file compares the challenged ballot with this one, ignoring the signature.
+ * Reads the ballot that currently counts for a public credential; undefined if no ballot counts. Used to
+ * check that a challenged ballot was not cast.
  */
 export async function readCounting(
   reader: Reader,

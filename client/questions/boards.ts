@@ -25,7 +25,7 @@ export async function readTurnout(reader: Reader, uuid: string): Promise<Turnout
 
 /**
  * Reads the current board and verifies that it extends the board `earlier`. Fails with `rewritten` if a
- * quorum certified a board that does not.
+ * quorum certified a board that does not extend `earlier`.
  */
 export async function readGrowth(reader: Reader, earlier: BoardMark): Promise<BoardMark> {
   const { uuid, ballots } = earlier
@@ -33,7 +33,8 @@ export async function readGrowth(reader: Reader, earlier: BoardMark): Promise<Bo
   const proved = await askProved(reader, 'growth', encodeGrowthRequest({ uuid, ballots }), {
     decode: decodeBoardGrowthProof,
     verify: ({ header: { height, stateRoot } }, proof) => {
-      // A peer below the height of the earlier board cannot prove the growth, but has not lied.
+      // A peer that has not reached the height of `earlier` cannot prove that the board grew. It has not
+      // lied, so throw instead of returning a refusal.
       if (height < earlier.height) throw new Error(`is at height ${height}, below ${earlier.height}`)
       return verifyBoardGrowth(stateRoot, uuid, earlier, proof)
     },

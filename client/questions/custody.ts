@@ -1,11 +1,14 @@
-/** Reads who can decrypt an election. Pages load it on demand. */
+/** Reads who can decrypt an election. Pages load this module on demand. */
 
 import type { Custody } from '../api.ts'
 import { custodyOf } from '../custody/holders.ts'
 import { type Reader, readElection } from '../reads.ts'
 import { readGenesis } from './offices.ts'
 
-/** Reads an election and the holders of the network's offices, and compares their keys. */
+/**
+ * Reads who can decrypt an election, by comparing the keys in its draft with the certified keys of the
+ * network's office holders.
+ */
 export async function askCustody(reader: Reader, uuid: string): Promise<Custody> {
   const [read, offices] = await Promise.all([readElection(reader, uuid), readGenesis(reader)])
   return custodyOf(read, offices)

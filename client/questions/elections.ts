@@ -15,7 +15,7 @@ import type { CertifiedElection } from '../types.ts'
 import { askForList } from './list.ts'
 
 export interface ElectionList extends ReadAt {
-  /** In the order in which they were drafted. */
+  /** The elections, in the order in which they were drafted. */
   readonly elections: readonly ElectionSummary[]
   /** The key of each election's administrator, in hexadecimal. */
   readonly administrators: readonly string[]
@@ -31,8 +31,8 @@ export interface ElectionList extends ReadAt {
 }
 
 /**
- * Lists the elections of the network, starting at position `from`. Height and time are those of the last
- * piece.
+ * Lists the elections of the network, starting at position `from`. The list is read in pieces; the returned
+ * height and time belong to the last piece.
  */
 export async function listElections(reader: Reader, from = 0): Promise<ElectionList> {
   const { head, value } = await askForList(reader, from)
@@ -83,8 +83,8 @@ export async function waitFor(
 }
 
 /**
- * Returns the pause before the next check: a twentieth of the time waited so far, because some waits last
- * seconds (a ceremony step) and others hours (the voting). `leftMs` is the time until the deadline.
+ * Returns the pause before the next check: a twentieth of the time waited so far, because a wait can last
+ * seconds (a ceremony step) or hours (the voting period). `leftMs` is the time until the deadline.
  */
 function pauseAfter(waitedMs: number, leftMs: number): number {
   const pause = Math.max(POLL_INTERVAL_MS, Math.min(POLL_INTERVAL_MAX_MS, Math.round(waitedMs / 20)))

@@ -33,7 +33,7 @@ async function readNumbered(
 ): Promise<readonly CertifiedElection[]> {
   const { uuid } = record.draft
   const found: CertifiedElection[] = []
-  // The first request asks for only one exchange, because most elections have none.
+  // The first request asks for only one exchange, because most elections have no exchange.
   for (let from = 0, count = 1; from < EXCHANGES_MAX; from += count, count = ELECTORATES_AT_ONCE) {
     const numbers = Array.from({ length: count }, (_, i) => from + i)
     const reads = await Promise.all(numbers.map((number) => readIfThere(reader, exchangeUuid(uuid, number))))
@@ -53,7 +53,10 @@ export async function readIfThere(reader: Reader, uuid: string): Promise<Certifi
   })
 }
 
-/** Says why nobody can vote in an election, if it is an exchange. */
+/**
+ * If the election is an exchange, returns a sentence that says that nobody votes in it. Otherwise returns
+ * undefined.
+ */
 export function noVoteText({
   uuid,
   questions,

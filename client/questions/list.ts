@@ -1,6 +1,7 @@
 /**
  * Reads the list of elections in pieces. A list of up to `WHOLE_LIST_MAX` elections is read whole, and is
- * certified to be complete. From a longer list, the client keeps only the live elections and the newest ones.
+ * certified to be complete. From a longer list, the client keeps only the newest elections and the *live*
+ * ones, which are neither tallied nor abandoned.
  *
  * No proof shows that an answer has all live elections, so the client merges the answers of two peers. Peers
  * of earlier releases refuse the request for live elections. With such peers, the client reads the whole list
@@ -75,8 +76,8 @@ async function readToEnd(reader: Reader, from: number): Promise<Proved<Piece>> {
 }
 
 /**
- * Asks peers for the live elections. Undefined if too few peers answer, as when peers of earlier releases
- * refuse the request.
+ * Asks peers for the live (unfinished) elections. Undefined if too few peers answer, for example because
+ * peers of earlier releases refuse the request.
  */
 async function askForLive(reader: Reader, long: LongList): Promise<readonly Entry[] | undefined> {
   const found = new Map<number, Entry>()
@@ -96,7 +97,10 @@ async function askForLive(reader: Reader, long: LongList): Promise<readonly Entr
   return [...found.values()].filter(isLive).sort((a, b) => a.place - b.place)
 }
 
-/** Finds the live elections in certified pieces. It skips the elections that are known to have ended. */
+/**
+ * Finds the live (unfinished) elections by reading the list piece by piece. Skips the elections that are
+ * known to have ended.
+ */
 async function scanForLive(reader: Reader, long: LongList): Promise<readonly Entry[]> {
   const live: Entry[] = []
   for (let next = 0; ; ) {
@@ -127,8 +131,8 @@ function pieceQuestion(reader: Reader, from: number): Question<Proved<Piece>> {
 }
 
 /**
- * Verifies the proofs of an answer. Refuses a peer that sends only a few elections at a time, because that
- * delays the client.
+ * Verifies the proofs for one piece of the list. Refuses a piece with too few elections, because a peer could
+ * use small pieces to delay the client.
  */
 function verifyPiece(
   { header }: SignedHead,

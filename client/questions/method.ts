@@ -13,15 +13,15 @@ export interface QuestionMethod extends StatedMethod {
   readonly numbers: 'ranking' | 'grades' | 'points'
   /** The highest number that an answer can get. */
   readonly most: number
-  /** Whether several answers can share a place, and places can be left out. */
+  /** Whether a voter may give several answers the same rank, and may skip ranks. */
   readonly hasEqualPlaces: boolean
 }
 
 const NUMBER_MAX = 255
 
 /**
- * Reads the method of a question whose kind is `numbers`. Undefined if the question names none, or one that
- * is not known here.
+ * Reads the counting method of a question of kind `numbers`. Undefined if the question names no method, or an
+ * unknown one.
  */
 export function methodOf({ kind, question, answers, extra }: Question): QuestionMethod | undefined {
   if (kind !== 'numbers') return undefined
@@ -57,7 +57,9 @@ function numbersOf({
   }
 }
 
-/** Says why the counting method cannot use an answer; undefined if it can. */
+/**
+ * Says why the counting method would reject a voter's numbers for one question; undefined if they are valid.
+ */
 export function numbersProblem(
   { numbers, most, isBlankAllowed, hasEqualPlaces }: QuestionMethod,
   answer: readonly number[],

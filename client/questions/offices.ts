@@ -1,6 +1,6 @@
 /**
- * Reads who holds the offices of the network: the validators, their decisions and open motions, and the
- * genesis file as amended by these decisions. The unamended file names only the founders.
+ * Reads who holds the network's offices. The genesis file names only the founders, so this module also reads
+ * the validators' decisions that amend it, and their open motions.
  */
 import { equalBytes } from '../../core/base/index.ts'
 import {
@@ -17,7 +17,9 @@ import {
 import { askProved, type Reader } from '../reads.ts'
 import type { CertifiedGenesis, CertifiedGovernance, CertifiedValidators } from '../types.ts'
 
-/** Reads the validators of the next block, and all convictions for equivocation. */
+/**
+ * Reads the validators of the next block, and all convictions of validators that signed conflicting messages.
+ */
 export async function readValidators(reader: Reader): Promise<CertifiedValidators> {
   const { head, value } = await askProved(reader, 'validators', new Uint8Array(0), {
     decode: decodeValidatorsProof,

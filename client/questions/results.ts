@@ -51,7 +51,8 @@ function resultOf({ record, ceremony, height }: CertifiedElection): Counts | und
 
 /**
  * Reads a poll by its id, with all results so far and their sum. Fails with `unknown-election` if the poll
- * does not exist, if an electorate is missing, or if an election had the id before the poll.
+ * does not exist, if an electorate is missing, or if an ordinary election was drafted with the same id before
+ * the poll.
  */
 export async function readPoll(reader: Reader, id: string): Promise<CertifiedPoll> {
   if (!isPollId(id))
@@ -96,7 +97,7 @@ async function requireNoEarlierElection(reader: Reader, id: string): Promise<voi
   if (first === undefined || isIdTaken(election, [first])) throw idTaken(id)
 }
 
-/** Throws if an election took this poll's id first. */
+/** Throws if an election with the poll's id was drafted before the poll was complete. */
 async function requireOwnId(reader: Reader, id: string, electorates: number): Promise<void> {
   const election = await placeOf(reader, id)
   if (election === undefined) return
@@ -113,7 +114,10 @@ function idTaken(id: string): PsephosError {
   return new PsephosError('unknown-election', `${id} is no poll: an election had this id first`)
 }
 
-/** Reads the certified place of an election in the list of all elections; undefined if there is none. */
+/**
+ * Reads the certified place of an election in the list of all elections; undefined if the election does not
+ * exist.
+ */
 async function placeOf(reader: Reader, uuid: string): Promise<number | undefined> {
   const { value, proof } = await askProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
   return value && proof.record?.index
@@ -121,8 +125,8 @@ async function placeOf(reader: Reader, uuid: string): Promise<number | undefined
 
 /**
  * Reads a poll's electorates by number, several at a time. Stops at the end of the poll, or at the first
- * number whose election is missing or cannot belong to the poll, because any administrator can draft large
- * elections under these numbers.
+ * election that is missing or cannot belong to the poll. Stopping early matters, because any administrator
+ * can draft large elections with the ids of further electorates.
  */
 async function readAll(reader: Reader, id: string): Promise<readonly CertifiedElection[]> {
   const reads: CertifiedElection[] = []
@@ -148,12 +152,15 @@ async function readAll(reader: Reader, id: string): Promise<readonly CertifiedEl
   return reads
 }
 
-/** Whether an electorate with a result has paper voters, but no agreed count of their ballots. */
+/**
+ * Whether an electorate has a result and voters on paper, but the registrars have not agreed on the paper
+ * totals.
+ */
 export function isPaperMissing({ read, result, paper }: Electorate): boolean {
   return result !== undefined && paper === undefined && votersOnPaper(read.record) > 0
 }
 
-/** Adds up counts of the same questions. Undefined if there are none. */
+/** Adds up vote counts for the same questions. Undefined if the list is empty. */
 function sumOf([first, ...others]: readonly Counts[]): Counts | undefined {
   return first && others.reduce(addCounts, first)
 }

@@ -3,8 +3,8 @@ import { type AnyQuestion, isLists, isNumbers } from '../../core/election/index.
 import type { Question } from '../api.ts'
 
 /**
- * Limits for questions of kind `lists` or `numbers`. `min` exceeds `max`, so that a program that knows only
- * ordinary questions cannot answer them.
+ * The `blank`, `min` and `max` of questions of kind `lists` or `numbers`. `min` exceeds `max`, so that a
+ * program that knows only ordinary questions cannot answer them.
  */
 const UNKNOWN = { blank: false, min: 1, max: 0 } as const
 

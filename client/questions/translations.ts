@@ -1,6 +1,6 @@
 /**
  * Translations of an election's texts. The last line of the election's description certifies the hash of the
- * translation file, so pages can refuse any other file. The file itself lies beside the web pages, as
+ * translation file, so pages can refuse any other file. The file itself is served beside the web pages, as
  * `translations/HASH.json`. Pages always show the original, too, because only the original is binding.
  */
 import { fromUtf8, sha256Hex, utf8 } from '../../core/base/index.ts'
@@ -16,7 +16,7 @@ export const TRANSLATIONS_BYTES_MAX: number = 256 * 1024
 
 const LINE = /(?:^|\n)Translations: ([0-9a-f]{64})\s*$/
 
-/** Encodes translations, and returns the description that certifies them. */
+/** Encodes translations as a file, and appends the file's hash to the election's description. */
 export function certifyTranslations(
   description: string,
   translations: Translations,

@@ -7,7 +7,10 @@ import { allTrustees, type ElectionDraft, type Transaction } from '../../core/le
 import type { CertifiedGenesis } from '../types.ts'
 import type { Act, Actor, ActTransaction } from './types.ts'
 
-/** The sources of people's names: the holders of each office at each height, and the election's draft. */
+/**
+ * The data for looking up the name of an act's author: the office holders at each height, and the election's
+ * draft.
+ */
 export interface Registers {
   readonly genesis: CertifiedGenesis
   readonly draft: ElectionDraft
@@ -102,8 +105,8 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
 }
 
 /**
- * Names the author of an act: a trustee as in the draft, and anyone else as registered for the office at that
- * height.
+ * Names the author of an act. A trustee gets its name from the draft. Any other author gets the name under
+ * which it held its office at that height.
  */
 function actorOf(
   office: Actor['office'],
@@ -124,7 +127,7 @@ export function inAttempt(attempt: number): string {
   return attempt === 1 ? '' : ` (attempt ${attempt})`
 }
 
-/** Returns `1 voter`, `2 voters`. */
+/** Returns a number with its noun in singular or plural: `1 voter`, `2 voters`. */
 export function counted(number: number | bigint, noun: string): string {
   return `${number} ${noun}${BigInt(number) === 1n ? '' : 's'}`
 }

@@ -1,6 +1,6 @@
 /**
- * Finds the trustees that an election waits for after it has closed, including trustees that must open
- * tickets.
+ * Finds the trustees that an election waits for after it has closed, including trustees that must decrypt the
+ * tickets of voters who voted on paper.
  */
 import { exchangeUuid } from '../../core/election/internal.ts'
 import { type ElectionRecord, type MissingDecryptions, missingDecryptions } from '../../core/ledger/index.ts'
@@ -9,7 +9,8 @@ import { type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '../types.ts'
 
 /**
- * Lists the exchanges that have an unfinished batch of tickets. The election's count waits for these batches.
+ * Lists the exchanges with a batch of paper voters' tickets that the trustees have not decrypted yet. The
+ * election cannot be tallied until these batches are done.
  */
 export function awaitedExchanges({
   draft,
@@ -46,8 +47,8 @@ export interface TicketStep extends MissingDecryptions {
 /**
  * Returns the next step of each unfinished batch of tickets, and the positions of the trustees that the step
  * needs. An exchange has the same trustees as its election, but the exchange's ceremony may have excluded
- * different ones. So if the exchange's ceremony is unknown, the result gives only the number of members
- * needed, not which ones.
+ * different ones. So if the exchange's ceremony is unknown, the result says only how many non-mandatory
+ * trustees are needed, not which ones.
  */
 export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremony): readonly TicketStep[] {
   const { draft, phase, tickets } = record
@@ -56,7 +57,7 @@ export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremon
     const known = exchanges?.find(({ number }) => number === batch.exchange)?.ceremony
     const missing = (given: readonly { readonly owner: number }[]): MissingDecryptions => {
       if (known !== undefined) return missingDecryptions({ draft, decryptions: given }, known)
-      // Mandatory trustees have the same owner numbers in every ceremony.
+      // A mandatory trustee has the same `owner` number (its position in Belenios' list) in every ceremony.
       const byMandatory = given.filter(({ owner }) => owner <= draft.mandatoryTrustees.length)
       const { mandatory, needed } = missingDecryptions({ draft, decryptions: byMandatory }, ceremony)
       return { mandatory, members: [], needed: Math.max(0, needed - (given.length - byMandatory.length)) }
@@ -69,8 +70,8 @@ export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremon
 }
 
 /**
- * Returns the trustees that any unfinished batch of tickets waits for. `needed` is the highest number that a
- * single batch needs.
+ * Returns the trustees that any unfinished batch of tickets waits for. `needed` is the highest number of
+ * trustees that a single batch needs.
  */
 export function missingForTickets(election: ElectionWithCeremony): MissingDecryptions {
   const all = ticketSteps(election)

@@ -54,8 +54,8 @@ export async function readDays(
 }
 
 /**
- * Returns the midnights (UTC) between two times. For a long period, skips midnights at regular intervals so
- * that there are at most `DAY_ROWS_MAX` rows.
+ * Returns the midnights (UTC) between two times. For a long period, returns only every n-th midnight, so that
+ * there are at most `DAY_ROWS_MAX` rows.
  */
 function midnights(from: number, to: number): readonly number[] {
   const first = Math.floor(from / DAY_MS) + 1

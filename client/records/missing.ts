@@ -2,8 +2,10 @@
  * Finds acts that the peers left out. Each act is certified by its block, but no signed list of all acts
  * exists. However, the certified record of the election says which acts must exist: who published which part
  * of the key, who signed the roll, who decrypted. Some acts do not show in the record, so their absence
- * cannot be detected: rolls and signatures that were replaced before a roll was accepted, paper totals that
- * their registrar has corrected, and key shares of an attempt that a complaint ended.
+ * cannot be detected:
+ * - rolls and signatures that were replaced before a roll was accepted
+ * - paper totals that their registrar has corrected
+ * - key shares from a ceremony attempt that was ended by a complaint
  */
 import { assert, toHex } from '../../core/base/index.ts'
 import {
@@ -29,8 +31,8 @@ import type { Act, ActKind } from './types.ts'
 type Expect = (kind: ActKind, author: Uint8Array, name: string, of?: string | number) => void
 
 /**
- * The act that a trustee publishes in each step of a key ceremony. Mandatory trustees take part only in the
- * two middle steps.
+ * The kind of act that a trustee publishes in each step of a key ceremony. Mandatory trustees take part only
+ * in the two middle steps.
  */
 const PARTS = ['ceremonyCertificate', 'ceremonyCommitment', 'ceremonyDealing', 'ceremonyKey'] as const
 const MANDATORY_PARTS = [undefined, 'ceremonyCommitment', 'trusteeKey', undefined] as const
@@ -42,7 +44,7 @@ const NAMES: Readonly<Partial<Record<ActKind, string>>> = {
   trusteeKey: 'key',
   ceremonyComplaint: 'complaint',
 }
-/** The step in which each fault excludes a trustee, as an index into {@link PARTS}. */
+/** For each kind of fault, the ceremony step in which it occurs, as an index into {@link PARTS}. */
 const STEP_OF_FAULT: Readonly<Record<CeremonyFaultKind, number>> = {
   'no-certificate': 0,
   'no-commitment': 1,
@@ -130,13 +132,15 @@ function expectCeremony(draft: ElectionDraft, ceremony: Ceremony, expectAct: Exp
       if (published !== undefined) expect(MANDATORY_PARTS[step], place, ceremony.attempt)
 }
 
-/** Returns the trustee that complained, if a complaint ended the attempt. */
+/** Returns the position of the trustee that complained, if a complaint ended the ceremony attempt. */
 export function accuserOf({ kind, place, other }: CeremonyFault): number | undefined {
   if (kind === 'bad-share') return other
   return kind === 'false-complaint' ? place : undefined
 }
 
-/** Describes the lists of struck-off voters that the record counts but that are missing from `acts`. */
+/**
+ * Describes the lists of struck-off voters that exist according to the record but are missing from `acts`.
+ */
 function strikes({ draft, paper, tickets }: ElectionRecord, acts: readonly Act[]): readonly string[] {
   const missingOf = (of: ActKind, numbers: readonly number[] = []): readonly string[] =>
     numbers.flatMap((lists, registrar) => {

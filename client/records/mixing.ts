@@ -1,7 +1,7 @@
 /**
- * The acts of a mixnet (`core/ledger/mixing/mixing.ts`). A shuffle or decryption may need several
- * transactions, which are shown as one act. The certified record says what each act was: an accepted shuffle,
- * an accepted decryption, or work that does not count.
+ * The acts with which trustees shuffle and decrypt ballots (`core/ledger/mixing/mixing.ts`). A shuffle or
+ * decryption may need several transactions, which are shown as one act. The certified record says what each
+ * act was: an accepted shuffle, an accepted decryption, or work that does not count.
  */
 import { toHex } from '../../core/base/index.ts'
 import { choiceCount, isNumbers } from '../../core/election/index.ts'
@@ -43,7 +43,7 @@ function partCount({ draft: { questions }, voted }: ElectionRecord, what: Work['
   return Math.max(1, Math.ceil(bytes / MAX_MIXING_PART_BYTES))
 }
 
-/** Lists all parts of the accepted shuffles and decryptions, which must be on the chain. */
+/** Lists all parts of the accepted shuffles and decryptions. Each part must be a transaction on the chain. */
 export function workParts(record: ElectionRecord): readonly (Work & { readonly index: number })[] {
   return acceptedWork(record).flatMap((work) =>
     Array.from({ length: partCount(record, work.what) }, (_, index) => ({ ...work, index })),
@@ -51,8 +51,8 @@ export function workParts(record: ElectionRecord): readonly (Work & { readonly i
 }
 
 /**
- * The parts of one shuffle or decryption. The trustee states `hash` itself, so the hash alone does not prove
- * that the publication was accepted.
+ * The parts of one shuffle or decryption. `hash` is only the trustee's claim, so a rejected publication can
+ * have the same hash as an accepted one.
  */
 interface Publication {
   readonly author: string | undefined
@@ -95,8 +95,8 @@ function standingsOf(
   for (const { owner, what, hash } of acceptedWork(record)) {
     const count = partCount(record, what)
     const whole = publishedBy(owner).filter(({ parts }) => parts.length >= count)
-    // Find the accepted publication by position. A trustee's accepted shuffle directly follows its false
-    // shuffles, and its accepted decryption is its last publication.
+    // Find the accepted publication by position. A trustee's accepted shuffle is the first one after its
+    // invalid shuffles. Its accepted decryption is its last publication.
     const fault = mixing?.faults.find((one) => one.owner === owner && one.kind === 'false-shuffle')
     const candidates = what === 'shuffle' ? whole.slice(0, (fault?.times ?? 0) + 1) : whole
     standings.set(
@@ -133,7 +133,7 @@ export function joinedWork(election: ElectionWithCeremony, acts: readonly Act[])
   })
 }
 
-/** Says why the mixnet went on without a trustee. `place` is the trustee's position in the draft. */
+/** Says why a trustee's shuffle or decryption was skipped. `place` is the trustee's position in the draft. */
 export function faultOfMixing(
   draft: ElectionDraft,
   place: number,

@@ -1,8 +1,8 @@
 /**
- * Verifies the batches of tickets that trustees have opened to strike off voters who voted on paper
- * (`core/ledger/tickets/ticket-batches.ts`). The check does not trust the validators. It verifies that enough
- * registrars signed each ticket, that the ticket's owner signed the ticket's ballot, and that the trustees
- * signed each shuffle and decryption.
+ * Verifies the batches of tickets that trustees have decrypted ("opened") to strike off voters who voted on
+ * paper (`core/ledger/tickets/ticket-batches.ts`). The check does not trust the validators. It verifies that
+ * enough registrars signed each ticket, that the ticket's owner signed the ticket's ballot, and that the
+ * trustees signed each shuffle and decryption.
  */
 import { fromHex, toHex } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
@@ -21,12 +21,12 @@ import { type Reader, readTransaction } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import type { Act } from './types.ts'
 
-/** Maximum number of questions that are sent to peers in parallel. */
+/** Maximum number of requests that are sent to peers in parallel. */
 const AT_ONCE = 8
 
 /**
- * Returns the credentials, in hexadecimal, that an election's ticket batches have struck off. Throws
- * `urn-wrong` if a signature is missing or a proof fails.
+ * Returns the credentials, in hexadecimal, that were struck off after the trustees decrypted paper voters'
+ * tickets. Throws `urn-wrong` if a signature is missing or a proof fails.
  */
 export async function readOpened(
   reader: Reader,
@@ -95,7 +95,8 @@ async function transactionsOf<K extends Transaction['kind'] & Act['kind']>(
 }
 
 /**
- * Finds the exchange whose roll contains the ticket. Like the ledger, it skips a reserve that was not needed.
+ * Finds the exchange whose roll contains the ticket. Like the ledger, it skips a reserve exchange unless the
+ * main exchange was abandoned.
  */
 async function exchangeOf(
   reader: Reader,

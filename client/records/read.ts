@@ -47,7 +47,7 @@ export async function readRecords(reader: Reader, uuid: string): Promise<Electio
 }
 
 /**
- * Reads only the acts that have transactions, and the election's record, which shows that no act is missing.
+ * Reads only the acts that have transactions, and checks against the election's record that none is missing.
  * Fails like {@link readRecords}.
  */
 export async function readActs(
@@ -106,13 +106,13 @@ function createCollection(registers: Registers, convictions: readonly Conviction
   const blocks = new Map<number, ProvingBlock>()
   return {
     blocks,
-    /** Whether the block at a height was added. */
+    /** Whether the block at this height is already in the collection. */
     has: (height: number): boolean => taken.has(height),
     /** The acts of all transactions, in order. */
     acts: (): readonly Act[] => [...taken].sort(([a], [b]) => a - b).flatMap(([, acts]) => acts),
     /**
-     * Adds a block, and returns whether it has an act of the election. A block whose only acts are evidence
-     * against validators is added only with `isMeanwhile`, which says that the block dates from the time of
+     * Adds a block, and returns whether it has an act of the election. If its only acts are evidence against
+     * validators, the block is added only with `isMeanwhile`. Pass `isMeanwhile` for a block from the time of
      * the election.
      */
     take: ({ height, transactions, head }: VerifiedBlock, isMeanwhile = false): boolean => {
@@ -133,8 +133,8 @@ function createCollection(registers: Registers, convictions: readonly Conviction
 }
 
 /**
- * Reads all blocks that the peers name. If a peer names a block without an act, drops that peer and skips the
- * blocks that only it named.
+ * Reads all blocks that the peers name. If a named block has no act of the election, drops the peers that
+ * named it, and skips the blocks that no other peer named.
  */
 async function collect(
   reader: Reader,
@@ -163,7 +163,7 @@ async function collect(
   }
 }
 
-/** Returns the consecutive heights at the beginning of a list, at most as many as one request allows. */
+/** Returns the consecutive heights at the beginning of a list, up to `MAX_BLOCKS_PER_REQUEST`. */
 function firstRun(heights: readonly number[]): BlocksRequest {
   const from = heights[0]!
   const end = heights.findIndex((height, i) => height !== from + i || i === MAX_BLOCKS_PER_REQUEST)
@@ -211,8 +211,8 @@ export async function readHeights(
 }
 
 /**
- * Adds the opening and the closing to the records, and any evidence against validators from the time of the
- * election.
+ * Completes an election's records with the opening, the closing, and any evidence against validators from the
+ * time of the election.
  */
 async function complete(
   reader: Reader,

@@ -27,8 +27,8 @@ interface Placed {
 }
 
 /**
- * Returns which of the two times, opening and closing, the election has passed, so that the caller can find
- * the blocks of these times.
+ * Returns which of its two times, opening and closing, an election has passed. The caller then finds the
+ * first block at or after each time.
  */
 export function turnsOf(read: CertifiedElection): readonly (keyof Turns)[] {
   const { board, phase } = read.record
@@ -45,7 +45,7 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
   const add = (kind: Act['kind'], text: string, place: number): void => {
     placed.push(after(acts, place, kind, text))
   }
-  /** Places an event that depends only on time before all acts of its block. */
+  /** Adds an event that a time triggers, such as the opening. It comes before all acts of its block. */
   const addAt = (kind: Act['kind'], text: string, height: number | undefined): void => {
     assert(height !== undefined, 'the first block of a time was found')
     const next = acts.findIndex((act) => act.height >= height)
@@ -99,9 +99,9 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
 }
 
 /**
- * Places the event that excludes a trustee from the key ceremony. If a complaint caused the exclusion, the
- * event follows the complaint. If the trustee missed a deadline, the event precedes the first act of the next
- * attempt; without a next attempt, it follows the last act of the failed attempt.
+ * Returns the event that excludes a trustee from the key ceremony, with its sort key. If a complaint caused
+ * the exclusion, the event follows the complaint. If the trustee missed a deadline, the event precedes the
+ * first act of the next attempt; without a next attempt, it follows the last act of the failed attempt.
  */
 function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: CeremonyFault): Placed {
   const { attempt } = fault
@@ -119,9 +119,9 @@ function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: Cer
 }
 
 /**
- * Places an event for each trustee that the mixnet skipped. For a false shuffle or decryption, the event is
- * in the block of its last part. For a silent trustee, it is placed at the closing, because no transaction
- * shows when the trustee's turn ended.
+ * Returns an event, with its sort key, for each trustee whose shuffle or decryption was skipped. If the
+ * trustee's work was invalid, the event is in the block of the work's last part. If the trustee was silent,
+ * the event is at the election's closing, because no transaction shows when the trustee's turn ended.
  */
 function passedOver(
   { record, ceremony }: CertifiedElection,
@@ -154,12 +154,12 @@ function wasGivenUp({ record, ceremony }: CertifiedElection): boolean {
   return endOf(ceremony) !== undefined || (ceremony.step === 'done' && record.roll !== undefined)
 }
 
-/** Returns the fault that left too few trustees for another attempt. */
+/** Returns the fault that ended the key ceremony because too few trustees remained for another attempt. */
 function endOf({ attempt, faults }: CertifiedElection['ceremony']): CeremonyFault | undefined {
   return faults.find((fault) => fault.attempt === attempt)
 }
 
-/** Places an event in the same block as the act that caused it, after that act. */
+/** Returns an event that is sorted directly after the act that caused it, in the same block. */
 function after(acts: readonly Act[], place: number, kind: Act['kind'], text: string): Placed {
   const cause = acts[place]
   assert(cause !== undefined, 'what follows from an act has that act before it')

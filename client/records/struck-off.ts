@@ -21,7 +21,8 @@ export async function readStruckOff(reader: Reader, uuid: string): Promise<Reado
   const named = [...strikers].flatMap(([key, { size }]) => (size >= draft.registrarThreshold ? [key] : []))
   let all = new Set([...named, ...opened])
   // A decrypted ticket can hold a credential that is on no roll, or is another voter's. The ledger skips such
-  // credentials, so verify the batches if the numbers differ.
+  // credentials, so verify the ticket batches if the total differs from the certified number of struck-off
+  // voters.
   if (opened.length > 0 && all.size !== certified?.struck) {
     const { readOpened } = await import('./opened.ts')
     all = new Set([...named, ...(await readOpened(reader, read, acts))])

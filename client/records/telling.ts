@@ -1,4 +1,4 @@
-/** Shortens the acts of an election for people. */
+/** Shortens the list of an election's acts for display. */
 import type { Act } from './types.ts'
 
 /**
@@ -8,8 +8,8 @@ import type { Act } from './types.ts'
 const PARTS_TOLD_MAX = 8
 
 /**
- * Shortens the acts for people: thousands of parts of a roll, or of lists of struck-off voters, become one
- * line. Programs get all acts.
+ * Shortens the list of acts for display. A long series of roll parts, or of lists of struck-off voters,
+ * becomes one line. Output for programs keeps all acts.
  */
 export function actsForPeople(acts: readonly Act[]): readonly Act[] {
   const runs: Act[][] = []

@@ -31,8 +31,8 @@ export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited.ts'
 const NAMED = 8
 
 /**
- * A trustee's role for an election's key. `member`: one of the trustees that share a key with a threshold.
- * `left-out`: excluded from the ceremony.
+ * A trustee's role for an election's key. `member`: a trustee that holds a share of the key; a threshold of
+ * the members can decrypt. `left-out`: excluded from the ceremony.
  */
 export type TrusteeRole = 'mandatory' | 'member' | 'left-out'
 
@@ -87,8 +87,8 @@ function awaitedNow(election: ElectionWithCeremony): readonly number[] {
 }
 
 /**
- * Describes the key ceremony for programs. `deadline` is the time at which members that have not done the
- * current step are left out. It is absent if the ceremony waits for no member.
+ * Describes the key ceremony for programs. `deadline` is the time at which non-mandatory trustees are left
+ * out unless they have done the current step. It is absent if the ceremony waits for no such trustee.
  */
 export function ceremonyView({ record: { draft }, ceremony }: ElectionWithCeremony): object {
   const { attempt, step, deadline, faults } = ceremony
@@ -101,7 +101,7 @@ export function ceremonyView({ record: { draft }, ceremony }: ElectionWithCeremo
       trustee: nameAt(draft, fault.place),
       kind: fault.kind,
       attempt: fault.attempt,
-      // The other trustee that a complaint concerns.
+      // The other party of a complaint: the accuser, or the falsely accused trustee.
       ...(fault.other !== undefined && { other: nameAt(draft, fault.other) }),
       text: faultText(draft, fault),
     })),
@@ -189,8 +189,8 @@ export function thresholdText({ record, ceremony }: ElectionWithCeremony, office
 }
 
 /**
- * Describes the step of the key ceremony, the trustees that it waits for, and until when. Mandatory trustees
- * have time until the election opens.
+ * Describes the current step of the key ceremony, the trustees that it waits for, and until when. Mandatory
+ * trustees have time until the election opens.
  */
 export function ceremonyText(election: ElectionWithCeremony): string {
   const { record, ceremony } = election
@@ -209,7 +209,7 @@ export function ceremonyText(election: ElectionWithCeremony): string {
   return `${which} is at ${stepText(ceremony)}, waits for ${whom.join(', and for ')}`
 }
 
-/** Says what an election needs from which trustees. Undefined if it does not wait for trustees. */
+/** Says which trustees an election waits for, and what they must do. Undefined if it waits for no trustee. */
 export function waitingText(election: ElectionWithCeremony): string | undefined {
   const { record, ceremony } = election
   if (record.phase === 'decrypting') return decryptingText(election)

@@ -5,8 +5,8 @@ import type { ReadAt } from '../api.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../types.ts'
 
 /**
- * The transactions that count as acts: an election's own transactions, and evidence against validators, which
- * may be published during the election.
+ * The transactions that an election's records show: its own transactions, and evidence against validators
+ * that is published during the election.
  */
 export type ActTransaction = Extract<
   Transaction,
@@ -20,7 +20,7 @@ export type ActTransaction = Extract<
 export type ActKind =
   | ActTransaction['kind']
   | ('leftOut' | 'keyMade' | 'rollAccepted' | 'frozen' | 'opened' | 'closed' | 'tallied' | 'abandoned')
-  /** The acts of a mixnet: an accepted shuffle, an accepted decryption, and a skipped trustee. */
+  /** The acts of shuffling ballots: an accepted shuffle, an accepted decryption, and a skipped trustee. */
   | ('shuffled' | 'decrypted' | 'passedOver')
 
 /** The author of an act. */
@@ -32,10 +32,15 @@ export interface Actor {
   readonly publicKey: string
 }
 
-/** One act of an election. */
+/**
+ * One step in the history of an election: a transaction, or an event that follows from the ledger's rules.
+ */
 export interface Act {
   readonly kind: ActKind
-  /** A sentence that lacks its subject, which is `by`. If there is no `by`, a whole sentence. */
+  /**
+   * Describes the act. The text continues a sentence that begins with the name in `by`; without `by`, it is a
+   * whole sentence.
+   */
   readonly text: string
   readonly by?: Actor
   /** Height of the block that contains the act. */
@@ -55,16 +60,16 @@ export interface Act {
    * skips the invalid ones.
    */
   readonly struck?: readonly string[]
-  /** The number of the batch of tickets that trustees open. */
+  /** The sequence number of the batch of paper voters' tickets that this act shuffles or decrypts. */
   readonly batch?: number
   /**
-   * The number of tickets that a registrar named or, for the first shuffle of a batch, the number of tickets
-   * in the batch.
+   * The number of tickets in a registrar's list of paper voters. For the first shuffle of a batch, the number
+   * of tickets in the batch.
    */
   readonly tickets?: number
   /**
-   * Identifies one part of a shuffle or decryption: the SHA-256 of the whole, in
-   * hexadecimal, and the part's number from 0.
+   * Identifies one part of a shuffle or decryption: the SHA-256 of all parts together, in hexadecimal, and
+   * the part's number from 0.
    */
   readonly work?: { readonly hash: string; readonly index: number }
   /** For paper totals: the sequence number of this statement among the same registrar's statements. */
@@ -83,7 +88,7 @@ export interface RollPart {
 export interface ProvingBlock extends ReadAt {
   /** The block id, 64 hexadecimal digits. */
   readonly blockId: string
-  /** Names of the validators that signed the certificate. They form a quorum. */
+  /** Names of the validators that signed the certificate. These validators form a quorum. */
   readonly signers: readonly string[]
   /** The encoded header and certificate. */
   readonly head: CertifiedHead
@@ -91,11 +96,11 @@ export interface ProvingBlock extends ReadAt {
 
 /** The number of ballots cast from `from` up to, but excluding, `to`. */
 export interface BallotDays {
-  /** Milliseconds since 1970: a midnight (UTC), or the opening. */
+  /** The start, in milliseconds since 1970: a midnight (UTC), or the opening of the election. */
   readonly from: number
   /**
-   * Milliseconds since 1970: a midnight (UTC), or the closing. If the election is still open, the time of the
-   * record.
+   * The end, in milliseconds since 1970: a midnight (UTC), the closing, or the time of the record if the
+   * election is still open.
    */
   readonly to: number
   readonly ballots: number

@@ -1,4 +1,7 @@
-/** The input of the model: the raw numbers of votes, voters and ballots, from a record or an archive. */
+/**
+ * The input of the result model (`model.ts`): the raw numbers of votes, voters and ballots, from an
+ * election's record or archive.
+ */
 import type { AnyQuestion, Counts } from '../../core/election/index.ts'
 import type { PaperTotals } from '../../core/ledger/index.ts'
 import type { Numbers } from '../counting/counted.ts'
@@ -30,25 +33,28 @@ export interface PaperFigures {
   /** Voters who voted on paper. */
   readonly struck: number
   /**
-   * Number of voters whom some registrars, but too few, have struck off. These voters' electronic ballots
-   * count.
+   * Number of voters whom at least one registrar has struck off, but fewer than the threshold. These voters'
+   * electronic ballots count.
    */
   readonly undecided: number
   /**
-   * Electronic ballots that do not count because their voters voted on paper. After the closing, these are
-   * left out of the board.
+   * Electronic ballots that do not count because their voters voted on paper. After the closing, these
+   * ballots are left out of the board.
    */
   readonly leftOut: number
-  /** The totals on which enough registrars agree. */
+  /** The totals of the paper ballots, once enough registrars agree on them. */
   readonly totals?: PaperTotals
 }
 
-/** Whether people voted on paper. If so, a count of the electronic rankings or grades names no winners. */
+/**
+ * Whether people voted on paper. If so, no winners are shown for ranked or graded questions, because only
+ * electronic ballots are counted.
+ */
 export function hasPaperBallots({ paper }: Pick<Figures, 'paper'>): boolean {
   return paper !== undefined && (paper.struck > 0 || (paper.totals?.ballots ?? 0) > 0)
 }
 
-/** Whether people voted on paper, but the registrars have not agreed on the totals. */
+/** Whether people voted on paper, but the registrars have not agreed on the totals of the paper ballots. */
 export function lacksPaperTotals(figures: Pick<Figures, 'paper'>): boolean {
   return hasPaperBallots(figures) && figures.paper?.totals === undefined
 }

@@ -1,7 +1,7 @@
 /**
- * Computes everything that is shown of a result: the rows of each question, the base of their shares, and the
- * turnout. The model contains no language and no layout. The code that displays a result adds language and
- * layout, and computes nothing itself.
+ * Computes everything that is shown of a result: the rows of each question, the denominator of their
+ * percentages, and the turnout. The model contains no language and no layout. The code that displays a result
+ * adds language and layout, and computes nothing itself.
  */
 
 import type { Question } from '../../core/election/index.ts'
@@ -17,11 +17,11 @@ export interface ElectionResult {
    */
   readonly isTallied: boolean
   readonly questions: readonly QuestionResult[]
-  /** The columns of votes in each question's table. `rowCells` returns a row's numbers for them. */
+  /** The columns of votes in each question's table. `rowCells` returns a row's number for each column. */
   readonly columns: readonly VoteColumn[]
-  /** The denominator of the rows' shares. Missing if it is unknown, so that no shares can be shown. */
+  /** The denominator of the rows' percentages. Missing if it is unknown; no percentages can be shown then. */
   readonly base?: ShareBase
-  /** Whether people voted on paper, but the registrars have not agreed on the totals. */
+  /** Whether people voted on paper, but the registrars have not agreed on the totals of the paper ballots. */
   readonly lacksPaperTotals: boolean
   readonly turnout: ResultTurnout
 }
@@ -54,7 +54,7 @@ export interface NumbersResult {
   readonly hasPaper: boolean | undefined
 }
 
-/** The denominator of shares: a row's share is its `sum` divided by `votes`. */
+/** The denominator of percentages: a row's percentage is its `sum` divided by `votes`. */
 export interface ShareBase {
   /** The total weight of the voters in `scope`. */
   readonly votes: bigint
@@ -84,8 +84,8 @@ export interface ResultTurnout {
 }
 
 /**
- * Computes the result from figures. Pass `archive` as `source` for figures from an archive, which do not show
- * whether people voted on paper.
+ * Computes the result from figures. Pass `archive` as `source` if the figures come from an archive, because
+ * an archive does not show whether people voted on paper.
  */
 export function resultModel(figures: Figures, source: 'network' | 'archive' = 'network'): ElectionResult {
   const { result, numbers, paper } = figures

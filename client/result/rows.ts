@@ -6,7 +6,7 @@ import type { ListsQuestion } from '../../core/election/internal.ts'
 /** A number of votes, ballots or voters, split into electronic and paper. */
 export interface Amounts {
   readonly electronic: bigint
-  /** Missing if there is no figure for paper. */
+  /** The amount on paper; missing if it is unknown or nobody voted on paper. */
   readonly paper?: bigint
   readonly sum: bigint
 }
@@ -17,10 +17,10 @@ export function amountsOf(electronic: bigint | number, paper?: bigint | number):
   return { electronic: BigInt(electronic), ...(paper !== undefined && { paper: BigInt(paper) }), sum }
 }
 
-/** The subject of a row. A blank vote has no name, because each language has its own word for it. */
+/** The label of a row. A blank vote has no name, because each language has its own word for it. */
 export type RowLabel =
   | { readonly kind: 'answer' | 'list'; readonly name: string }
-  /** `list` is the index (`choice`) of the row of the candidate's list. */
+  /** `list` identifies the candidate's list by the `choice` index of that list's row. */
   | { readonly kind: 'candidate'; readonly name: string; readonly list: number }
   | { readonly kind: 'blank' }
 
@@ -75,7 +75,9 @@ export function rowCells({ electronic, paper, sum }: Amounts): readonly bigint[]
   return paper === undefined ? [sum] : [electronic, paper, sum]
 }
 
-/** Returns the length of the bar that shows a share, in percent, rounded down to one decimal place. */
+/**
+ * Returns the length of the bar that shows `part` of `whole`, in percent, rounded down to one decimal place.
+ */
 export function barPercent(part: bigint, whole: bigint): number {
   return whole === 0n ? 0 : Number((part * 1000n) / whole) / 10
 }

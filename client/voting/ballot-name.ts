@@ -23,7 +23,7 @@ export function ballotName({ networkId, uuid, ballotId }: BallotName): string {
   return `${PREFIX}${toBase64Url(networkId)}/${uuid}/${toBase64Url(ballotId)}`
 }
 
-/** Whether a text is meant to be a ballot's name. It may still be malformed. */
+/** Whether a text begins like a ballot's name. It may still be malformed. */
 export function isBallotName(text: string): boolean {
   return text.trimStart().startsWith('psephos:')
 }
@@ -43,12 +43,12 @@ export function parseBallotName(copied: string): Result<BallotName, Refusal<'nam
 }
 
 /**
- * Removes what editors and mail programs add to a text that people copy: blanks, wrapped lines and quote
- * marks (`>`).
+ * Removes what editors and mail programs add to a text that people copy: spaces, line breaks and quote marks
+ * (`>`).
  */
 export function withoutBlanks(copied: string): string {
-  // The repetition is limited to 4096, because matching an unlimited run of blanks can overflow the regular
-  // expression engine's stack.
+  // The repetition is limited to 4096, because matching an unlimited run of whitespace can overflow the
+  // regular expression engine's stack.
   return copied.replace(/^[ \t]*(?:>[ \t]?)+/gm, '').replace(/[ \t\r\n\u00a0\ufeff]{1,4096}/g, '')
 }
 

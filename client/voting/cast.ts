@@ -1,7 +1,7 @@
 /**
  * Casts a signed ballot. The client sends it to several peers and believes that it is final only when a
- * quorum's certificate and Merkle proofs show it. If that does not happen in time, the client tells the voter
- * which peers accepted the ballot (T27), and stores the ballot. The client signs the voter's next ballot only
+ * quorum's certificate and Merkle proofs show it. If the ballot is not final in time, the client tells the
+ * voter which peers accepted it (T27), and keeps it stored. The client signs the voter's next ballot only
  * when the stored ballot is final (`kept.ts`).
  */
 import { reasonOf } from '../../core/base/index.ts'
@@ -33,8 +33,8 @@ export interface VotingReader extends Reader {
 }
 
 /**
- * A signed ballot. Only a ballot whose questions are all ordinary has an accelerator, with which nodes verify
- * it faster.
+ * A signed ballot. The accelerator is extra data with which nodes verify the ballot faster. It exists only if
+ * the election has no lists, rankings or grades.
  */
 export interface SignedBallot {
   readonly ballot: AnyBallot
@@ -49,15 +49,15 @@ export interface CastOrder {
   readonly earlier: SignedBallot | undefined
   /** Signs the ballot. Returns the same signed ballot each time. */
   readonly sign: () => SignedBallot
-  /** The election's closing time, and the chain's time at which the election was read. */
+  /** The election's closing time, and the time of the block at which the election was read. */
   readonly closesAt: number
   readonly time: number
   readonly timeoutMs: number
 }
 
 /**
- * The deadline and the progress callback of one cast. The same deadline covers making the credential's
- * earlier ballots final.
+ * The deadline and the progress callback of one cast. The deadline also applies to the credential's earlier
+ * ballots, which are sent first.
  */
 interface Attempt {
   readonly deadline: number
@@ -66,8 +66,8 @@ interface Attempt {
 }
 
 /**
- * Signs and sends a ballot, and waits until it is final. If this device still keeps earlier ballots of the
- * same credential, it makes those final first.
+ * Signs and sends a ballot, and waits until it is final. If this device has stored earlier ballots of the
+ * same credential, first resends them until they are final.
  */
 export async function castBallot(
   reader: VotingReader,
@@ -106,8 +106,8 @@ export async function castBallot(
 }
 
 /**
- * Resends a kept ballot until it is final, for example after a page was closed too early. Needs no
- * credential. Returns undefined if the device no longer keeps the ballot.
+ * Resends a stored ballot until it is final, for example after a page was closed too early. Needs no
+ * credential. Returns undefined if the device no longer has the ballot.
  */
 export async function resumeBallot(
   reader: VotingReader,
@@ -128,7 +128,9 @@ export async function resumeBallot(
   return cast
 }
 
-/** Makes all kept ballots of the credential final, except the one that is being cast. */
+/**
+ * Resends the credential's stored ballots until they are final. Skips `own`, the ballot that is being cast.
+ */
 async function finishEarlier(
   reader: Reader,
   credential: Uint8Array,
@@ -211,12 +213,15 @@ function earlierNotFinal(id: string, error: unknown): unknown {
   return new PsephosError('earlier-not-final', text)
 }
 
-/** Runs an operation on the kept ballots. Returns undefined if the device's storage fails. */
+/**
+ * Runs an operation on the ballots that this device has stored. Returns undefined if the device's storage
+ * fails.
+ */
 type Keeping = <T>(act: (kept: KeptBallots) => Promise<T>) => Promise<T | undefined>
 
 /**
- * Wraps access to the kept ballots. If the device's storage fails, it warns the voter once, and voting goes
- * on.
+ * Wraps access to the stored ballots. If the device's storage fails, warns the voter once and lets the vote
+ * go on.
  */
 function keepingWith({ kept, onWarning }: VotingReader): Keeping {
   let isWarned = false

@@ -50,15 +50,16 @@ export const CERTIFIED_PART: { readonly [K in keyof CertifiedPart]: Shape<Certif
 }
 
 /**
- * Why a certified part is refused. `Malformed` is the code that the receipt or challenge uses for a malformed
- * file.
+ * Why the proofs in a receipt or challenge file are refused. `Malformed` is that file's error code for
+ * malformed content.
  */
 export type CertifiedRefusal<Malformed extends string> = Refusal<
   Malformed | 'wrong-network' | 'no-quorum' | 'bad-proof' | 'upgrade-needed'
 >
 
 /**
- * Builds the certified part from a verified answer and the validator changes that lead to the answer's head.
+ * Builds the proofs for a receipt or challenge file from a verified answer, and from the validator changes
+ * since the genesis.
  */
 export function certifiedPart(
   { head, proof }: Pick<ProvedBallot, 'head' | 'proof'>,
@@ -77,7 +78,8 @@ export function certifiedPart(
 }
 
 /**
- * Verifies a certified part. Returns the status that it proves, and the header that certifies this status.
+ * Verifies the proofs in a receipt or challenge file. Returns the proved status of the ballot or credential,
+ * and the block header that certifies it.
  */
 export function verifyCertifiedPart<Malformed extends string>(
   { path, header, certificate, validators, proof: encoded }: CertifiedPart,

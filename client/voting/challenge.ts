@@ -1,13 +1,13 @@
 /**
- * Challenges: a ballot that is opened instead of cast, as a JSON file for another device (T39).
- * `core/election/opening.ts` explains the idea and the content of an opening. The file contains no signature
- * and nothing of the private credential, so nobody can cast a ballot from it. It does reveal the choice and
- * the public credential.
+ * Challenges: a ballot that is opened instead of cast. It is saved as a JSON file, which another device
+ * verifies (T39). `core/election/opening.ts` explains the idea and the content of an opening. The file
+ * contains no signature and nothing of the private credential, so nobody can cast a ballot from it. It does
+ * reveal the voter's answers and the public credential.
  *
  * The file's keys, in this order: psephos ("challenge"), version (1), note, network, election (its JSON),
  * commitment (base64), answers, randomness (base64), ballot (its JSON without a signature), and the keys of
- * certified-part.ts, which prove the election's hash and that the credential is on its roll. The file is one
- * line of canonical JSON. Line ends around it may have changed when it was copied.
+ * certified-part.ts. These last keys prove the election's hash and that the credential is on its roll. The
+ * file is one line of canonical JSON. Line ends around it may have changed when it was copied.
  */
 import { equalBytes, ok, type Result, refuse, toBase64, toHex } from '../../core/base/index.ts'
 import {
@@ -44,7 +44,7 @@ import {
 const NOTE =
   'This ballot was opened to check the device that made it. It has no signature, does not count and cannot be cast.'
 
-/** The greatest number that an answer can have. */
+/** The greatest rank, grade or number of points that a ballot can give an answer. */
 const NUMBER_MAX = 255
 
 const CHALLENGE = objectShape({
@@ -63,8 +63,8 @@ const CHALLENGE = objectShape({
 type ChallengeFile = Parameters<typeof CHALLENGE.write>[0]
 
 /**
- * Why a challenge does not show that the device is honest: the file is malformed, is for another network or
- * election, or proves that the device lied.
+ * Why a challenge file is refused: it is malformed, is for another network or election, or proves that the
+ * device lied.
  */
 export type ChallengeRefusal = CertifiedRefusal<'challenge-malformed' | 'wrong-election' | 'device-lies'>
 
@@ -97,8 +97,8 @@ export function createChallenge({ networkId, certified, election, ballot, openin
 /** The values that a challenge is compared with. Each is optional. */
 export interface ChallengeChecks {
   /**
-   * The genesis file that verifies the challenge's proof. Without it, the election and its key rest only on
-   * the device's word.
+   * The genesis file that verifies the challenge's proof. Without it, the election and its key are only the
+   * voting device's claim.
    */
   readonly trust?: Trust
   /**
@@ -118,7 +118,8 @@ export function verifyChallenge(
   json: string,
   checks: ChallengeChecks,
 ): Result<ChallengeContent, ChallengeRefusal> {
-  // Copying may change the line ends around the text. An overlong text is refused without trimming.
+  // Copying may change the line ends around the text. An overlong text is not trimmed; `decodeJson` refuses
+  // it.
   const text = json.length > CHALLENGE_CHARACTERS_MAX + 1 ? json : json.trim()
   const file = decodeJson(CHALLENGE, text, CHALLENGE_CHARACTERS_MAX)
   if (!file.ok) return refuse('challenge-malformed', `this is not a complete challenge: ${file.error.detail}`)
@@ -169,7 +170,7 @@ function verifyFile(
   return ok({ uuid, name, fingerprint, commitment: made, ballot, choices, ...proved })
 }
 
-/** Returns the election's hash that the file proves, and the height of the proof. */
+/** Returns the election hash that the challenge file proves, and the block height of that proof. */
 function certifiedHash(
   file: ChallengeFile,
   { uuid, credential }: UnsignedAnyBallot,

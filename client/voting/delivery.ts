@@ -1,8 +1,8 @@
 /**
- * Sends a ballot to peers and judges their refusals. One peer's refusal never ends a cast (T26). The client
- * believes that the election is closed, that the credential is not on the roll or that the voter voted on
- * paper only if certified state proves it. It believes any other reason if most peers give that reason, and
- * no peer is busy or has accepted the ballot.
+ * Sends a ballot to peers and judges their refusals. One peer's refusal never ends a cast (T26). Three
+ * reasons are believed only if certified state proves them: the election is closed, the credential is not on
+ * the roll, or the voter voted on paper. Any other reason is believed if most peers give it, and no peer is
+ * busy or has accepted the ballot.
  */
 import { reasonOf } from '../../core/base/index.ts'
 import { type BallotQuestion, countingIn } from '../../core/ledger/index.ts'
@@ -27,7 +27,9 @@ export interface Delivery {
   claim?: PeerRefusal
   /** The error with which the cast must fail, once a refusal is believed. */
   refusal?: PsephosError
-  /** The most recent error that did not end the cast, for the message at a timeout. */
+  /**
+   * The most recent error that did not end the cast. It is quoted in the error message if the cast times out.
+   */
   trouble?: string
 }
 
@@ -79,8 +81,8 @@ export async function checkClaim(
   delivery: Delivery,
 ): Promise<void> {
   if (!delivery.isClaimed || delivery.isChecking) return
-  // Check again later, unless a peer has accepted the ballot. Peers refuse ballots by their own clocks, a
-  // moment before a block closes the election, so the proof may not exist yet.
+  // Check again later, unless a peer has accepted the ballot. The proof may not exist yet: peers go by their
+  // own clocks, and start refusing ballots a moment before a block closes the election.
   delivery.isClaimed = delivery.takenBy.size === 0
   delivery.isChecking = true
   try {

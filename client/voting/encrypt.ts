@@ -1,12 +1,12 @@
 /**
- * Encrypts the answers of a voter. Only ballots whose questions are all ordinary have an accelerator, with
- * which nodes verify them faster.
+ * Encrypts the answers of a voter. If the election has no lists, rankings or grades, the ballot gets an
+ * accelerator: extra data with which nodes verify it faster.
  *
  * The length of a ballot does not depend on the answers: points have a fixed length, and the length of a
- * decimal scalar varies at random. One leak remains: the time to find the point for a ranking or grades
- * depends on the answers (`core/election/numbers/points.ts`). It varies by microseconds with the kernel, and
- * by milliseconds in a page that could not load the kernel. An observer who sees when a device sends its
- * ballot could measure that time, if the voter casts it without a pause.
+ * decimal scalar varies at random. One leak remains: the time to find the curve point that encodes a ranking
+ * or grades depends on the answers (`core/election/numbers/points.ts`). It varies by microseconds with the
+ * WebAssembly kernel, and by milliseconds in a page that could not load the kernel. An observer who sees when
+ * a device sends its ballot could measure that time, if the voter casts it without a pause.
  */
 import type { Refusal, Result } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -31,8 +31,8 @@ export interface EncryptedVote {
 }
 
 /**
- * Encrypts answers in the form of `Choice.answers` of `psephos/client`. Throws `answers-invalid` with the
- * reason if they are not allowed.
+ * Encrypts a voter's answers, which have the format of `Choice.answers`. Throws `answers-invalid` with the
+ * reason if the election does not allow them.
  */
 export function encryptAnswers(
   election: AnyElection,

@@ -1,11 +1,11 @@
 /**
  * Keeps signed ballots that were sent to a peer, until they are seen on the board or their election is over.
  *
- * The last ballot on the board counts. Peers could withhold a voter's first ballot and publish it after the
- * second one is final; the first one would then count. So the client first makes the kept ballot final, and
- * only then signs another one.
+ * A voter's last ballot on the board counts. Peers could withhold a voter's first ballot and publish it after
+ * the second one is final; the first one would then count. So the client resends the kept ballot until it is
+ * final, and only then signs another one.
  *
- * A kept ballot contains only what the board shows: no readable choice, and nothing of the private
+ * A kept ballot contains only what the board shows: no readable answers, and nothing of the private
  * credential.
  */
 import { bigEndian, concat, fromUtf8, toBigEndian, toHex, utf8 } from '../../core/base/index.ts'
@@ -14,29 +14,31 @@ import { decodeTransaction, encodeTransaction } from '../../core/ledger/index.ts
 import type { Database } from '../../storage/index.ts'
 import { KEPT_BALLOTS_MAX } from '../limits.ts'
 
-/** Storage for ballots: small values by name. All methods may reject, for example when a disk is full. */
+/**
+ * Stores ballots as small byte values under names. All methods may reject, for example when a disk is full.
+ */
 export interface BallotShelf {
   /** Returns the entries whose names begin with `prefix`, at most `limit` of them. */
   entries(prefix: string, limit: number): Promise<readonly (readonly [name: string, value: Uint8Array])[]>
-  /** The entry is durable when the promise resolves. */
+  /** Stores an entry. The entry is durable when the promise resolves. */
   put(name: string, value: Uint8Array): Promise<void>
   remove(name: string): Promise<void>
 }
 
-/** The ballots of one network that may still become final. */
+/** The ballots that this device has sent in one network, and that may still become final. */
 export interface KeptBallots {
-  /** Returns the kept ballots of one public credential or, without an argument, of all credentials. */
+  /** Returns the stored ballots of one public credential or, without an argument, of all credentials. */
   of(credential?: Uint8Array): Promise<readonly AnyBallot[]>
   /** Keeps a ballot until {@link remove}, or until its election has closed. */
   add(ballot: AnyBallot, closesAt: number): Promise<void>
   remove(ballot: AnyBallot): Promise<void>
-  /** Removes the ballots of elections that have closed by `time`, which is a block's time. */
+  /** Removes the ballots of elections whose closing time is at or before `time`. Pass the time of a block. */
   removeClosed(time: number): Promise<void>
 }
 
 const TIME_BYTES = 8
 
-/** Returns the kept ballots of a network. The shelf may also hold ballots of other networks. */
+/** Creates access to one network's ballots in `shelf`, which may also hold ballots of other networks. */
 export function keptBallots(shelf: BallotShelf, networkId: Uint8Array): KeptBallots {
   const network = toHex(networkId).slice(0, 16)
   const placeOf = (credential: Uint8Array): string => `${network}-${toHex(credential)}-`

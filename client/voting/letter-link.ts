@@ -66,7 +66,7 @@ export function letterLink(page: string, election: string, code: string): string
 
 /**
  * Parses a letter's link, or only its fragment, with or without `#`. The link may be percent-encoded, even
- * twice, and may contain the blanks and line ends that scanners, mail programs and people add. Refuses a code
+ * twice, and may contain the spaces and line ends that scanners, mail programs and people add. Refuses a code
  * with a typing error as {@link parseCredential} does.
  */
 export function parseLetterLink(
@@ -90,8 +90,8 @@ export function parseLetterLink(
 const INVISIBLE = /\p{C}/gu
 
 /**
- * Removes percent-encoding. A text with a percent sign that encodes nothing stays as it is, and is refused
- * later.
+ * Removes percent-encoding. A text with invalid percent-encoding is returned unchanged, and the caller
+ * refuses it.
  */
 function decoded(text: string): string {
   try {

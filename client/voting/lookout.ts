@@ -1,6 +1,6 @@
 /**
- * Repeatedly asks whether a ballot is final. Several questions may be pending, because a distant peer may
- * answer only after the next question is due. The first proof ends the wait.
+ * Repeatedly asks whether a ballot is final. Several requests may be pending, because a distant peer may
+ * answer only after the next request is due. The first proof that the ballot is final ends the wait.
  */
 import type { CastBallot } from '../api.ts'
 import { PsephosError } from '../error.ts'
@@ -10,7 +10,7 @@ export interface Lookout {
   /** Resolves when the ballot is final. Rejects after an error that retrying cannot fix, such as a fork. */
   readonly isOver: Promise<void>
   /**
-   * Asks once more, unless too many questions are under way. Returns the ballot if any question has found it
+   * Asks once more, unless `LOOKS_MAX` requests are pending. Returns the ballot if any request has found it
    * on the board. With `isLast`, waits for all answers. Rejects if the network has forked.
    */
   look(isLast: boolean): Promise<CastBallot | undefined>

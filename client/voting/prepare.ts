@@ -1,6 +1,6 @@
 /**
- * Prepares a ballot: reads the certified election and encrypts the choices on this device. `cast.ts` then
- * gets the ballot onto the board.
+ * Prepares a ballot: reads the certified election and encrypts the voter's answers on this device. `cast.ts`
+ * then gets the ballot onto the board.
  *
  * A prepared ballot is encrypted, but not signed yet. It is either cast or challenged (T39), never both. The
  * device must commit to the encrypted ballot before it learns whether the voter will cast or challenge it.
@@ -29,8 +29,8 @@ import { struckOff } from './delivery.ts'
 import { encryptAnswers } from './encrypt.ts'
 
 /**
- * Parses the private credential that a voter typed. Returns the secret and the public credential that it
- * gives in this election.
+ * Parses the private credential that a voter typed. Returns the secret key and the public credential that are
+ * derived from it for this election.
  */
 export function credentialOf(
   uuid: string,
@@ -56,8 +56,8 @@ async function readBoth(
     isKnown ? undefined : readElection(reader, uuid),
   ])
   if (read !== undefined) return { record: read.record, voter }
-  // Reuse `known` if it is still current. The answer about the voter shows this, because it also proves the
-  // election's hash and phase.
+  // Reuse the record in `known` if it is still current. The answer about the voter includes the election's
+  // hash and phase, so compare those.
   const { phase, electionHash } = voter.value?.election ?? {}
   const hash = known?.record.electionHash
   const isSame = hash !== undefined && electionHash !== undefined && equalBytes(hash, electionHash)
@@ -68,7 +68,7 @@ async function readBoth(
 
 /**
  * Encrypts a ballot, to cast or challenge it. `answers` has a list for each question, as `Choice.answers`
- * describes. An election that was read before can be given as `known`, and is then not read again.
+ * describes. Pass an election that was read before as `known`, to avoid reading it again.
  */
 export async function prepareBallot(
   reader: VotingReader,
@@ -110,8 +110,8 @@ export async function prepareBallot(
     },
     challenge: () => {
       assert(use !== 'cast', 'a ballot that was cast is never opened')
-      // A missing `way` is an error only for a challenge, which must prove this head offline. A receipt uses
-      // a later head, from any peer.
+      // Only a challenge needs `way`, the validator changes that prove this block offline. Casting works
+      // without it, because the receipt is made from a later block.
       if (!way.ok) throw errorOf(way.error)
       use = 'challenged'
       return createChallenge({

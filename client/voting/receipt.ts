@@ -1,12 +1,12 @@
 /**
  * Receipts: a voter's proof that a ballot is on the board of an election of this network. The file can be
- * verified offline with the genesis file. It contains no secret and no choice. It does link a public
- * credential to a tracker, as the board does too.
+ * verified offline with the genesis file. It contains no secret and none of the voter's answers. It does link
+ * a public credential to a tracker, as the board does too.
  *
  * A receipt is one line of canonical JSON. Its keys, in this order: psephos ("receipt"), version (2),
  * network, election, tracker, credential, and the keys of certified-part.ts. Hashes and keys are hexadecimal,
  * except the tracker (base64, as Belenios writes it). Every byte of a receipt is verified. Its text contains
- * no blanks, so blanks and line ends that were added when it was copied are ignored.
+ * no whitespace, so spaces and line ends that were added when it was copied are ignored.
  */
 import { equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
@@ -70,7 +70,7 @@ export function verifyReceipt(
   json: string,
   trust: Trust,
 ): Result<ReceiptContent, CertifiedRefusal<'receipt-malformed'>> {
-  // An overlong text is refused without removing its blanks first.
+  // Skip removing whitespace from an overlong text; `decodeJson` refuses it.
   const text = json.length > RECEIPT_CHARACTERS_MAX + 1 ? json : withoutBlanks(json)
   const file = decodeJson(RECEIPT, text, RECEIPT_CHARACTERS_MAX)
   if (!file.ok) return refuse('receipt-malformed', `this is not a complete receipt: ${file.error.detail}`)

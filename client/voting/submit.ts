@@ -17,14 +17,14 @@ import { oneChunk, type Reader } from '../reads.ts'
 import type { Submission } from '../types.ts'
 
 /**
- * The outcome recorded for each transaction of a request that a peer left unanswered, although it answered
- * other requests of the same submission.
+ * The outcome for transactions that a peer did not answer about. A large submission takes several requests,
+ * and a peer may answer only some of them.
  */
 const NO_ANSWER: SubmitOutcome = { code: 'busy', detail: 'the peer did not answer' }
 
 /**
  * Submits transactions to at most SUBMIT_PEERS_MAX peers. Fails only if no peer answers. Peers in `askedLast`
- * come last.
+ * are asked last.
  */
 export async function submit(
   { peers }: Reader,
@@ -65,7 +65,7 @@ export async function submit(
   return [...byPeer].map(([peer, outcomes]) => (silent > 0 ? { peer, outcomes, silent } : { peer, outcomes }))
 }
 
-/** Whether a peer accepted the transaction, now or before. */
+/** Whether a peer accepted the transaction, or already had it. */
 export function isTaken(outcome: SubmitOutcome): boolean {
   return outcome.code === 'accepted' || outcome.code === 'known'
 }
@@ -85,7 +85,7 @@ export interface Fate {
   readonly isAgreed: boolean
 }
 
-/** Summarises the answers about the transaction at this position. */
+/** Summarises the peers' answers about one transaction. `position` is its index in the submission. */
 export function fateOf(submissions: readonly Submission[], position: number): Fate {
   const answers = submissions.flatMap(({ peer, outcomes }) => {
     const outcome = outcomes[position]
@@ -105,12 +105,14 @@ export function fateOf(submissions: readonly Submission[], position: number): Fa
   }
 }
 
-/** Encodes a transaction, unless the caller has already done so and perhaps added an accelerator. */
+/** Encodes a transaction. One that the caller has already encoded is returned unchanged. */
 function offered(transaction: Transaction | OfferedTransaction): OfferedTransaction {
   return 'kind' in transaction ? { bytes: encodeTransaction(transaction) } : transaction
 }
 
-/** Splits the transactions into requests within the limits, in order. */
+/**
+ * Splits the transactions, in order, into requests within `SUBMIT_BATCH_MAX` and `SUBMIT_BATCH_BYTES_MAX`.
+ */
 function* batches(all: readonly OfferedTransaction[]): Generator<readonly OfferedTransaction[]> {
   let batch: OfferedTransaction[] = []
   let bytes = 0

@@ -80,7 +80,7 @@ function complaintText(file: string, enrolled: EnrolmentFile | undefined): strin
 
 /**
  * Returns the error for an election without an accepted roll. If the election has exchanges, the message says
- * whether the voter's ticket is on an exchange's roll.
+ * whether the voter has got onto the roll of an exchange.
  */
 async function withoutRoll(
   client: Client,

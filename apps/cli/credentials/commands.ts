@@ -158,8 +158,8 @@ not write.`)
 }
 
 /**
- * Creates the option `--page`, which can be repeated. It takes one address at a time, so that it does not
- * swallow the command's arguments.
+ * Creates the option `--page`, which can be repeated. It takes exactly one address each time, so that the
+ * command's arguments are not parsed as further addresses.
  */
 function votersPage(text: string): Option {
   return new Option('--page <address>', text).argParser((value: string, before: readonly string[] = []) => [

@@ -53,27 +53,31 @@ export interface EnrolmentFile extends Pick<PreparedLogIn, 'nonce' | 'hidesWhoVo
   readonly contact?: string
   readonly closesAt: number
   /**
-   * The enrolment server at which the log-in began. No other server may see the nonce before the entry is
-   * sent. Missing in files of earlier releases.
+   * The enrolment server at which the log-in began. The log-in may be resumed only there, because no other
+   * server may see its nonce before the entry is sent. Missing in files of earlier releases.
    */
   readonly begunAt?: string
   /**
    * The enrolment server through which the voter logged in. It is set before the entry is sent, and removed
-   * once most servers have stored the entry. If a later run finds it set, that run needs a new credential.
+   * once most servers have stored the entry. If a later run of the command finds it set, that run must make a
+   * new credential.
    */
   readonly failedAt?: string
-  /** Whether a refusal may keep the entry off the roll, although most enrolment servers have stored it. */
+  /**
+   * Whether one server's refusal may keep the entry off the roll, although most enrolment servers have stored
+   * the entry.
+   */
   readonly isInDoubt?: boolean
-  /** Empty until an enrolment server has stored the entry. */
+  /** The enrolment servers' receipts; empty until a server has stored the entry. */
   readonly receipts: readonly DeskReceipt[]
 }
 
-/** Returns the path of the enrolment file of a credential. */
+/** Returns the path of the enrolment file, given the path of the credential's file. */
 export function enrolmentPath(credential: string): string {
   return credential + ENDING
 }
 
-/** Reads the enrolment file of a credential; undefined if there is none. */
+/** Reads the enrolment file beside a credential's file; undefined if there is none. */
 export async function readEnrolmentFile(credential: string): Promise<EnrolmentFile | undefined> {
   const path = enrolmentPath(credential)
   const text = await readText(path, FILE_BYTES_MAX).catch((error: unknown) => {
@@ -94,8 +98,8 @@ export function parseEnrolmentFile(text: string): Result<EnrolmentFile, Refusal<
 }
 
 /**
- * Finds the entry of an earlier attempt to enrol for an election, as JSON. Searches the credential's whole
- * directory, because after a refusal the voter may have tried again with another file name.
+ * Finds the entry of an earlier attempt to enrol for an election, as JSON. Searches the whole directory of
+ * the credential's file, because after a refusal the voter may have tried again with another file name.
  */
 export async function earlierEntry(credential: string, election: string): Promise<string | undefined> {
   const directory = dirname(credential)

@@ -16,7 +16,10 @@ const NEXT = 'Repeat the command with all desks after --log-in: it logs in at th
 export const IN_DOUBT =
   'Enrol again with another --out, and another desk first after --log-in, or your entry may not count'
 
-/** Returns the error for an entry that too few enrolment servers have stored. `help` ends the message. */
+/**
+ * Returns the error for an entry that too few enrolment servers have stored. `help` is appended to the
+ * message.
+ */
 export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: string): OfficeError {
   const [{ code, message } = { code: 'receipt-invalid', message: '' }] = refusals
   const reason = reasonOfRefusal(code, message)
@@ -25,7 +28,7 @@ export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: stri
   return new OfficeError(code, `${what}. ${NEXT}${help}`)
 }
 
-/** Says in whose name the enrolment servers have stored the entry, and what to do if that is wrong. */
+/** Says in whose name the enrolment servers have stored the entry, and what to do if the name is wrong. */
 export function sayEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: Context): void {
   const again =
     'enrol again with another --out and another desk first after --log-in, and tell the registrars'
@@ -40,7 +43,9 @@ export function sayEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: Context):
     )
 }
 
-/** Returns the error for a voter who came back with a log-in for another credential. */
+/**
+ * Returns the error for a voter whose browser came back with a log-in that was made for another credential.
+ */
 export function otherLogIn(server: string): OfficeError {
   return new OfficeError(
     'token-invalid',
@@ -50,8 +55,8 @@ export function otherLogIn(server: string): OfficeError {
 }
 
 /**
- * Records the attempt as failed before the entry is sent, so that a run after an interruption does not send
- * it again.
+ * Records the attempt as failed before the entry is sent, so that repeating an interrupted command does not
+ * send the entry again.
  */
 export async function markAsSent(out: string, file: EnrolmentFile, server: string): Promise<void> {
   const stored = await readEnrolmentFile(out)
@@ -64,8 +69,8 @@ export async function markAsSent(out: string, file: EnrolmentFile, server: strin
 }
 
 /**
- * Tells the voter that an earlier run has already enrolled the credential. The file does not record in whose
- * name it was enrolled.
+ * Tells the voter that an earlier run has already enrolled the credential. The enrolment file does not record
+ * in whose name.
  */
 export function sayHandedIn(out: string, file: EnrolmentFile, context: Context): void {
   const { election, hidesWhoVotes, closesAt, receipts } = file
@@ -92,10 +97,10 @@ export function sayHandedIn(out: string, file: EnrolmentFile, context: Context):
 }
 
 /**
- * Renames a credential's files, to make room for a new credential. The old credential must not be used again:
- * an enrolment server that has seen its entry could submit it ahead of the voter and then replace it, and a
- * server that has seen its nonce could hold an earlier token for that nonce. The old credential stays on the
- * disk, because it may still get onto the roll.
+ * Renames a credential's files, to make room for a new credential. The old credential must not be used again.
+ * An enrolment server that has seen its entry could submit the entry under another log-in before the voter
+ * does, and then replace it. A server that has seen its nonce could hold an earlier token for that nonce. The
+ * old credential stays on the disk, because it may still get onto the roll.
  */
 export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: Context): Promise<void> {
   const aside = `${out}.unconfirmed-${nonce.slice(0, 8)}`

@@ -2,11 +2,11 @@
  * `psephos credentials enrol --log-in ADDRESS`: makes a credential, lets the voter log in with a browser, and
  * hands in the entry at all enrolment servers.
  *
- * The private credential is on the disk before anything leaves this machine. The same command repeats an
+ * The private credential is on the disk before anything leaves this machine. Repeating the command resumes an
  * interrupted log-in. A credential is handed in only once, because a server that has seen it could hand it in
  * ahead of the voter, and then replace it. If two people log in with the same nonce, the person with the
- * earlier token gets onto the roll. So at first only one server gets the nonce. The other servers learn it at
- * least a second after the voter's token was issued.
+ * earlier token gets onto the roll. So at first only one server gets the nonce. The other servers learn the
+ * nonce at least a second after the voter's token was issued.
  */
 
 import { setTimeout as wait } from 'node:timers/promises'
@@ -79,8 +79,8 @@ interface ChosenServer {
 const TOKEN_SECOND_MS = 1100
 
 /**
- * Maximum number of server addresses taken from an enrolment server's notice. Thousands would exhaust the
- * connections, and make the enrolment file too large.
+ * Maximum number of server addresses taken from an enrolment server's notice. Thousands of addresses would
+ * need too many connections, and make the enrolment file too large.
  */
 const NAMED_SERVERS_MAX = 64
 
@@ -223,8 +223,8 @@ async function logInAndHandIn(
 }
 
 /**
- * Fetches the token that a log-in's reference stands for. Returns a refusal if the enrolment server no longer
- * has the token, so that the voter logs in again.
+ * Fetches the token if the log-in returned only a reference to it. Returns a refusal if the enrolment server
+ * no longer has the token, so that the voter logs in again.
  */
 async function withToken(
   result: LogInResult,
@@ -257,7 +257,7 @@ async function showLogInUrl(
 
 /**
  * Waits for the result of the next log-in. If this machine has no browser, the voter can log in on another
- * device, and paste the address that its browser shows at the end.
+ * device, and paste the address at which that device's browser ends up.
  */
 async function nextLogIn(
   redirects: RedirectServer,

@@ -18,7 +18,7 @@ export type LogInResult =
 export interface RedirectServer {
   /** Where the enrolment server sends the voter's browser after the log-in. */
   readonly address: string
-  /** The nonce of this device. Log-ins with another nonce are refused. */
+  /** The nonce that this device's log-in must have. Log-ins with another nonce are refused. */
   readonly nonce: string
   /** Resolves to the result of the next log-in. */
   next(): Promise<LogInResult>
@@ -39,8 +39,8 @@ export function logInResultIn(text: string, nonce: string): LogInResult | undefi
   const [, name, value] = /#(log-in|log-in-reference|log-in-refused)=([\w.~+/=-]+)\s*$/.exec(text) ?? []
   if (value === undefined) return undefined
   if (name === 'log-in-refused') return { refused: value }
-  // Check the nonce. A cheating enrolment server can redirect the voter to an honest server with a nonce of
-  // the cheat's choice, and must not get the resulting log-in.
+  // Check the nonce. A cheating enrolment server could redirect the voter to an honest server with a nonce
+  // that the cheating server chose. The token of that log-in must not be sent to the cheating server.
   if (name === 'log-in') return nonceIn(value) === nonce ? { token: value } : FOREIGN
   return value.startsWith(`${nonce}.`) ? { reference: value.slice(nonce.length + 1) } : FOREIGN
 }
@@ -56,7 +56,7 @@ function nonceIn(token: string): unknown {
   }
 }
 
-/** Opens the server for log-ins with this nonce; `port` 0 means any free one. */
+/** Starts the local web server for log-ins with this nonce. `port` 0 means any free port. */
 export async function openRedirectServer(nonce: string, port = 0): Promise<RedirectServer> {
   // Use a random path, so that other websites in the browser cannot post another person's log-in to this
   // server.
@@ -73,7 +73,7 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
         if (body.length > BODY_LENGTH_MAX) break
       }
     } catch {
-      // The connection has ended.
+      // The browser closed the connection, so there is nobody to answer.
       return
     }
     const result = body.length > BODY_LENGTH_MAX ? undefined : logInResultIn(body, nonce)

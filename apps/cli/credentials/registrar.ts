@@ -1,5 +1,6 @@
 /**
- * The commands of registrars: `psephos credentials generate`, `collect`, `letters`, `template` and `forget`.
+ * The commands of registrars: `psephos credentials generate`, `tickets`, `collect`, `letters`, `template` and
+ * `forget`.
  */
 import { join } from 'node:path'
 import { OfficeError } from '../../office/error.ts'
@@ -36,7 +37,7 @@ export async function runGenerate(options: CredentialsOptions, context: Context)
   context.end({ ok: true, election, ...made, ...files })
 }
 
-/** Makes a ticket for each voter, and a roll for each exchange. */
+/** Makes a ticket for each voter's letter, and a roll for each exchange. */
 export async function runTickets(file: string, options: TicketsOptions, context: Context): Promise<void> {
   const { out } = options
   const { election, exchanges: made } = await generateTickets(file, options, context)
@@ -169,7 +170,7 @@ function codesText({ template, pages }: LetterContent): readonly string[] {
   ]
 }
 
-/** Prints the default letter. */
+/** Prints the default template of the voters' letter. */
 export function runTemplate(
   {
     language: tag,

@@ -1,5 +1,6 @@
 /**
- * `psephos credentials enrol`: makes a credential that the voter hands in. `log-in.ts` handles `--log-in`.
+ * `psephos credentials enrol`: makes a credential whose public part the voter gives to a registrar.
+ * `log-in.ts` handles `--log-in`.
  */
 import { createCredential, createEnrolment, enrolmentTexts } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
@@ -20,8 +21,8 @@ export interface EnrolOptions extends Omit<LogInOptions, 'logIn'> {
 }
 
 /**
- * Makes a credential. The private part is saved, in a file that only its owner can read, before the public
- * part is shown. The voter gives the registrar only the public part, so no registrar can vote in the voter's
+ * Makes a credential. First saves the private part in a file that only its owner can read, then prints the
+ * public part. The voter gives the registrar only the public part, so no registrar can vote in the voter's
  * place.
  */
 export async function runEnrol(options: EnrolOptions, context: Context): Promise<void> {

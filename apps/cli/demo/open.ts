@@ -19,11 +19,16 @@ import { awaitNetwork, pause, STEP_TIMEOUT_S, type Stage, withRetries } from './
 import { awaitResult } from './story.ts'
 import { createVoters } from './voters.ts'
 
-/** The number of voting codes for people at this machine. They are the first voters of the roll. */
+/**
+ * The number of voting codes for people at this machine. The codes belong to the first voters of the roll.
+ */
 const VISITORS = 5
-/** The number of simulated voters. The demo casts their ballots, so that there is a count to watch. */
+/**
+ * The number of simulated voters. The demo casts their ballots, so that the results page has something to
+ * show.
+ */
 const NEIGHBOURS = 20
-/** The fraction of the voting period by which all simulated voters have voted. */
+/** All simulated voters have voted when this fraction of the voting period has passed. */
 const NEIGHBOURS_UNTIL = 0.6
 
 /** The output of `--json` about the open election. */
@@ -32,13 +37,13 @@ export interface OpenElection {
   readonly closesAt: string
   /** Addresses that open the voters' page, each with a different voting code. */
   readonly voting: readonly string[]
-  /** The address of the page that shows the count. */
+  /** The address of the page that shows turnout and result. */
   readonly results: string
 }
 
 /**
- * Holds an election that is open for some minutes, and shows its result until somebody stops the demo. Calls
- * `onOpen` when people can vote.
+ * Holds an election that is open for some minutes, and keeps the network running until somebody stops the
+ * demo. Calls `onOpen` when people can vote.
  */
 export async function holdOpenElection(
   surroundings: Omit<Stage, 'voters'>,

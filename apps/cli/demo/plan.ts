@@ -1,7 +1,7 @@
 /**
- * Plans the opening and closing times of a demo's election. The draft fixes both times, so they are estimated
- * beforehand, with a margin, from the cost of one ballot on this machine. All validators share the machine's
- * cores, and each validator verifies every ballot.
+ * Plans the opening and closing times of a demo's election. The draft fixes both times, so they must be
+ * estimated in advance. The estimate uses the cost of one ballot on this machine, plus a margin. All
+ * validators share the machine's cores, and each validator verifies every ballot.
  */
 import { quorum } from '../../../consensus/index.ts'
 import type { Random } from '../../../core/crypto/index.ts'
@@ -17,7 +17,10 @@ import {
 import { createAnyBallot, createAnyElection } from '../../../core/election/internal.ts'
 import type { Choice } from './voters.ts'
 
-/** The cost of one ballot and of one multiplication in the group, in milliseconds of one core. */
+/**
+ * The processor time, in milliseconds, to create one ballot, to verify one ballot, and to multiply one curve
+ * point.
+ */
 export interface BallotCost {
   readonly createMs: number
   readonly verifyMs: number
@@ -32,8 +35,8 @@ export interface DemoTimes {
 }
 
 /**
- * Minimum duration and minimum number of ballots for measuring the cost. The first ballots also warm up the
- * JIT compiler.
+ * Minimum duration and minimum number of ballots for measuring a ballot's cost. The first ballots only warm
+ * up the JIT compiler.
  */
 const SAMPLE_MS = 200
 const SAMPLE_BALLOTS = 4
@@ -70,9 +73,10 @@ function cpuMs(): number {
 
 /**
  * Estimates the factor by which other programs slow this machine down, from work that took `elapsedMs` and
- * got `withCoreMs` of processor time. If the ratio of the two is below 1.25, the factor is 1, because the
- * demo's own daemons cause that much. Otherwise the factor is halfway between 1 and the ratio, because an
- * election spends much of its time waiting. If the estimate is too low, the demo holds another election.
+ * got `withCoreMs` of processor time. If the ratio of the two times is below 1.25, the factor is 1, because
+ * the demo's own daemons cause such a slowdown. Otherwise the factor is halfway between 1 and the ratio,
+ * because an election spends much of its time waiting. If the estimate is too low, the demo holds another
+ * election.
  */
 export function slownessOf(elapsedMs: number, withCoreMs: number): number {
   const ratio = elapsedMs / Math.max(1, withCoreMs)
@@ -89,16 +93,16 @@ const SAFETY = 2.5
  */
 const CEREMONY_STEP_MS = 150
 /**
- * The number of multiplications with which a validator checks a dealing's signatures and opened shares. The
- * dealing's points are counted separately.
+ * The number of point multiplications with which a validator checks the signatures and opened shares of a
+ * dealing, a trustee's contribution to the key. The dealing's points need further multiplications.
  */
 const DEALING_MULTIPLICATIONS = 20
 /**
- * The safety factor for dealings. It is smaller than {@link SAFETY}, because their multiplications are
- * counted exactly.
+ * The safety factor for the time to check the trustees' dealings in the key ceremony. It is smaller than
+ * {@link SAFETY}, because the multiplications in this check are counted exactly.
  */
 const DEALING_SAFETY = 1.5
-/** The time to check one entry of the roll, on each validator. */
+/** The time that one validator needs to check one entry of the roll. */
 const PREPARE_VOTER_MS = 3
 /** The time for publishing the draft, and for all other work before the key ceremony and the roll. */
 const DRAFT_MS = 1000

@@ -23,15 +23,18 @@ import { isOver, isTransient, STEP_TIMEOUT_S, type Stage, seconds, withRetries }
 /** Maximum factor by which a demo extends the times of an election before it gives up. */
 const PATIENCE_MAX = 64
 
-/** Factors by which an election gets more time than planned. `slowness` and `patience` are multiplied. */
+/**
+ * The two factors by which an election gets more time than planned. The planned time is multiplied by both
+ * `slowness` and `patience`.
+ */
 export interface Allowance {
   /** Greater than 1 if the idle network makes blocks less often than its heartbeat interval says. */
   readonly slowness: number
   /** Greater than 1 if an earlier election of this demo ran out of time. */
   readonly patience: number
   /**
-   * How long the election is open; the factors do not apply to it. Default: the estimated time for casting
-   * the ballots.
+   * How long the election is open; `slowness` and `patience` do not apply to this time. Default: the
+   * estimated time for casting the ballots.
    */
   readonly openForMs?: number
 }
@@ -63,8 +66,8 @@ export async function holdInTime<T>(
 }
 
 /**
- * Drafts the election. Its times are planned from the cost of a ballot on this machine, and extended by the
- * allowance.
+ * Drafts the election. Its times are planned from the cost of a ballot on this machine, and multiplied by the
+ * factors in `allowance`.
  */
 async function draftElection(stage: Stage, allowance: Allowance): Promise<ElectionDraft> {
   const { slowness, patience } = allowance
@@ -105,7 +108,10 @@ async function draftElection(stage: Stage, allowance: Allowance): Promise<Electi
   return draft
 }
 
-/** Publishes the roll while the trustees make the key, and waits for both. Then the election is frozen. */
+/**
+ * Publishes the roll while the trustees make the key, and waits until both are ready, which freezes the
+ * election.
+ */
 export async function prepareElection(
   stage: Stage,
   uuid: string,
@@ -150,7 +156,10 @@ async function awaitKey({ context, connection }: Stage, uuid: string): Promise<v
   context.progress(`ceremony: the key is made; ${thresholdText(read)} can decrypt`)
 }
 
-/** The parts that the members of a ceremony publish, in the order of the steps. */
+/**
+ * What each trustee publishes in the four steps of a key ceremony: the field's name, and its name in the
+ * output.
+ */
 const PARTS = [
   ['certificate', 'certificates'],
   ['commitment', 'commitments'],
@@ -159,8 +168,8 @@ const PARTS = [
 ] as const
 
 /**
- * Returns a function that reports a key ceremony's progress since its last call: how many members have
- * published each part, and which trustees are left out.
+ * Returns a function that reports a key ceremony's progress since its last call: how many trustees have
+ * finished each step, and which trustees are left out.
  */
 export function ceremonyWatcher(
   onProgress: (line: string) => void,

@@ -8,7 +8,10 @@ export interface DemoElection {
   readonly name: string
   readonly description: string
   readonly questions: readonly AnyQuestion[]
-  /** The weights of the voters, repeated if there are more voters. Undefined for a roll without weights. */
+  /**
+   * The weights of the voters. The list repeats if there are more voters than weights. Undefined for a roll
+   * without weights.
+   */
   readonly weights?: readonly bigint[]
 }
 

@@ -1,4 +1,7 @@
-/** The parts that all steps of a demo share: the context, timeouts, retries, and the pace of the network. */
+/**
+ * The parts that all steps of a demo share: the context, timeouts, retries, and the measured speed of the
+ * network.
+ */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { decodeStatus } from '../../../network/index.ts'
@@ -18,7 +21,9 @@ export interface Stage {
   readonly voters: readonly DemoVoter[]
 }
 
-/** How long a step may take. A step takes seconds on a quiet machine, and minutes on a busy one. */
+/**
+ * How long one step of the demo may take. A step takes seconds on an idle machine, and minutes on a busy one.
+ */
 export const STEP_TIMEOUT_S = 600
 const RETRY_PAUSE_MS = 500
 /** The errors that an overloaded machine causes when an answer comes late or not at all. */
@@ -54,7 +59,8 @@ export function seconds(ms: number): string {
 }
 
 /**
- * The number of blocks over which the network's speed is measured, and the maximum slowness that is reported.
+ * The number of blocks over which the network's speed is measured, and the highest slowdown factor that
+ * `awaitNetwork` returns.
  */
 const PACE_BLOCKS = 2
 const SLOWNESS_MAX = 10

@@ -15,7 +15,7 @@ import { isOver, pause, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from 
 export interface Voting {
   readonly cast: number
   readonly receipt: string
-  /** The archive at the time when every voter had voted once. */
+  /** The election's archive after every voter had voted once, before the second ballots. */
   readonly halfWay: Uint8Array
 }
 
@@ -24,7 +24,7 @@ const BALLOTS_AT_ONCE = 8
 const LOOK_INTERVAL_MS = 500
 
 /**
- * Casts the ballots: every voter votes once, one of them with a receipt, and some vote again. Fails if the
+ * Casts the ballots. Every voter votes once, and some vote again. One voter gets a receipt. Fails if the
  * election closes before all ballots are final.
  */
 export async function castBallots(
@@ -37,8 +37,8 @@ export async function castBallots(
   const { client } = connection
   const { uuid } = draft
   const total = voters.reduce((sum, { choices }) => sum + choices.length, 0)
-  // The last voter votes as people do, with a receipt. The ballots of the others are prepared beforehand and
-  // submitted together.
+  // The last voter votes as a real voter does, and gets a receipt. The other voters' ballots are prepared
+  // beforehand and submitted in batches.
   const last = voters.length - 1
   const first = await prepareBallots(stage, election, issued, 0, last)
   const again = await prepareBallots(stage, election, issued, 1, voters.length)

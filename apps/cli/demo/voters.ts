@@ -33,7 +33,7 @@ export interface DemoVoter {
 
 /** One in this many voters votes twice. */
 const TWICE_EVERY = 5
-/** One in this many answers is blank, if blank is allowed. */
+/** A simulated voter votes blank on one in this many questions that allow a blank vote. */
 const BLANK_ONE_IN = 8
 
 /** Creates voters with random ballots. Every fifth voter, beginning with the first, votes twice. */
@@ -64,7 +64,7 @@ export function countInTheClear(questions: readonly AnyQuestion[], voters: reado
   })
 }
 
-/** Whether two results are the same, ignoring the order of rankings and grades. */
+/** Whether two results are the same, ignoring the order in which ranked or graded ballots are listed. */
 export function isSameResult(a: AnyResult, b: AnyResult): boolean {
   return toJson(resultJson(a)) === toJson(resultJson(b))
 }
@@ -130,8 +130,8 @@ function subset(size: number, count: number, random: Random): ReadonlySet<number
 }
 
 /**
- * Draws a uniform number from 0 to limit-1. To avoid bias, values from the last multiple of `limit` upwards
- * are drawn again. That is rare, because `limit` is far below 2^32.
+ * Draws a uniform number from 0 to limit-1. To avoid bias, a 32-bit value is drawn again unless it is below
+ * the largest multiple of `limit` that fits. That is rare, because `limit` is far below 2^32.
  */
 function below(limit: number, random: Random): number {
   const end = 2 ** 32 - (2 ** 32 % limit)

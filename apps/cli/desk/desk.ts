@@ -68,8 +68,8 @@ async function openInBackground(
   const child = spawn(
     program,
     [...first, 'desk', ...(folder === undefined ? [] : [resolve(folder)]), ...options],
-    // Run in the home directory. If the desk ran in the current directory, that could not be removed or
-    // ejected while the desk is open.
+    // Run in the user's home directory. Otherwise the current directory could not be removed, or its drive
+    // ejected, while the desk is open.
     { cwd: homedir(), detached: true, windowsHide: true, stdio: ['ignore', 'pipe', 'ignore'] },
   )
   const failed = once(child, 'error').then(([error]) => {

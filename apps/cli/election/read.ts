@@ -95,7 +95,7 @@ function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis):
 }
 
 export interface ResultOptions extends NetworkOptions {
-  /** A new file for the result as a table. */
+  /** The path of a new file to which the result is saved as a table. */
   readonly save?: string
 }
 
@@ -152,7 +152,8 @@ const EXCHANGED =
   '`psephos roll exchange` verifies them again, and writes the roll of the election.'
 const VERIFIED = 'This command verified the decryptions and computed the result from them.'
 /**
- * The command cannot verify shuffles, because their proofs are too large to be part of the election's record.
+ * The note for elections with shuffled ballots. The command cannot verify shuffles, because their proofs are
+ * too large to be part of the election's record.
  */
 const MIXED =
   'The validators verified every shuffle and decryption; ' +

@@ -1,4 +1,7 @@
-/** Describes a genesis file as text and as JSON, either the original or as amended by the validators. */
+/**
+ * Describes a genesis file as text and as JSON. The file may be the original, or amended by the validators'
+ * decisions.
+ */
 
 import { maxFaulty, quorum } from '../../../consensus/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'

@@ -131,8 +131,8 @@ export async function runGenesisShow(path: string, _options: object, context: Co
 }
 
 /**
- * Installs the genesis file in a home. The file must contain the home's card, unless the home joins a running
- * network as a newcomer.
+ * Installs the genesis file in a node's home directory. The file must contain that node's card, unless the
+ * node joins a running network (`--newcomer`).
  */
 export async function runGenesisJoin(
   path: string,

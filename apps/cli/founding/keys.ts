@@ -48,7 +48,7 @@ export async function runKeysProtect(
   const name = nameOf(options)
   const { home, newPassphraseFile } = options
   requireOneStdin(options.passphraseFile, newPassphraseFile)
-  // Check the home before anybody types a passphrase.
+  // Check the home directory first, so that nobody types a passphrase in vain.
   if (home !== undefined) await readAnyHome(home)
   if (home !== undefined) await requireOwner(home)
   const protection = await newPassphrase(newPassphraseFile, name, context, '--new-passphrase-file')

@@ -195,7 +195,8 @@ function siteAt(listen: string): string {
 }
 
 /**
- * Returns the settings for the web pages of node `place`. They name the other nodes' sites as hosts to query.
+ * Returns the settings for the web pages of node `place`. The settings tell the pages to query the other
+ * nodes, too.
  */
 function pagesSettings(sites: readonly string[], place: number): PagesSettings {
   const hosts = sites.filter((_, other) => other !== place)

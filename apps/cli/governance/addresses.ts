@@ -1,6 +1,7 @@
 /**
- * Checks and prints the node addresses in a measure. The ledger checks only which characters an address has,
- * so each validator must check that the address is usable.
+ * Checks and prints the node addresses in a measure, which is a decision that a validator proposes. The
+ * ledger checks only which characters an address has, so each validator must check that the address is
+ * usable.
  */
 import { equalBytes } from '../../../core/base/index.ts'
 import type { Genesis, Measure } from '../../../core/ledger/index.ts'
@@ -16,8 +17,8 @@ export function addressLines(measure: Measure): readonly string[] {
 }
 
 /**
- * Fails if the measure has an address that nodes cannot use, or one with the peer id of a validator that
- * stays.
+ * Fails if the measure has an address that nodes cannot use, or an address with the peer id of a validator
+ * that is not leaving.
  */
 export function requireUsableAddresses(measure: Measure, { validators }: Pick<Genesis, 'validators'>): void {
   if (measure.kind !== 'offices') return

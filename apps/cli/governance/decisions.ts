@@ -63,7 +63,7 @@ function comingOf(state: GovernanceState): readonly Decided[] {
   return amendments.filter(({ measure }) => measure.from > height).map((one) => decidedView(one, state))
 }
 
-/** Returns the validators that contradicted themselves, and so can no longer take part in decisions. */
+/** Returns the validators that signed conflicting messages, and so can no longer take part in decisions. */
 function convictedOf(state: GovernanceState): readonly ReturnType<typeof convictedView>[] {
   const isSeated = ({ validator }: Conviction): boolean =>
     state.read.keys.some((key) => equalBytes(key, validator))
@@ -75,7 +75,7 @@ type Motion = ReturnType<typeof motionView>
 
 function decidedView({ measure, decided, isAccepted }: Amendment, state: GovernanceState) {
   const changes = isAccepted || measure.kind !== 'offices' ? [] : measure.changes
-  // A new validator must accept its seat; otherwise the measure lapses.
+  // A joining validator must accept in time that it joins; otherwise the decision lapses.
   const joining = changes.find(({ office }) => office === 'validator')?.joining
   const awaits = joining && { name: joining.name, until: measure.from - SETTLED_AHEAD }
   return { ...measureView(measure, state), decidedAt: decided, ...(awaits && { awaits }) }
@@ -163,8 +163,8 @@ function whoText({ office, leaving, joining }: OfficeChange, { genesis }: Govern
 }
 
 /**
- * Returns a note that names the evidence if a leaving validator was convicted of equivocation, so that
- * anybody can check it.
+ * Returns a note if a leaving validator was convicted of signing conflicting messages. The note names the
+ * evidence, so that anybody can check it.
  */
 function reasonText(changes: readonly OfficeChange[], { convictions }: GovernanceState): string {
   const conviction = convictions.find(({ validator }) =>

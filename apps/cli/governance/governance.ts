@@ -84,8 +84,9 @@ export async function runGovernanceApprove(
 }
 
 /**
- * Warns if a measure takes effect later than the default height, and asks the operator at a terminal. Only
- * the height of an upgrade can be changed once it is decided.
+ * Warns if a measure takes effect later than it would by default, and asks the operator at a terminal to go
+ * on. A late measure is risky, because its height cannot be changed once it is decided. Upgrades are the
+ * exception.
  */
 async function confirmDelay(measure: Measure, { genesis }: GovernanceState, context: Context): Promise<void> {
   const { from } = measure
@@ -100,8 +101,8 @@ async function confirmDelay(measure: Measure, { genesis }: GovernanceState, cont
 }
 
 /**
- * Runs `use` with the validator's key in the home that the options name. Fails if the network does not
- * certify that key as a validator's.
+ * Runs `use` with the validator key from the directory in `--home`. Fails if the key does not belong to a
+ * certified validator of the network.
  */
 export async function withValidator(
   options: NetworkOptions,
@@ -124,7 +125,7 @@ export async function withValidator(
   })
 }
 
-/** A motion's id and measure, and the number of decisions that the validators had made before it. */
+/** A motion's id and measure, and the number of decisions that the validators had made before the motion. */
 type MotionAtStake = Pick<OpenMotion, 'id' | 'measure'> & { readonly decisions: number }
 
 /** Sends a motion or an approval, waits until it is final, and reports the state of the motion. */

@@ -1,7 +1,7 @@
 /**
- * Builds measures from the user's input: a card, a name or a parameter. A measure that could never be decided
- * is refused here, before anything is sent, with advice on what to do instead. The ledger applies its own
- * rules later (`core/ledger/governance/measure-rules.ts`).
+ * Builds measures (the decisions that validators propose) from the user's input: a card, a name or a
+ * parameter. A measure that could never be decided is refused here, before anything is sent, with advice on
+ * what to do instead. The ledger applies its own rules later (`core/ledger/governance/measure-rules.ts`).
  */
 
 import type { CertifiedGovernance } from '../../../client/index.ts'
@@ -153,7 +153,10 @@ export function parameterOf(name: keyof Parameters, value: number, { parameters 
     : ok({ kind: 'parameters', values: { [name]: value } })
 }
 
-/** Returns the default height of a measure, which leaves the other validators time to approve it. */
+/**
+ * Returns the height at which a measure takes effect by default. This height leaves the other validators time
+ * to approve the measure.
+ */
 export function defaultHeight(height: number, next: Genesis): number {
   return height + 1 + (1 + APPROVAL_NOTICES) * noticeBlocks(next)
 }

@@ -1,4 +1,7 @@
-/** `psephos governance propose`: a validator proposes a measure, which also counts as its approval. */
+/**
+ * `psephos governance propose`: a validator proposes a measure. Proposing also counts as that validator's
+ * approval.
+ */
 import { ok, type Result, toHex } from '../../../core/base/index.ts'
 import type { Genesis, Measure, Office, OpenMotion } from '../../../core/ledger/index.ts'
 import {
@@ -95,8 +98,8 @@ async function propose(
  * the approvals. This check is skipped if the user gives `--at`.
  */
 function requireNew(measure: Measure, motions: readonly OpenMotion[]): void {
-  // Ignore motions with a later height. Otherwise a party could propose its own removal for next year, and
-  // this error would tell others to approve that motion.
+  // Ignore open motions that take effect later than this proposal. Otherwise a party could propose its own
+  // removal for next year, and this error would tell the other validators to approve that motion.
   const same = motions.find(
     ({ measure: open }) => open.from <= measure.from && isSame({ ...open, from: 0 }, { ...measure, from: 0 }),
   )

@@ -1,8 +1,8 @@
 /**
  * Guards approvals that name a motion by only the first digits of its id. A cheating validator can make two
- * motions whose ids begin alike, let the other validators read the harmless motion, and propose the second
- * when the first has expired. The ledger's state forgets expired motions, so the command looks for them in
- * the blocks. It also asks the operator to confirm the measure.
+ * motions whose ids begin alike, let the other validators read the harmless motion, and propose the harmful
+ * one when the harmless one has expired. The ledger's state forgets expired motions, so the command looks for
+ * them in the blocks. It also asks the operator to confirm the measure.
  */
 
 import type { Client } from '../../../client/index.ts'

@@ -1,6 +1,6 @@
 /**
- * `psephos light sync`, `watch` and `show`: follow the chain by its block headers, and trust a header only if
- * a quorum has signed it.
+ * `psephos light sync`, `watch`, `show` and `check`: follow the chain by its block headers, and trust a
+ * header only if a quorum has signed it.
  */
 import { readdir } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -47,8 +47,8 @@ export async function runLightSync(options: LightOptions, context: Context): Pro
     const { head, from, peers, blocks, requests, bytes } = result
     const now = Date.now()
     tellDoubts(result, now, context)
-    // Fetching the validators' names can fail even though the sync has succeeded. The output then shows their
-    // keys.
+    // Fetching the validators' names can fail even though the sync has succeeded. The output then uses the
+    // names in the genesis file, and shows keys for other validators.
     const genesis = await client.genesis()
     const rows = peers.map(({ peer, height, time }) => [peer, height, durationText(now - time)])
     context.say(

@@ -1,7 +1,8 @@
 /**
  * The file format of the ballots that are prepared for a load test. A header names the ballots' network and
  * election. Then follows a record for each ballot: the length of its encoded transaction, the length of its
- * accelerator, the transaction, and the accelerator. Numbers are little-endian.
+ * accelerator, the transaction, and the accelerator (extra data that speeds up verification). Numbers are
+ * little-endian.
  *
  * Anybody who has the file can cast the ballots in it. Reading the file checks everything except the ballots'
  * proofs, which the network verifies.
@@ -95,7 +96,7 @@ export function decodeBallotFile(bytes: Uint8Array): Result<PreparedBallots, Ref
 
 /**
  * Returns a list that decodes the ballot at each offset in `starts` on demand. Keeping an object for each
- * ballot would make garbage collection a third of the load test's work.
+ * ballot would make the load test spend a third of its processor time on garbage collection.
  */
 function listIn(bytes: Uint8Array, view: DataView, starts: Float64Array): BallotList {
   return {

@@ -21,8 +21,8 @@ export interface NoticedBlock {
 export type Reception = 'taken' | 'busy' | 'refused'
 
 /**
- * The numbers of due ballots, by outcome. A ballot is lost if a peer accepted it, but it was in no block when
- * the test ended.
+ * The number of ballots with each outcome. A ballot is `lost` if a peer accepted it, but it was in no block
+ * when the test ended.
  */
 export interface Fates {
   readonly offered: number
@@ -50,16 +50,22 @@ export interface WindowFigures {
   readonly ballotsPerBlock: number
   /** The number of ballots that were due, but not final, at the end of the measured period. */
   readonly behind: number
-  /** The times from being due to being final, for the ballots that were due in the measured period. */
+  /**
+   * The time from when a ballot was due until it was final, for the ballots that were due in the measured
+   * period.
+   */
   readonly fromDue: Percentiles
   readonly fromHandingIn: Percentiles
 }
 
 export interface Book {
   handedIn(ballot: number, at: number): void
-  /** Interprets a peer's answer. After `busy`, the ballot must be submitted again. */
+  /**
+   * Records a peer's answer about a ballot, and classifies the answer. After `busy`, the ballot must be
+   * submitted again.
+   */
   answered(ballot: number, outcome: SubmitOutcome, at: number): Reception
-  /** Notes that a request with the ballot got no answer, so a peer may have accepted it. */
+  /** Notes that a request with the ballot got no answer. The peer may still have accepted the ballot. */
   unanswered(ballot: number): void
   noticed(block: FinalisedBlock, at: number): void
   settled(): number
@@ -71,7 +77,7 @@ export interface Book {
 export function createBook(ballots: BallotList, schedule: Schedule): Book {
   const { total } = schedule
   assert(ballots.length >= total, 'there are as many ballots as are due')
-  /** The ballots that were submitted and are not final yet. */
+  /** The index of each ballot that was submitted and is not final yet, by the hash of its encoding. */
   const byHash = new Map<string, number>()
   const [handedInAt, acceptedAt, finalAt] = [never(total), never(total), never(total)]
   const isRefused = new Uint8Array(total)
@@ -180,7 +186,7 @@ export function evenly(startMs: number, perSecond: number, total: number): Sched
   }
 }
 
-/** Percentiles of durations, in milliseconds. They are null if no duration was measured. */
+/** Percentiles of durations, in milliseconds. The values are null if no duration was measured. */
 export interface Percentiles {
   readonly p50: number | null
   readonly p95: number | null
@@ -196,8 +202,8 @@ export function percentilesOf(durations: readonly number[]): Percentiles {
 }
 
 /**
- * Returns a percentile: the smallest of `values` that is greater than or equal to the fraction `share` of
- * them.
+ * Returns a percentile: the smallest value such that at least the fraction `share` of `values` is less than
+ * or equal to it.
  */
 export function percentile(values: readonly number[], share: number): number {
   return percentileOf(Float64Array.from(values).sort(), share)

@@ -9,23 +9,23 @@ import { LOAD_ANSWER_MS, LOAD_QUIET_MS } from '../limits.ts'
 export interface FollowOptions {
   readonly from: number
   /**
-   * The minimum time between two blocks. After a full block, the network waits longer. The client does not
-   * poll during most of this time.
+   * The minimum time between two blocks. After a full block, the network waits longer. After each block, the
+   * client stops polling for most of this interval.
    */
   readonly blockIntervalMs: number
   readonly lookMs: number
 }
 
 /**
- * The fraction of the block interval during which the client does not poll. The remainder allows for varying
- * clocks and intervals.
+ * The fraction of the block interval during which the client does not poll. It polls in the rest of the
+ * interval, because a block may come earlier than expected.
  */
 const QUIET_SHARE = 0.6
 
 /**
- * Calls `onBlock` with each block in order until the signal is aborted. Reads from one peer, and from another
- * one when that peer has stopped or has no new block for some time. Fails if the network has forked; keeps
- * polling if no peer answers.
+ * Calls `onBlock` with each block in order until the signal is aborted. Reads from one peer at a time, and
+ * switches when that peer has stopped or has no new block for `LOAD_QUIET_MS`. Fails if the network has
+ * forked; keeps polling if no peer answers.
  */
 export async function follow(
   { from, blockIntervalMs, lookMs }: FollowOptions,
@@ -51,7 +51,7 @@ export async function follow(
     next += blocks.length
     if (blocks.length > 0) newsAt = noticedAt
     else if (peer !== undefined && noticedAt - newsAt >= LOAD_QUIET_MS) {
-      // Ask a peer that had no new blocks again only after all other peers have been tried.
+      // This peer has no new blocks, so ask all other peers before asking it again.
       if (quiet.has(peer)) quiet.clear()
       quiet.add(peer)
       newsAt = noticedAt

@@ -27,8 +27,8 @@ export interface Taker {
 }
 
 /**
- * The numbers of one peer's answers, by kind. A ballot that was sent to the peer several times is counted
- * each time.
+ * The number of ballots that were sent to one peer, and how many got each kind of answer. A ballot that was
+ * sent to the peer several times is counted each time.
  */
 export interface Share {
   readonly peer: string
@@ -46,7 +46,10 @@ export interface OfferOptions {
   readonly book: Book
 }
 
-/** The number of places kept free in a request, for ballots that become due if the timer fires late. */
+/**
+ * A request is sent when it is this many ballots short of full. The margin leaves room for ballots that
+ * become due if the timer fires late.
+ */
 const FULL_MARGIN = 24
 
 interface Desk {
@@ -58,8 +61,8 @@ interface Desk {
 }
 
 /**
- * Submits ballots until all are accepted or refused, or until the signal is aborted. Returns each peer's
- * numbers of answers.
+ * Submits ballots until all are accepted or refused, or until the signal is aborted. Returns how many ballots
+ * each peer accepted, refused or left unanswered.
  */
 export async function offer(
   { ballots, schedule, takers, book }: OfferOptions,
@@ -75,8 +78,8 @@ export async function offer(
     resting.push({ ballot, until: clock.now() + LOAD_REST_MS })
   }
   /**
-   * Pauses sending to a peer, for longer after each consecutive failure. Its ballots return to the queue
-   * before the pause ends, so they go to other peers.
+   * Pauses sending to a peer, for longer after each consecutive failure. The ballots that it did not accept
+   * return to the queue before the pause ends, so they go to other peers.
    */
   const rest = (desk: Desk): void => {
     if (desk.restsUntil > clock.now()) return
@@ -119,7 +122,7 @@ export async function offer(
 
   while (!signal.aborted) {
     const now = clock.now()
-    // Ballots that return to the queue are older than those that are due now, so they go first.
+    // Queue the ballots to resend before the ballots that became due now, because they are older.
     while (resting[0] !== undefined && resting[0].until <= now) ready.add(resting.shift()!.ballot)
     for (const due = schedule.dueBy(now); next < due; next++) ready.add(next)
     while (ready.length > 0) {
@@ -130,7 +133,7 @@ export async function offer(
     const isOver = next === schedule.total && ready.length === 0 && resting.length === 0
     if (isOver && desks.every(({ underWay }) => underWay === 0)) break
     // Wake up as soon as enough ballots are due to fill a request. Sleeping longer would need a second, small
-    // request, which costs nearly as much as a full one.
+    // request, whose overhead is the same as that of a full request.
     const fullInMs = schedule.dueAt(next + LOAD_BATCH_BALLOTS - FULL_MARGIN) - clock.now()
     await sleep(clock, Math.min(LOAD_GATHER_MS, Math.max(LOAD_LOOK_MS, fullInMs)), signal)
   }

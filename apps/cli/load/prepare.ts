@@ -44,7 +44,10 @@ export async function runLoadPrepare(
   context.end({ ok: true, election: uuid, ballots: total, out, seconds: Math.round(1000 * seconds) / 1000 })
 }
 
-/** Returns the network and election that ballots are made for. Fails if the election is not frozen yet. */
+/**
+ * Returns the network and election that ballots are made for. Fails if the election does not have its key and
+ * roll yet.
+ */
 export function purposeOf({ draft, electionHash, phase }: ElectionRecord, networkId: Uint8Array): Purpose {
   if (electionHash === undefined)
     throw new OfficeError(

@@ -14,17 +14,17 @@ export interface Load {
   readonly ballots: BallotList
   /** Ballots per second. */
   readonly rate: number
-  /** The length of the warm-up in seconds; the measured window follows it and lasts `seconds`. */
+  /** The length of the warm-up in seconds. The measured period follows the warm-up, and lasts `seconds`. */
   readonly warmUp: number
   readonly seconds: number
-  /** Seconds that ballots may take to become final after the last one was due. */
+  /** How many seconds to wait for ballots to become final after the last ballot was due. */
   readonly settle: number
 }
 
 export interface LoadNetwork {
   readonly client: Client
   readonly takers: readonly Taker[]
-  /** A height that is already final. The client reads blocks from the next one on. */
+  /** A height that is already final. The client reads blocks from the next height on. */
   readonly height: number
   readonly blockIntervalMs: number
 }

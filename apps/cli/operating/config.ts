@@ -44,7 +44,7 @@ export async function runConfigCheck(
   context.say(`${file}: all is well`)
 }
 
-/** Checks the files that the settings name. Relative paths start at the home. */
+/** Checks the files that the settings name. Relative paths start at the node's home directory. */
 async function faultsOfFiles(
   directory: string,
   { settings, lineOf }: CheckedSettings,
@@ -66,7 +66,8 @@ async function faultsOfFiles(
 }
 
 /**
- * Prints every setting of a home with its effective value. For a file with a secret, prints only the path.
+ * Prints every setting of a node with its effective value. If a setting names a file with a secret, prints
+ * only the file's path.
  */
 export async function runConfigShow({ home }: { readonly home: string }, context: Context): Promise<void> {
   const file = settingsPath(home)

@@ -1,6 +1,6 @@
 /**
- * `psephos start --observe`: runs a full node without a vote. It needs a genesis file and the address of any
- * node.
+ * `psephos start --observe`: runs a full node that does not vote on blocks. It needs a genesis file and the
+ * address of any node.
  */
 import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
@@ -25,8 +25,8 @@ export interface ObserveOptions {
 }
 
 /**
- * Refuses the options that need `--observe`. They create a home, which only an observer may do when it
- * starts.
+ * Refuses `--genesis`, `--peer`, `--listen` and `--name` without `--observe`. A validator takes these values
+ * from its home directory.
  */
 export function refuseObserveOptions({ genesis, peer, listen, name }: ObserveOptions): void {
   for (const [option, value] of Object.entries({ genesis, peer, listen, name }))

@@ -1,6 +1,6 @@
 /**
- * Checks who owns a home. If root writes files into another user's home, that user's node cannot read them
- * and no longer starts.
+ * Checks which user owns a node's home directory. If root writes files into another user's directory, that
+ * user's node cannot read them and no longer starts.
  */
 import { stat } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
@@ -17,8 +17,8 @@ export async function requireOwner(home: string): Promise<void> {
 }
 
 /**
- * Returns advice to change the owner if root has created a home inside another user's directory; otherwise
- * undefined.
+ * If root has created a node's home inside another user's directory, returns advice to change the home's
+ * owner. Otherwise returns undefined.
  */
 export async function ownerAdvice(home: string): Promise<string | undefined> {
   const parent = dirname(resolve(home))
@@ -30,7 +30,7 @@ export async function ownerAdvice(home: string): Promise<string | undefined> {
 
 async function ownerOtherThanRoot(path: string): Promise<number | undefined> {
   if (process.getuid?.() !== 0) return undefined
-  // If the path is missing, the code that reads it reports the error.
+  // Ignore a missing path here; the code that reads the path reports the error.
   const owner = await stat(path).then(
     ({ uid }) => uid,
     () => 0,

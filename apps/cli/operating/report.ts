@@ -31,7 +31,7 @@ const REPORT = z.looseObject({
   ...all<Report>(FLAG, 'isTrustee', 'isCatchingUp'),
   role: z.enum(['validator', 'observer']),
   addresses: listOf(TEXT),
-  // The range of a JavaScript Date.
+  // Limit the time to the range of a JavaScript Date.
   blockTime: NUMBER.min(-8.64e15).max(8.64e15),
   peers: listOf(z.looseObject({ id: TEXT, addresses: listOf(TEXT), height: NUMBER.optional() })),
   validators: listOf(

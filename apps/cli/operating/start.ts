@@ -1,6 +1,6 @@
 /**
- * `psephos start --home DIR`: runs a daemon until SIGINT or SIGTERM; with `--observe`, a daemon without a
- * vote.
+ * `psephos start --home DIR`: runs a daemon until SIGINT or SIGTERM; with `--observe`, a daemon that does not
+ * vote on blocks.
  */
 import { toHex } from '../../../core/base/index.ts'
 import { startDaemon } from '../../../node/daemon.ts'

@@ -10,8 +10,8 @@ import { askReport, type Report } from './report.ts'
 import { reportText } from './report-text.ts'
 
 /**
- * Prints the report of the home's own node, or of a peer from `--peer`. Falls back to the network's other
- * nodes only if the home has no listen address, as a trustee's home has none.
+ * Prints the report of the home's own node, or of a peer from `--peer`. If the home has no listen address,
+ * like a trustee's home, prints the report of another node of the network.
  */
 export async function runStatus(options: NetworkOptions, context: Context): Promise<void> {
   const report = await withNode(options, context, (ask) => ask())
@@ -20,7 +20,8 @@ export async function runStatus(options: NetworkOptions, context: Context): Prom
 }
 
 /**
- * Runs `use` with a function that fetches a new report at each call. It reuses the connection if possible.
+ * Runs `use` with a function that fetches a new report at each call. That function reuses the connection if
+ * possible.
  */
 export async function withNode<T>(
   options: NetworkOptions,

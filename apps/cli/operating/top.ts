@@ -15,7 +15,7 @@ export interface TopOptions extends NetworkOptions {
   readonly once?: boolean
 }
 
-/** In raw mode, Ctrl-C arrives as a key. */
+/** The keys that end `top`. In raw mode, Ctrl-C arrives as the character 0x03 instead of a signal. */
 const QUIT_KEYS: readonly string[] = ['q', 'Q', '\x03']
 
 interface Show {
@@ -75,7 +75,7 @@ function live(context: Context, quit: () => void): Show {
   }
 }
 
-/** Resolves to true after this time, or to false when the signal is aborted. */
+/** Resolves to true after `ms` milliseconds, or to false when the signal is aborted. */
 function passes(ms: number, signal: AbortSignal): Promise<boolean> {
   return wait(ms, true, { signal }).catch(() => false)
 }
@@ -95,7 +95,8 @@ async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promi
 }
 
 /**
- * Formats a frame. Without `rows`, it is as long as necessary. `trouble` says why there is no newer report.
+ * Formats one screen of `top`. Without `rows`, the number of lines is unlimited. `trouble` says why there is
+ * no newer report.
  */
 export function frameOf(
   report: Report,

@@ -7,7 +7,7 @@ import { slowProgress } from '../../office/prompter.ts'
 import { count, indent } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
-/** Maximum length of a header's value in the output. */
+/** Maximum length of an HTTP header's value in the output. */
 const VALUE_LENGTH = 300
 
 export async function runPagesCheck(

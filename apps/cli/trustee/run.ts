@@ -1,5 +1,6 @@
 /**
- * `psephos trustee run` and `allow`: run a trustee without a validator, and permit any trustee to decrypt.
+ * `psephos trustee run` and `allow`: run a trustee without a validator, and give a trustee permission to
+ * decrypt.
  */
 
 import { toHex } from '../../../core/base/index.ts'

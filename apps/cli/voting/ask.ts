@@ -1,4 +1,6 @@
-/** Asks a voter at the terminal for the answers, and repeats them in words before anything is encrypted. */
+/**
+ * Asks a voter at the terminal for the answers, and shows them for confirmation before anything is encrypted.
+ */
 
 import { chosenIn, methodOf, type QuestionMethod, shownQuestion } from '../../../client/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'

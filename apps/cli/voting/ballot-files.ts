@@ -1,7 +1,7 @@
 /**
  * Keeps the signed ballots of `psephos vote` until they are final, each in a file in the user's state
  * directory. Only that user can read the files, because they link a public credential to a user account. They
- * contain no readable choice and no private credential.
+ * contain no readable answers and no private credential.
  */
 import { readdir, readFile, unlink } from 'node:fs/promises'
 import { homedir } from 'node:os'
@@ -27,8 +27,8 @@ function ballotDirectory(): string {
 }
 
 /**
- * Opens the store of unfinished ballots in the given directory, or in the user's state directory. The
- * directory is created when the first ballot is stored.
+ * Opens the store of ballots that are not final yet, in the given directory, or in the user's state
+ * directory. The directory is created when the first ballot is stored.
  */
 export function ballotFiles(given?: string): BallotShelf {
   const directoryOf = (): string => given ?? ballotDirectory()

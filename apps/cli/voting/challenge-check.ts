@@ -1,7 +1,7 @@
 /**
- * `psephos challenge check FILE...`: repeats the encryption of a ballot that another device opened, and says
- * whether the device was honest (T39). If the network is available, the command uses the certified election
- * and key, and also checks that the ballot is not on the bulletin board.
+ * `psephos challenge check FILE...`: repeats the encryption of a ballot that was challenged on another
+ * device, and says whether that device was honest (T39). If the network is available, the command uses the
+ * certified election and key, and also checks that the ballot is not on the bulletin board.
  */
 import { type ChallengeContent, type Trust, verifyChallenge } from '../../../client/index.ts'
 import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'
@@ -124,7 +124,10 @@ function open(
   return { ...verified.value, file }
 }
 
-/** Fails if two ballots have the same randomness: anyone who sees one of them can read the other. */
+/**
+ * Fails if two ballots were encrypted with the same randomness, because revealing one ballot would then
+ * reveal the other.
+ */
 function requireFresh(opened: readonly Opened[]): void {
   for (const [i, one] of opened.entries())
     for (const other of opened.slice(0, i))

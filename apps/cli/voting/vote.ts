@@ -35,7 +35,7 @@ export interface VoteOptions extends NetworkOptions, Answers {
   readonly ignoreEarlier?: boolean
 }
 
-/** Maximum size of the answers in JSON. The largest ballot has 512 choices. */
+/** Maximum size of the answers in JSON. The largest ballot needs 512 numbers. */
 const ANSWERS_BYTES_MAX = 16_384
 
 export async function runVote(uuid: string, options: VoteOptions, context: Context): Promise<void> {
@@ -50,8 +50,8 @@ export async function runVote(uuid: string, options: VoteOptions, context: Conte
   for (const path of [options.receipt, options.challenge]) if (path !== undefined) await requireFree(path)
   const credential = await readCredential(options.credential, uuid, context)
   const vote = async ({ client, trust }: Connection): Promise<void> => {
-    // If the answers are given as an option, fetch and show the trustees while the ballot is encrypted, which
-    // saves a round trip.
+    // If the answers are given with `--answers`, fetch and show who can decrypt while the ballot is being
+    // encrypted. This saves a round trip.
     const telling = tellCustody(client, uuid, context)
     if (given === undefined) await telling
     const answers = given ?? (await askAnswers(await questionsOf(client, uuid), terminal!, context))
@@ -173,8 +173,8 @@ async function endCast(
   const ballotId = fromBase64(tracker) ?? new Uint8Array(32)
   const name = ballotName({ networkId: options.networkId, uuid, ballotId })
   if (options.qr) {
-    // The text form prints the light squares, which suits dark terminals. Use medium error correction,
-    // because people photograph screens at an angle.
+    // The ASCII output draws the QR code's light squares, which suits terminals with a dark background. Use
+    // medium error correction, because people photograph screens at an angle.
     const code = encodeQR(name, 'ascii', { ecc: 'medium', border: 2 }).trimEnd()
     context.say(
       `\n${code}\n\n${name}\n`,
@@ -212,7 +212,10 @@ function wordsOf(progress: CastProgress): string {
   }
 }
 
-/** Writes the receipt. The ballot is already final, so an error also says how to get another receipt. */
+/**
+ * Writes the receipt. If writing fails, the error says that the ballot is final anyway, and how to get
+ * another receipt.
+ */
 async function writeReceipt(path: string, json: string): Promise<void> {
   try {
     await writeNewFile(path, json, 0o600)

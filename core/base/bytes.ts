@@ -2,8 +2,8 @@
  * Bytes as text: hexadecimal, base64 without padding (Belenios' hashes and trackers) and UTF-8.
  *
  * In Node.js, `Buffer` writes the hexadecimal and the base64, because a node converts ids all the time. A
- * string built digit by digit is slow twice: when it is built, and again when a map looks it up. Both methods
- * give the same text.
+ * string built digit by digit is slow to build, and slow to look up in a map. The code for other engines
+ * gives the same text as `Buffer`.
  */
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { assert } from './assert.ts'
@@ -152,7 +152,7 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && compareBytes(a, b) === 0
 }
 
-/** From this length on, `Buffer.compare` is faster than a loop. */
+/** Minimum length in bytes at which `Buffer.compare` is faster than a loop. */
 const NODE_COMPARES_FROM = 128
 
 /** Compares in lexicographic order: the result is negative, zero or positive. */

@@ -1,7 +1,7 @@
 /**
- * Lazy properties, whose values are computed when any of them is first read. All objects of a kind share the
- * same getters. Each object literal with getters would have getters of its own, so V8 would store it as a
- * hash table, which takes several times the memory and time of a normal object.
+ * Lazy properties: an object computes all their values when one of them is first read. All objects of a kind
+ * share the same getters. An object literal would have getters of its own, so V8 would store it as a hash
+ * table, which takes several times the memory and time of a normal object.
  */
 
 const VALUES = Symbol('values')

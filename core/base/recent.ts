@@ -6,9 +6,9 @@ export class RecentMap<V> {
   readonly #capacity: number
   readonly #entries = new Map<string, V>()
   /**
-   * An iterator positioned before the oldest key. Evictions reuse it, because a new iterator would first skip
-   * all deleted entries. Other removals discard it, because an idle iterator makes V8 keep the map's old
-   * tables in memory.
+   * An iterator positioned before the oldest key. `set` reuses it to remove the oldest entry, because a new
+   * iterator would first skip all deleted entries. `delete` and `clear` discard it, because an idle iterator
+   * makes V8 keep the map's old tables in memory.
    */
   #oldest: Iterator<string, undefined> | undefined
 

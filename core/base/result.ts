@@ -1,6 +1,6 @@
 /**
  * The outcome of an operation that can be refused. Pure code returns a refusal instead of throwing.
- * `error.code` comes from a closed union.
+ * `error.code` is one of a fixed set of strings.
  */
 export type Result<T, E extends { readonly code: string }> =
   | { readonly ok: true; readonly value: T }

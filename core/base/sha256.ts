@@ -11,8 +11,8 @@ const SHA256_BYTES = 32
 // biome-ignore lint/style/noRestrictedGlobals: see the head of this file
 const builtin = typeof process === 'object' ? process.getBuiltinModule?.('node:crypto') : undefined
 /**
- * OpenSSL's hash function, or undefined without Node.js. It returns the digest in hexadecimal or with one
- * character a byte.
+ * OpenSSL's SHA-256, or undefined without Node.js. It returns the digest as a string: in hexadecimal (`hex`),
+ * or with one character for each byte (`binary`).
  */
 const hashOfOpenssl =
   builtin && ((input: Uint8Array | string, as: 'hex' | 'binary'): string => builtin.hash('sha256', input, as))

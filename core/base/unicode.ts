@@ -32,11 +32,12 @@ export function unicodeJson(bytes: Uint8Array): unknown {
   }
 }
 
-/** Maximum number of accents in a row. No real text has that many. */
+/** Maximum number of accents in a row that `normalised` keeps. No real text has that many. */
 const ACCENTS_MAX = 256
 /**
- * Matches a run of accents. Two Japanese characters are included because they normalise to accents. The run's
- * length is limited, because the regular expression uses stack space for each character.
+ * Matches a run of accents. The half-width Japanese sound marks U+FF9E and U+FF9F are included, because they
+ * normalise to accents. The run's length is limited, because the regular expression uses stack space for each
+ * character.
  */
 const ACCENTS = /[\p{M}\uff9e\uff9f]{1,4096}/gu
 

@@ -12,7 +12,7 @@ const LAST_CALENDAR_MS = 253_402_300_799_999
 
 /**
  * Limits a time to the end of the year 9999, so that it can always be formatted as a date. Use it for times
- * from the chain, because drafts of protocol versions 1 to 3 may have any time up to 2^53.
+ * from the chain, because protocol versions 1 to 3 allow an election's draft to state any time up to 2^53.
  */
 export function calendarTime(ms: number): number {
   return Math.min(ms, LAST_CALENDAR_MS)

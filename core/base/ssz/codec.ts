@@ -1,6 +1,6 @@
 /**
- * SSZ as psephos uses it: one {@link Codec} for each format, canonical in both directions. `schema.ts` says
- * how to declare a format.
+ * SSZ as psephos uses it: one {@link Codec} for each format, with exactly one encoding for each value.
+ * `schema.ts` says how to declare a format.
  *
  * Source: the SimpleSerialize specification of Ethereum's consensus layer. Deviation: decoding is strict. The
  * codec encodes each decoded value again and compares the bytes, so that a value has only one valid encoding.

@@ -102,7 +102,7 @@ export function listOf<V>({ type, toSsz, fromSsz }: Schema<V>, limit: number): S
   }
 }
 
-/** Declares a vector of exactly `length` elements, which must not be numbers. */
+/** Declares a vector of exactly `length` elements. The elements must not be numbers. */
 export function vectorOf<V>(element: Schema<V>, length: number): Schema<readonly V[]> {
   return { ...listOf(element, length), type: new VectorCompositeType(element.type as never, length) }
 }

@@ -1,8 +1,8 @@
 /**
  * The Arithmetic port: the group operations that the verification of proofs needs. For PUBLIC points and
- * scalars only, because the time depends on the data. It has two adapters: the kernel (WebAssembly), and
- * plain BigInt arithmetic for engines without it. One test suite compares both adapters with this contract
- * and with noble-curves. `secrets.ts` does all secret operations.
+ * scalars only, because the time depends on the data. The port has two adapters: the kernel (WebAssembly),
+ * and plain BigInt arithmetic for engines without WebAssembly. One test suite compares both adapters with
+ * this contract and with noble-curves. `secrets.ts` does all secret operations.
  *
  * The port's functions take many statements at once, so that the kernel can compute two at a time and share
  * one field inversion among all statements.
@@ -84,15 +84,15 @@ export interface CiphertextCommitments {
 }
 
 /**
- * A row of encoded points, one of 32 bytes for each running sum. The whole row has one weight, with -q <
- * weight < q.
+ * A row of encoded points of 32 bytes each, one point for each sum of `addWeighted`. All points of the row
+ * are multiplied by the same weight, with -q < weight < q.
  */
 export interface WeightedPoints {
   readonly points: Uint8Array
   readonly weight: bigint
   /**
-   * Untrusted coordinates of each point's eighth (`eighths.ts`). If the coordinates are right, an adapter may
-   * compute the points from them, which is faster than decoding.
+   * Untrusted coordinates of each point divided by 8 (its *eighth*, see `eighths.ts`). If the coordinates are
+   * right, an adapter may compute the points from them, which is faster than decoding.
    */
   readonly eighths?: Uint8Array | undefined
 }
@@ -114,12 +114,12 @@ export interface Arithmetic {
   /** Computes [k1]P1 + [k2]P2 + ... for scalars in 0..q-1. */
   combination(terms: readonly (readonly [Point, bigint])[]): Point
   /**
-   * Like `combination`, for many concatenated encoded points. Undefined if one is not on the curve. Does not
-   * check the subgroup.
+   * Like `combination`, for many concatenated encoded points. Undefined if a point is not on the curve. Does
+   * not check the subgroup.
    */
   sumOfMultiples(encoded: Uint8Array, scalars: readonly bigint[]): Point | undefined
   schnorrCommitments(statements: readonly SchnorrStatement[]): readonly SchnorrCommitment[]
-  /** Computes the commitments of proofs about powers, all for the same key. */
+  /** Recomputes the commitments of each {@link PowerStatement}. All statements are about the same key. */
   powerCommitments(key: Point, statements: readonly PowerStatement[]): readonly PowerCommitments[]
   /** Computes the sums and commitments of all groups, with the same key. */
   ciphertextCommitments(key: Point, groups: readonly CiphertextGroup[]): readonly CiphertextCommitments[]
@@ -136,8 +136,8 @@ export interface Arithmetic {
   readTexts(plan: BatchPlan, texts: readonly Uint8Array[]): readonly (Uint8Array | undefined)[]
   hashText(plan: BatchPlan, record: Uint8Array): Uint8Array
   /**
-   * Adds [weight]P for the points P of each row to the sums; undefined if a point is not on the curve. Does
-   * not check the subgroup.
+   * Multiplies each row's points by the row's weight, and adds point i to sum i. Returns undefined if a point
+   * is not on the curve. Does not check the subgroup.
    */
   addWeighted(sums: readonly Point[], rows: readonly WeightedPoints[]): readonly Point[] | undefined
   /**

@@ -8,10 +8,9 @@
  * nothing of ballots. There are two adapters: the kernel, and plain BigInt arithmetic.
  *
  * A batch may have records of many plans, such as the ballots of elections that take place at the same time.
- * All plans share the two sums that `ProofBatch.vanishes` computes.
+ * `ProofBatch.vanishes` checks the equations of all plans together.
  *
- * Each point of a record has a numbered *place*. Two neighbouring places, the first of them even, form a
- * *pair*.
+ * Each point of a record has a numbered *place*. The places 2i and 2i + 1 form a *pair*.
  */
 import type { Point } from './group.ts'
 import type { Random } from './random.ts'
@@ -83,7 +82,7 @@ export interface BatchRecord {
   /** The record itself, `recordBytes` long. */
   readonly bytes: Uint8Array
   /**
-   * The coordinates of the eighths of the plan's points, 64 bytes each, in the form of `encodeCoordinates`.
+   * The eighth (`eighths.ts`) of each of the record's points, as 64 bytes in the form of `encodeCoordinates`.
    */
   readonly eighths: Uint8Array
 }
@@ -111,7 +110,8 @@ export interface ProvenTexts {
    */
   readonly isProven: readonly boolean[]
   /**
-   * The weighted sums of the ciphertexts of all proven records, by place, in the form of `encodeCoordinates`.
+   * The weighted sums of the proven records' ciphertexts: one sum for each position in a record, in the form
+   * of `encodeCoordinates`.
    */
   readonly sums: Uint8Array
 }
@@ -138,8 +138,9 @@ export interface ProofBatch {
    */
   vanishes(records: readonly number[]): boolean
   /**
-   * Adds up the records' ciphertexts by place, in the form of `encodeCoordinates`. Each record needs a weight
-   * below q, which must be 0 if the record is not faithful. Only for a batch with one group.
+   * Adds up the weighted ciphertexts at each position of the records, and returns the sums in the form of
+   * `encodeCoordinates`. Each record needs a weight below q, which must be 0 if the record is not faithful.
+   * Only for a batch with one group.
    */
   sums(weights: readonly bigint[]): Uint8Array
 }

@@ -10,7 +10,7 @@ const { p: P, d: D } = ed25519.Point.CURVE()
 const FIELD_BYTES = 32
 export const COORDINATES_BYTES: number = 2 * FIELD_BYTES
 
-/** Encodes the coordinates of several points, with one inversion for all. */
+/** Encodes the coordinates of several points, with a single field inversion. */
 export function encodeCoordinates(points: readonly Point[]): Uint8Array {
   const { Fp } = ed25519.Point
   const inverses = Fp.invertBatch(points.map(({ Z }) => Z))
@@ -22,8 +22,8 @@ export function encodeCoordinates(points: readonly Point[]): Uint8Array {
 }
 
 /**
- * Decodes coordinates; undefined if one is not below p or a point is not on the curve. The points may be
- * outside the subgroup.
+ * Decodes coordinates; undefined if a coordinate is not below p or a point is not on the curve. The points
+ * may be outside the subgroup.
  */
 export function decodeCoordinates(bytes: Uint8Array): readonly Point[] | undefined {
   if (bytes.length % COORDINATES_BYTES !== 0) return undefined

@@ -55,7 +55,7 @@ export function pointToHex(point: Point): string {
   return toHex(encodePoint(point))
 }
 
-/** Writes several points in hexadecimal, with one inversion for all. */
+/** Writes several points in hexadecimal, with a single field inversion. */
 export function pointsToHex(points: readonly Point[]): readonly string[] {
   const { Fp } = ed25519.Point
   const inverses = Fp.invertBatch(points.map((point) => point.Z))
@@ -66,7 +66,7 @@ export function pointsToHex(points: readonly Point[]): readonly string[] {
   })
 }
 
-/** Encodes several points and concatenates them, with one inversion for all. */
+/** Encodes several points and concatenates them, with a single field inversion. */
 export function encodePoints(points: readonly Point[]): Uint8Array {
   return fromHex(pointsToHex(points).join(''))!
 }

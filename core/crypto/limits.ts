@@ -7,9 +7,9 @@
 export const REMEMBERED_KEYS = 1024
 
 /**
- * Maximum number of points in one batch. This fits some hundred ballots with a few options each, and larger
- * batches are no faster. It is also twice the points of the largest possible ballot. Every adapter has memory
- * for this many points.
+ * Maximum number of points in one batch. This is enough for some hundred ballots with a few options each, and
+ * larger batches are no faster. It is also twice the number of points in the largest possible ballot. Every
+ * adapter has memory for this many points.
  */
 export const MAX_BATCH_POINTS = 16384
 /**

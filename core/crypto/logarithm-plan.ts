@@ -18,8 +18,8 @@ export interface LogarithmPlan {
 }
 
 /**
- * Finds the cheapest plan for `count` logarithms in 0..bound. The table gets as many baby steps as all
- * searches together take giant steps, up to MAX_LOGARITHM_TABLE.
+ * Finds the cheapest plan for `count` logarithms in 0..bound. The number of baby steps equals the number of
+ * giant steps of all searches together, up to MAX_LOGARITHM_TABLE.
  */
 export function planLogarithms(bound: bigint, count: number): LogarithmPlan {
   assert(bound >= 0n && bound <= MAX_LOGARITHM, 'the bound of a logarithm is within its limit')

@@ -2,10 +2,10 @@
  * OpenSSL's Ed25519, if it is available. `process.getBuiltinModule` finds Node.js' built-in modules without
  * an import, which would fail in a browser. In a browser, noble signs, and `signatures.ts` verifies.
  *
- * In the pure folders, only this file, `core/base/sha256.ts`, and `relaxed-vectors.ts` and `wide-kernel.ts`
- * in `core/crypto/kernel` use modules of Node.js, and this changes the speed only. Signing by RFC 8032 is
- * deterministic. Signatures are verified after `isStrictSignature`, and then OpenSSL and `verifyEquation` in
- * `signatures.ts` give the same answer for every input.
+ * In the pure folders, only four files use modules of Node.js: this file, `core/base/sha256.ts`, and
+ * `relaxed-vectors.ts` and `wide-kernel.ts` in `core/crypto/kernel`. The modules affect only the speed.
+ * Signing by RFC 8032 is deterministic. For every signature that passes `isStrictSignature`, OpenSSL gives
+ * the same answer as `verifyEquation` in `signatures.ts`.
  */
 import { concat, fromHex, toHex } from '../base/index.ts'
 import { REMEMBERED_KEYS } from './limits.ts'

@@ -191,7 +191,7 @@ function scalarAt(record: Uint8Array, at: number): bigint {
 /** Points with their scalars, which are not reduced. */
 type Terms = Map<Point, bigint>
 
-/** A record's terms in the first and in the second sum. */
+/** A record's terms in each of the two sums that `ProofBatch.vanishes` checks. */
 type WeightedRecord = readonly [Terms, Terms]
 
 function weighRecords(

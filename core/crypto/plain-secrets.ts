@@ -13,8 +13,8 @@ import { IDENTITY, ORDER, type Point } from './group.ts'
 export type SecretSum = readonly (readonly [point: Point, scalar: bigint])[]
 
 /**
- * Computes many sums. Its two adapters, `plainSecretSums` and `core/crypto/kernel/secret-kernel.ts`, give the
- * same points.
+ * Computes many sums of secret multiples. The two implementations, `plainSecretSums` and
+ * `core/crypto/kernel/secret-kernel.ts`, give the same points.
  */
 export type SecretSums = (sums: readonly SecretSum[]) => readonly Point[]
 

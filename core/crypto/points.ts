@@ -26,7 +26,7 @@ export async function loadArithmetic(): Promise<void> {
   chosen = (await loadKernel()) ?? chosen
 }
 
-/** Sets where {@link arithmetic} gets the kernel from. */
+/** Sets the function with which {@link arithmetic} starts the kernel. */
 export function provideKernel(from: () => Arithmetic | undefined): void {
   start = from
   chosen = undefined

@@ -37,7 +37,7 @@ export function loadSecrets(): Promise<void> {
   return loading
 }
 
-/** Sets where the kernel for secrets comes from. */
+/** Sets the function with which {@link multiplySecrets} starts the kernel for secrets. */
 export function provideSecrets(from: () => SecretSums | undefined): void {
   start = from
   chosen = undefined

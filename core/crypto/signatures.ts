@@ -21,9 +21,9 @@
  *   bytes as given. From version 3.5 on it refuses an A or R of small order, but rules 2 to 4 never accept
  *   these anyway.
  *
- * {@link isStrictSignature} checks rules 1 to 3. For signatures that pass, OpenSSL's answer always agrees
- * with rule 4, so Node.js uses OpenSSL for the equation. noble's answer does not, so browsers compute rule 4
- * here.
+ * {@link isStrictSignature} checks rules 1 to 3. For signatures that pass these rules, OpenSSL's answer
+ * always agrees with rule 4, so Node.js uses OpenSSL for the equation. noble's answer may differ from rule 4,
+ * so browsers use {@link verifyEquation}.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { sha512 } from '@noble/hashes/sha2.js'
@@ -72,7 +72,7 @@ export function isStrictPublicKey(publicKey: Uint8Array): boolean {
 
 /**
  * Checks rules 1 to 3 at the top of this file. OpenSSL and {@link verifySignature} agree on every signature
- * that passes. The slow check of the key is cached, so only a key's first signature pays for it.
+ * that passes. The slow check of the key is cached, so it runs only for a key's first signature.
  */
 export function isStrictSignature(signature: Uint8Array, publicKey: Uint8Array): boolean {
   if (signature.length !== SIGNATURE_BYTES) return false

@@ -6,8 +6,8 @@
  * A weight has 31 signed digits in base 256. Of these, 13 are in 1..127 or -127..-1, and the others are 0.
  * The highest digit that is not 0 is positive. Each weight has only one such representation, so there are
  * C(31, 13) 254^13 / 2 > 2^130.4 weights. All weights are positive and below 2^247, so they differ modulo q.
- * Each weight is drawn with a probability below 2^-130. That includes a small bias: if 24 random bits choose
- * one of m places or digits, some of these are up to 1 + m / 2^24 times as likely as 1 / m.
+ * Each weight is drawn with a probability below 2^-130. This bound allows for a small bias: when 24 random
+ * bits choose one of m positions or digits, an outcome has a probability of up to (1 + m / 2^24) / m.
  */
 import type { Random } from './random.ts'
 
@@ -19,8 +19,8 @@ const LARGEST_DIGIT = 127
 /** Number of random bytes that determine the position and the value of one digit. */
 const DIGIT_BYTES = 3
 /**
- * Maximum number of weights drawn in one call of the random generator. Each call has an overhead equal to
- * generating 8 KB, but a very large output needs new memory pages.
+ * Maximum number of weights drawn in one call of the random generator. Few calls are faster, because each
+ * call's overhead equals the time to generate 8 KB. But a very large output would need new memory pages.
  */
 const DRAWN_AT_ONCE: number = Math.floor(16_384 / (DIGITS * DIGIT_BYTES))
 /**
@@ -30,8 +30,8 @@ const DRAWN_AT_ONCE: number = Math.floor(16_384 / (DIGITS * DIGIT_BYTES))
 const WIDE_FROM = 320
 
 /**
- * Returns the fastest digit size, in bits, for a sum of this many points. Both sizes divide a weight's 8-bit
- * digits.
+ * Returns the fastest digit size, in bits, for a sum of this many points. A weight's 8-bit digits split
+ * evenly into digits of either size.
  */
 export function digitBits(points: number): 4 | 8 {
   return points < WIDE_FROM ? 4 : 8

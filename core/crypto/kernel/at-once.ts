@@ -1,6 +1,6 @@
 /**
- * Pages that verify or create many ballots import this file for its side effect. It makes both kernels
- * available immediately, instead of on demand.
+ * Pages that verify or create many ballots import this file for its side effect. The import makes the
+ * verifying kernel and the kernel for secrets available at once, instead of loading them on demand.
  */
 import { provideKernel } from '../points.ts'
 import { provideSecrets } from '../secrets.ts'

@@ -11,8 +11,8 @@ export interface BatchProgram {
   readonly sentPairs: number
   readonly pairs: number
   /**
-   * The number of groups of equations with the same `of` and `value`. The challenges of each group are added
-   * up before they are reduced.
+   * The number of ranges. Equations with the same `of` and `value` share one range, and their challenges are
+   * added up before they are reduced.
    */
   readonly ranges: number
   readonly messageBytes: number
@@ -24,8 +24,8 @@ export interface BatchProgram {
 const HEAD_BYTES = 56
 const NUMBER_BYTES = 4
 /**
- * Maximum length of a variable part of a message: a point, a hash, or the longest scalar plus the room needed
- * to write it.
+ * Maximum length of a message part that is not a literal: a point, a hash, or a scalar. The length includes
+ * the bytes that `writeDecimal` may overwrite after a scalar.
  */
 const MAX_PART_BYTES = 88
 

@@ -32,7 +32,10 @@ export function coordinatesOf(memory: KernelMemory, encoded: Uint8Array): Uint8A
   return memory.read(coordinates, count * COORDINATES_BYTES)
 }
 
-/** Decodes points to pairs with Z = 1 in the kernel's memory, and returns their address and verdicts. */
+/**
+ * Decodes points to pairs with Z = 1 in the kernel's memory, and returns the pairs' address and each point's
+ * check result.
+ */
 export function decodeChecked(
   memory: KernelMemory,
   encoded: Uint8Array,

@@ -11,7 +11,7 @@ export interface PlacedCiphertext {
   readonly halves: readonly [number, number]
 }
 
-/** Lists the ciphertexts that the records of a plan contain, by place. */
+/** Lists the ciphertexts that the records of a plan contain, sorted by place. */
 export function ciphertextsOf({ written }: BatchPlan): readonly PlacedCiphertext[] {
   const offsets = new Map(written.map(({ place, at }) => [place, at]))
   return [...offsets]
@@ -21,8 +21,8 @@ export function ciphertextsOf({ written }: BatchPlan): readonly PlacedCiphertext
 }
 
 /**
- * Adds up the ciphertexts of all records with their weights, by place, and encodes the coordinates. `pairsOf`
- * gives the address of a record's pairs.
+ * Adds up the weighted ciphertexts at each place of the records, and returns the coordinates of the sums.
+ * `pairsOf` gives the address of a record's pairs.
  */
 export function sumsOf(
   memory: KernelMemory,

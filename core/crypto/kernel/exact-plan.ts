@@ -7,7 +7,7 @@ import type { BatchEquation, BatchPlan, BatchProof } from '../batch.ts'
 import { ciphertextsOf, type PlacedCiphertext } from './ciphertexts.ts'
 import type { KernelMemory } from './memory.ts'
 
-/** Addresses in the kernel's memory: `record` of a record's bytes, and `own` of its pairs of points. */
+/** The addresses in the kernel's memory of a record's bytes (`record`) and of its pairs of points (`own`). */
 export interface PlacedRecord {
   readonly record: number
   readonly own: number

@@ -1,10 +1,10 @@
 /**
  * The Arithmetic port on the kernel. The kernel always computes with a pair of points. A pair may be the two
- * halves of a ciphertext, which have the same exponents; g and the key are then multiplied by the same
- * response. A pair may also consist of two unrelated points, each with its own exponents.
+ * halves of a ciphertext, or g and the key; both points then have the same exponent. A pair may also consist
+ * of two unrelated points, each with its own exponents.
  *
- * The doublings of a ciphertext are computed once, for all equations in which it occurs. The commitments are
- * collected, so that they need only one inversion at the end.
+ * The doublings of a ciphertext are computed once, for all equations about that ciphertext. The commitments
+ * are collected, so that they need only one inversion at the end.
  */
 import { assert } from '../../base/index.ts'
 import type {

@@ -21,7 +21,7 @@ export interface Places {
   readonly program: number
   readonly records: number
   /**
-   * The address of the pair (generator, key), which the pairs of all records follow. `pairCount` includes the
+   * The address of the pair (generator, key). The pairs of all records come next. `pairCount` includes the
    * pair (generator, key).
    */
   readonly pairs: number
@@ -116,9 +116,10 @@ function openRecords(
 }
 
 /**
- * Checks each record for everything except the equations: its entry in `flags` is true, it contains the
- * encodings of its points, and its messages hash to its challenges. For records given as texts, the callback
- * `isText` also compares the text; it receives the address of the record's message hashes.
+ * Returns for each record whether it passes all checks except the equations. The record's entry in `flags`
+ * must be true, the record must contain the encodings of its points, and its messages must hash to its
+ * challenges. For records given as texts, the callback `isText` also compares the text; it receives the
+ * address of the record's message hashes.
  */
 export function keepFaithful(
   memory: KernelMemory,
@@ -219,8 +220,8 @@ function pairsIn(
 
 /**
  * Calls each group's `write`, which outputs one value per pair, and merges the outputs at `to`. The values of
- * all pairs with separate scalars come first, then the values of all other pairs. `bytes` gives the size of
- * both kinds of value.
+ * all pairs with separate scalars come first, then the values of all other pairs. `bytes.apart` and
+ * `bytes.other` give the sizes of these two kinds of value.
  */
 function join(
   memory: KernelMemory,

@@ -2,7 +2,7 @@
  * Exact verification of records that are given as texts. The kernel parses the values, decodes the
  * ciphertexts and computes the commitments from the equations. The remaining checks are the same as for the
  * records of a batch. The values are never converted to strings or `bigint`s, because converting a ballot's
- * values took a third as long as its arithmetic.
+ * values was measured to take a third as long as the ballot's arithmetic.
  */
 import { assert } from '../../base/index.ts'
 import type { BatchPlan, ProvenTexts, TextRecord } from '../batch.ts'
@@ -48,8 +48,8 @@ export function proveTexts(
     return { record: recordAt(index), own: pairsOf(index) }
   })
   const areInside = commit(exact, placed)
-  // The first pair holds g and the key in a batch, and is unused here. It still needs a valid point, because
-  // it takes part in the shared inversion.
+  // In a batch, the first pair holds g and the key. Here that pair is unused, but it must be a valid point,
+  // because `normalise` inverts all pairs together.
   functions.setNeutral(places.pairs)
   functions.normalise(places.pairs, pairCount, memory.reserve(pairCount * sizes.field))
   functions.encode(places.encodings, places.pairs, 2 * pairCount)

@@ -6,8 +6,8 @@
  */
 export const MAX_KEY_TABLES = 32
 /**
- * Maximum memory that the kernel may use. It fits the tables, plus many times the scratch memory of the
- * largest question, at 20 kB per ciphertext.
+ * Maximum memory that the kernel may use. It has room for the tables, and for many times the scratch memory
+ * that the largest question needs (20 kB per ciphertext).
  */
 export const MAX_KERNEL_BYTES: number = 256 * 1024 * 1024
 /** Maximum number of received points decoded in one call. */
@@ -18,7 +18,7 @@ export const POINTS_AT_ONCE = 1024
  */
 export const COMMITMENTS_AT_ONCE = 1024
 /**
- * Maximum number of stride pairs (640 bytes each) in a search for discrete logarithms. This many fit into a
+ * Maximum number of stride pairs (640 bytes each) in a search for discrete logarithms. 512 pairs fit into a
  * second-level cache, and let 2049 steps share one inversion.
  */
 export const STRIDE_PAIRS = 512
@@ -36,7 +36,7 @@ export const FIXED_TERMS = 4
 /** Maximum number of secret sums (300 bytes each) that share one inversion. */
 export const SUMS_AT_ONCE = 1024
 /**
- * Maximum number of pairs without a table (3 kB each) that share one run of doublings. This many fit into a
+ * Maximum number of pairs without a table (3 kB each) that share one run of doublings. 64 pairs fit into a
  * second-level cache.
  */
 export const GIVEN_AT_ONCE = 64

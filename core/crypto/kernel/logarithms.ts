@@ -45,7 +45,7 @@ interface Strides {
 
 interface Walker {
   readonly memory: KernelMemory
-  /** The address of the current block's lookup keys. Valid during a call of `visit`. */
+  /** The address of the current block's lookup keys. The keys are valid only while `walk` calls `visit`. */
   readonly keys: number
   /** Writes a point to both lanes of a new pair, and returns the pair's address. */
   readonly put: (point: Point) => number

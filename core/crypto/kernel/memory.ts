@@ -1,7 +1,7 @@
 /**
  * An instance of the kernel and its memory. The tables of fixed pairs are at the beginning, each in its own
- * slot. The rest is scratch memory, which each call uses from the start. Memory pages that were never written
- * use no physical memory.
+ * slot. The rest is scratch memory, which each computation reuses from its first byte. Memory pages that were
+ * never written use no physical memory.
  */
 import { assert, fromBase64, writeSha256 } from '../../base/index.ts'
 import BINARIES from './binaries.json' with { type: 'json' }
@@ -28,8 +28,8 @@ type Numbers<N extends number, T extends readonly number[] = []> = T['length'] e
   : Numbers<N, readonly [...T, number]>
 
 /**
- * The functions of `assembly/index.ts`. The assembly source names the operands that are only counted here.
- * Every number is an address, a count or a width.
+ * The functions of `assembly/index.ts`. For operands typed as `Numbers<N>`, the assembly source has the
+ * names. Every number is an address, a count or a width.
  */
 export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAssembly.Global>> {
   readonly memory: WebAssembly.Memory
@@ -83,8 +83,8 @@ export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAsse
 }
 
 /**
- * A build in WebAssembly, or the wide kernel, which works in the memory of the fused build and replaces some
- * of its functions.
+ * A WebAssembly build of the kernel, or the wide kernel. The wide kernel is a C addon that works in the
+ * memory of the `fused` build and replaces some of that build's functions.
  */
 export type KernelBuild = KernelKind | WideFunctions
 
@@ -177,7 +177,7 @@ export class KernelMemory {
     this.#top = mark
   }
 
-  /** Reserves scratch memory and returns its address. It may contain old data. */
+  /** Reserves scratch memory and returns its address. The memory may contain old data. */
   reserve(bytes: number): number {
     const at = this.#top
     this.#top = at + Math.ceil(bytes / ALIGNMENT) * ALIGNMENT
@@ -218,7 +218,7 @@ export class KernelMemory {
     return this.#bytes.slice(at, at + bytes)
   }
 
-  /** Returns the bytes without copying them. Valid until more memory is reserved. */
+  /** Returns the bytes without copying them. The view is valid until more memory is reserved. */
   view(at: number, bytes: number): Uint8Array {
     return this.#bytes.subarray(at, at + bytes)
   }

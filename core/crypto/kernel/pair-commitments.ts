@@ -8,7 +8,7 @@ import { copier, type ExactPlan, type PlacedRecord } from './exact-plan.ts'
 import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
-/** The kernel's result if both points of a pair are in the subgroup. */
+/** The result of the kernel's subgroup check if both points of a pair are in the subgroup. */
 const BOTH_INSIDE = 3
 
 /**

@@ -9,8 +9,8 @@ const PAIR_BYTES: number = 2 * POINT_BYTES
 const NO_BYTES = new Uint8Array()
 
 /**
- * Minimum number of proofs for which building a key's table pays off. A trustee's key seldom has that many
- * proofs, so it rarely evicts the table of an election's key.
+ * Minimum number of proofs for which building a key's table pays off. One call seldom has that many proofs
+ * for a trustee's key, so a trustee's table rarely evicts the table of an election's key.
  */
 const TABLE_FROM = 32
 

@@ -5,7 +5,7 @@
  *
  * The flag applies to the whole process and is never reset, because another thread may be compiling at the
  * same time. The flag is set right before the kernel is compiled and not earlier: after a flag has changed,
- * V8 rejects all code that was compiled beforehand, including Node.js' own modules.
+ * V8 rejects all cached code that was compiled before the change, including that of Node.js' own modules.
  */
 
 const FLAG = '--experimental-wasm-relaxed-simd'

@@ -40,8 +40,8 @@ export function startSecretKernel(binary: string): SecretSums | undefined {
 }
 
 /**
- * Like {@link startSecretKernel}, but asynchronous, because a page's main thread may not compile much code at
- * once.
+ * Like {@link startSecretKernel}, but asynchronous, because a browser may refuse to compile a large binary
+ * synchronously on a page's main thread.
  */
 export async function compileSecretKernel(binary: string): Promise<SecretSums | undefined> {
   try {

@@ -23,8 +23,8 @@ export const startSecretSums = (): SecretSums | undefined => undefined
 
 export async function loadSecretSums(): Promise<SecretSums | undefined> {
   try {
-    // Import only the binary lazily. Importing the code lazily too would make the bundler split the modules
-    // that it shares with the page into more files.
+    // Import only the binary lazily. Importing the code lazily too would make the bundler create more files,
+    // for the modules that the kernel's code shares with the page.
     const { default: binaries } = await import('./secrets.json', { with: { type: 'json' } })
     return await compileSecretKernel(binaries.simd)
   } catch {

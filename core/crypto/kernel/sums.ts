@@ -81,9 +81,9 @@ function hasEighths({ eighths }: WeightedPoints, width: number): boolean {
 }
 
 /**
- * Computes the rows' points from their eighths, and encodes them. Every computed point is on the curve, so it
- * is correct if its encoding equals the encoding in the row. This takes a sixth of the multiplications that
- * decoding takes.
+ * Computes the rows' points from their eighths, and encodes them. A computed point is always on the curve, so
+ * it is the row's point if the two encodings are equal. This method needs a sixth as many multiplications as
+ * decoding.
  */
 function fromEighths(
   memory: KernelMemory,

@@ -10,8 +10,8 @@ import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
 /**
- * Number of 32-bit fields in a `Combination`. They are the addresses of the result, of P and its two scalars,
- * and of Q and its two scalars.
+ * Number of 32-bit fields in a `Combination`. They hold the addresses of the result, of P, of P's two
+ * scalars, of Q, and of Q's two scalars.
  */
 const COMBINATION_NUMBERS = 7
 
@@ -87,8 +87,8 @@ function decodeAll(
 }
 
 /**
- * Computes the pair (0, [-value]g) for each non-zero value in the equations. Returns the pairs' addresses by
- * value.
+ * Computes the pair (0, [-value]g) for each non-zero value in the equations. Returns a map from each value to
+ * the address of its pair.
  */
 function shiftsOf(memory: KernelMemory, { branches }: ExactPlan, g: number): ReadonlyMap<number, number> {
   const zero = memory.put(new Uint8Array(SCALAR_BYTES))

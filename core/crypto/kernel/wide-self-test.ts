@@ -1,6 +1,6 @@
 /**
- * The self-test of `combine`, the one function of the wide kernel that `core/crypto/self-test.ts` does not
- * reach. A unit test checks that BigInt arithmetic gives the same hash.
+ * The self-test of the wide kernel's `combine`; `core/crypto/self-test.ts` tests the other functions. A unit
+ * test checks that BigInt arithmetic gives the same hash.
  */
 import { bigEndian, sha256Hex } from '../../base/index.ts'
 import { GENERATOR, modOrder, POINT_BYTES, writeCoordinates } from '../group.ts'
@@ -12,7 +12,7 @@ import { combine } from './wide-commitments.ts'
 export const RIGHT_COMBINATIONS = '784e762bbc7c9963535fe28d023b757bf219806c2e5be0e0d29d5855a6719a6d'
 /**
  * The number of combinations in each of the test's two calls. The first call fills all lanes once. The second
- * is large enough for the code that shares the multiples of P (`wide/combination.c`).
+ * call is large enough for the code that shares the multiples of P (`wide/combination.c`).
  */
 export const COMBINATIONS: readonly [number, number] = [4, 16]
 export const SCALARS: readonly bigint[] = [0, 1, 2, 3, 4].map((i) =>
@@ -21,8 +21,8 @@ export const SCALARS: readonly bigint[] = [0, 1, 2, 3, 4].map((i) =>
 const SCALAR_BYTES = 32
 
 /**
- * Whether `combine` gives the right results. P is always (g, g). Q is (g, g) in the first call, and the first
- * result in the second call.
+ * Whether `combine` computes [a]P + [b]Q correctly. P is always (g, g). In the first call, Q is (g, g) too.
+ * In the second call, Q is the first result of the first call.
  */
 export function combinesRightly(memory: KernelMemory): boolean {
   const { functions, sizes } = memory

@@ -29,8 +29,9 @@ export function arrangePoints(addends: usize, pairs: usize, count: i32): void {
 
 /**
  * Computes the sum of [scalar]pair over `count` pairs, given as affine addends with T. Scalars have 32
- * little-endian bytes and are below 2^253. Each of the first `apart` pairs has two scalars, and every other
- * pair has one. The scalars are overwritten with their digits. `width` is the size of a digit in bits, 4 or
+ * little-endian bytes and are below 2^253. Each of the first `apart` pairs has one scalar for each lane; the
+ * remaining pairs have one scalar for both lanes. The scalars are overwritten with their digits. `width` is
+ * the size of a digit in bits, 4 or
  * 8. `list` is scratch space with LISTED bytes for each pair.
  */
 export function sumOfMultiples(
@@ -67,8 +68,8 @@ export function sumOfMultiples(
 }
 
 /**
- * Replaces a scalar by its signed digits in two's complement: adds half of the base to each digit, with
- * carries, and flips its highest bit.
+ * Replaces a scalar by its signed digits in two's complement. Adds half of the base to each digit, with
+ * carries, and then flips each digit's highest bit.
  */
 function toDigits(scalar: usize, width: i32): void {
   const halves: u64 = width == 8 ? 0x8080808080808080 : 0x8888888888888888

@@ -1,6 +1,6 @@
 /**
- * Recomputes the commitments of proofs: [response] of fixed points plus [challenge] of given points, for both
- * halves of a ciphertext at once.
+ * Recomputes the commitments of proofs, for both halves of a ciphertext at once. A commitment is [response]F
+ * + [challenge]P, for a fixed point F and a given point P.
  *
  * - A *fixed* pair of points (g and an election's key; g twice) has a table with [d 2^(W i)] for all signed
  *   digits d, so it needs only additions.
@@ -38,7 +38,8 @@ export const RUN_SCALARS: i32 = 32
 /** Number of buckets per scalar, one for each absolute digit value 1, 3, ... 15. */
 const ODD_BUCKETS: i32 = 8
 /**
- * Bits per digit when the two lanes have separate scalars. A zero digit in only one lane saves no addition.
+ * Bits per digit when the two lanes have separate scalars. An addition can then be skipped only if the digits
+ * of both lanes are zero.
  */
 const APART_WIDTH: i32 = 4
 const APART_DIGITS: i32 = 64
@@ -102,8 +103,8 @@ export function multiplyFixed(out: usize, fixed: usize, scalar: usize): void {
 export function multiplyFixedApart(out: usize, fixed: usize, a: usize, b: usize): void { multiplyApart(out, fixed, a, b, false) }
 
 /**
- * Multiplies the first point of a fixed pair by two scalars, one per lane. This lets multiples of g use the
- * table of (g, key), which is already in the cache.
+ * Multiplies the first point of a fixed pair by two scalars, one per lane. So multiples of g can use the
+ * table of (g, key), which is already in the processor's cache.
  */
 export function multiplyFirstApart(out: usize, fixed: usize, a: usize, b: usize): void { multiplyApart(out, fixed, a, b, true) }
 

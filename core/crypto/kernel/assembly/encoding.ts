@@ -62,8 +62,8 @@ export function decode(pairs: usize, flags: usize, source: usize, count: i32): v
 }
 
 /**
- * Computes X of both lanes from Y, with any sign (RFC 8032, section 5.1.3). Bits 0 and 1 of the result say
- * for which lane X exists.
+ * Computes X of both lanes from Y, with any sign (RFC 8032, section 5.1.3). Bit 0 of the result says whether
+ * X exists in lane a, and bit 1 whether it exists in lane b.
  */
 function rootOfY(p: usize): i32 {
   const y = p + FIELD

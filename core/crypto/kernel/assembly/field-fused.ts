@@ -1,8 +1,8 @@
 /**
  * Computes with two field elements at once in 128-bit vectors of double precision, with fused multiply-add.
- * This needs relaxed vector instructions and a processor with that instruction. An element has five signed
- * limbs of 51 bits, which are whole numbers. Its value is the sum of x_i 2^(51 i). Vector i of a pair is
- * [a_i, b_i].
+ * This needs WebAssembly's relaxed vector instructions, and a processor that can fuse a multiply-add. An
+ * element has five signed limbs of 51 bits, which are whole numbers. Its value is the sum of x_i 2^(51 i).
+ * Vector i of a pair is [a_i, b_i].
  *
  * A product of two limbs has 102 bits, but a double has only 53. It is split by the method of Emmart, Zheng
  * and Weems ("Faster Modular Exponentiation Using Double Precision Floating Point Arithmetic on the GPU",
@@ -36,7 +36,9 @@ const HIGH: f64 = 1.5 * TWO_51 * TWO_51 * 2
 const LOW: f64 = 3 * TWO_51
 const HIGH_BITS: i64 = 0x4668000000000000
 const LOW_BITS: i64 = 0x4338000000000000
-/** TOP makes columns positive, and adds 2^9 to each carry. HALF is half of the modulus, for rounding. */
+/**
+ * Adding TOP makes a column positive, and adds 2^9 to its carry. Adding HALF, half of 2^51, rounds the carry.
+ */
 const TOP: i64 = 1 << 60
 const HALF: i64 = 1 << 50
 const M51: i64 = 0x7ffffffffffff
@@ -84,7 +86,7 @@ const SQUARE_DOUBLED = memory.data<i64>([
 // @ts-ignore: decorator
 @inline function low(x: v128, y: v128, l: v128, h: v128): v128 { return multiplyAdd(x, y, f64x2.sub(l, h)) }
 /**
- * Always true, but the compiler cannot know that. Each call needs its own `place`, or the compiler would
+ * Returns true, but the compiler cannot know that. Each call needs its own `place`, or the compiler would
  * merge the conditions.
  */
 // @ts-ignore: decorator
@@ -131,7 +133,7 @@ const SQUARE_DOUBLED = memory.data<i64>([
   return plus(plus(v128.and(column, v128.load64_splat(INTEGERS)), carry), v128.load64_splat(INTEGERS, 8))
 }
 
-/** Stores columns 0 to 3 of a product while the higher columns are computed. */
+/** Holds columns 0 to 3 of a product while the higher columns are computed. */
 const LOWER = memory.data(80, 16)
 
 export function multiply(d: usize, a: usize, b: usize): void {

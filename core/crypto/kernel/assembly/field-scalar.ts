@@ -1,7 +1,7 @@
 /**
  * Computes with two field elements one after the other, for engines without 128-bit vectors. Representation,
- * products and bounds are those of field-simd.ts. Signed shifts are cheap here, so carries are rounded by
- * adding half of the modulus.
+ * products and bounds are those of field-simd.ts. Signed shifts are cheap here, so a carry is rounded by
+ * adding half of the limb's modulus (2^25 or 2^26) before the shift.
  */
 
 /** Loads limb i of a lane. */

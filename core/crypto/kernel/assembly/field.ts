@@ -106,7 +106,9 @@ export let squaringsDone: i64 = 0
   else scalar.copy(d, a)
 }
 
-/** Whether this engine really fuses the multiply-add that the fused build uses. */
+/**
+ * Whether this engine rounds a multiply-add only once, as the fused build needs. Always true in other builds.
+ */
 export function isFused(): bool { return ASC_FEATURE_RELAXED_SIMD ? fusedLanes.isFused() : true }
 
 // @ts-ignore: decorator
@@ -120,7 +122,10 @@ export function isFused(): bool { return ASC_FEATURE_RELAXED_SIMD ? fusedLanes.i
   if (ASC_FEATURE_RELAXED_SIMD) fusedLanes.setSmall(d, value)
   else integerLanes.setSmall(d, value)
 }
-/** Sets a lane to a number of 255 bits, given as four little-endian words. The result is 2-fold. */
+/**
+ * Sets a lane to a number of 255 bits, given as four little-endian words. The result is 2-fold (see "Bounds"
+ * at the head of this file).
+ */
 // @ts-ignore: decorator
 @inline export function laneFromWords(lane: usize, w0: u64, w1: u64, w2: u64, w3: u64): void {
   if (ASC_FEATURE_RELAXED_SIMD) fusedLanes.laneFromWords(lane, w0, w1, w2, w3)
@@ -213,7 +218,10 @@ function powerChain(a: usize): void {
   multiply(T2, T2, T1) // 2^250 - 1
 }
 
-/** Computes 1/a = a^(p - 2); 0 for 0. `a` is at most 3-fold. */
+/**
+ * Computes 1/a = a^(p - 2), or 0 if a is 0. `a` must be at most 3-fold (see "Bounds" at the head of this
+ * file).
+ */
 export function invert(d: usize, a: usize): void {
   tighten(BASE, a)
   powerChain(BASE)

@@ -15,7 +15,7 @@ const RESPONSE: usize = 32
 const OF: usize = 64
 const VALUE: usize = 68
 
-/** The challenges that share one run of doublings, and the addresses to which their multiples are added. */
+/** Up to 32 challenges that multiply the same ciphertext, and the address to which each product is added. */
 const CHALLENGES = memory.data(32 * 32)
 const OUTS = memory.data(4 * 32)
 const SHIFTS = memory.data(64)
@@ -62,8 +62,8 @@ export function commitGroup(
 }
 
 /**
- * Returns the index of the pair that an equation refers to. A sum of a single ciphertext maps to that
- * ciphertext, so that its doublings are computed only once.
+ * Returns the index of the pair that an equation refers to. For a sum of a single ciphertext, returns the
+ * index of that ciphertext, so that the ciphertext's doublings are computed only once.
  */
 function pairOf(number: i32, ciphertexts: i32, sums: usize): i32 {
   if (number < ciphertexts) return number

@@ -36,7 +36,9 @@ export const equationBytes: i32 = group.EQUATION as i32
 export const fixedBytes: i32 = combination.FIXED as i32
 /** Size of the scratch space that `prepareFixed` needs. */
 export const fixedScratchBytes: i32 = (combination.FIXED / points.AFFINE_ADDEND * (points.POINT + FIELD)) as i32
-/** Size of a pair of strides (see logarithm.ts), and of the scratch space for one such pair. */
+/**
+ * Size in bytes of a pair of strides (see logarithm.ts), and of the scratch space for each pair of strides.
+ */
 export const strideBytes: i32 = STRIDE as i32
 export const stepScratchBytes: i32 = STEP_SCRATCH as i32
 /** Returns the address at which the caller's memory begins. */

@@ -2,9 +2,9 @@
  * Baby steps and giant steps of discrete logarithms: the y coordinates of C + [k]D for k = -r..r around a
  * centre C, and a hash table of these coordinates.
  *
- * Both kinds of steps are computed from affine coordinates, for two values of k at once. With u = d x1 x2 y1
- * y2, the y of the sum is (y1 y2 + x1 x2) / (1 - u), and that of the difference is (y1 y2 - x1 x2) / (1 + u).
- * Both denominators follow from one inverse of 1 - u^2, and all these inverses from one inversion
+ * Baby steps and giant steps are computed from affine coordinates, for two values of k at once. With u = d x1
+ * x2 y1 y2, the y of the sum is (y1 y2 + x1 x2) / (1 - u), and that of the difference is (y1 y2 - x1 x2) / (1
+ * + u). Both denominators follow from one inverse of 1 - u^2, and all these inverses from one inversion
  * (Montgomery's trick). Four steps take 11 multiplications. The addition law is complete on this curve, so no
  * denominator is zero.
  *
@@ -23,7 +23,10 @@ export const STRIDE: usize = 3 * FIELD
  * `stepKeys` needs less.
  */
 export const STEP_SCRATCH: usize = POINT + FIELD
-/** Size of a step's scratch values: u, 1 - u^2, and the product of 1 - u^2 over all previous steps. */
+/**
+ * Size of a step's scratch values: u, 1 - u^2, and the product of 1 - u^2 over all previous steps. The head
+ * of this file defines u.
+ */
 const STEP: usize = 3 * FIELD
 
 const U: usize = 0
@@ -60,7 +63,7 @@ export function prepareStrides(strides: usize, pair: usize, count: i32, scratch:
 
 /**
  * Writes the keys of C + [k]D for k = -2 count..2 count. `centre` holds C in both lanes, with Z = 1.
- * `scratch` has STEP_SCRATCH bytes for each pair.
+ * `scratch` has STEP_SCRATCH bytes for each pair of strides.
  */
 export function stepKeys(keys: usize, centre: usize, strides: usize, count: i32, scratch: usize): void {
   const x = centre
@@ -124,7 +127,7 @@ export function insertSteps(table: usize, mask: u32, keys: usize, count: i32, fi
 /**
  * Searches `count` keys for the next one that is in the table. The cursor has three words: the key's index,
  * the number of slots already probed for that key, and the step that was found. Zero the cursor before the
- * first call; each later call continues from it.
+ * first call; each later call continues after the last match.
  */
 export function nextMatch(table: usize, mask: u32, keys: usize, count: i32, cursor: usize): bool {
   let seen = load<u32>(cursor, 4)

@@ -83,8 +83,8 @@ export function copyPoint(d: usize, p: usize): void {
 }
 
 /**
- * Computes [2]P. Omitting T takes 7 multiplications instead of 8. No multiplication needs the result of the
- * previous one, so the processor can overlap them.
+ * Computes [2]P. Without T (`hasT` is false), this takes 7 multiplications instead of 8. No multiplication
+ * needs the result of the multiplication before it, so the processor can overlap them.
  */
 export function double(d: usize, p: usize, hasT: bool): void {
   addTight(E, p + X, p + Y)

@@ -21,8 +21,8 @@ const ENCODED: usize = 32
 const AFFINE: usize = 64
 
 /**
- * Offsets of the five lists' entries in a program's header. Each entry holds the list's address and length,
- * 32 bits each.
+ * Offsets in a program's header of the entries for its five lists. Each entry holds the list's address and
+ * length, 32 bits each.
  */
 const SUMS: usize = 0
 const WRITTEN: usize = 8
@@ -30,8 +30,8 @@ const MESSAGES: usize = 16
 const EQUATIONS: usize = 24
 const RANGES: usize = 32
 /**
- * Offsets of further header fields: the number of pairs sent with a record, the number of its pairs including
- * sums, and the location of the signature's challenge and response in the record.
+ * Offsets of further header fields. SENT_PAIRS is the number of pairs sent with a record, and PAIRS also
+ * counts the record's sums. SIGNATURE says where the signature's challenge and response are in the record.
  */
 const SENT_PAIRS: usize = 40
 const PAIRS: usize = 44
@@ -54,7 +54,7 @@ const BY_SCALAR: i32 = 2
 /**
  * Offsets of three 64-byte accumulators from which the scalars of g and the key are computed. They add up the
  * equations' responses, the signatures' responses, and the stated values, all weighted. An accumulator has
- * room for 2^13 terms. That suffices because a batch has fewer than 2^13 pairs, and each signature and each
+ * room for 2^13 terms. This is enough, because a batch has fewer than 2^13 pairs, and each signature and each
  * equation has a pair of its own.
  */
 const RESPONSES: usize = 0
@@ -74,8 +74,8 @@ const P = memory.data(320)
 
 /**
  * Reads the `sentPairs` pairs that accompany each of `count` records and multiplies them by 8. Each record
- * has room for `all` pairs. Writes a flag for each record: 1 if all its points are on the curve. If the flag
- * is 0, the record's pairs are set to the neutral element.
+ * has room for `all` pairs in the memory at `pairs`. Writes a flag for each record: 1 if all its points are
+ * on the curve. If the flag is 0, the record's pairs are set to the neutral element.
  */
 export function readEighths(pairs: usize, flags: usize, sent: usize, count: i32, sentPairs: i32, all: i32): void {
   for (let i = 0; i < count; i++) {
@@ -155,8 +155,8 @@ export function writeMessage(
 }
 
 /**
- * Parses a message's values into a record without checking the text. The caller checks by writing the message
- * again and comparing. The memory at `text` must have room for the longest message.
+ * Parses a message's values into a record without checking the text. To check the text, the caller writes the
+ * message again and compares the two texts. The memory at `text` must have room for the longest message.
  */
 export function readMessage(program: usize, message: i32, record: usize, text: usize): void {
   const entry = listAt(program, MESSAGES) + 16 * message
@@ -201,8 +201,8 @@ function writeBytes(out: usize, bytes: usize, length: i32): usize {
 }
 
 /**
- * Whether the challenges of a message add up to its hash (32 big-endian bytes) modulo q. True if it has no
- * challenges.
+ * Whether the challenges of a message add up to its hash (32 big-endian bytes) modulo q. True for a message
+ * without challenges.
  */
 export function isChallenge(program: usize, message: i32, record: usize, hash: usize): bool {
   const entry = listAt(program, MESSAGES) + 16 * message
@@ -221,19 +221,23 @@ export function isChallenge(program: usize, message: i32, record: usize, hash: u
 // ---- the sums of all equations ----------------------------------------------------------------------------
 /*
  * There are two sums, one in each lane. Both halves of an equation about a pair have the same weight,
- * challenge and response, so each pair has one scalar. Signatures are about single points, so those of two
- * neighbouring records share a pair.
+ * challenge and response, so each pair has one scalar. Signatures are about single points, so the signatures
+ * of two neighbouring records share a pair.
  *
- * The order of the pairs is: (g, key) and (g, g); for each two records (credential, credential) and
- * (commitment, commitment); then the other pairs that came with each record.
+ * The pairs have this order. First come (g, key) and (g, g). Then come (credential, credential) and
+ * (commitment, commitment) for the signatures of every two records. Last come each record's other received
+ * pairs.
  */
 
-/** Returns the number of pairs whose lanes have separate scalars. These pairs come before all others. */
+/**
+ * Returns the number of pairs whose lanes have separate scalars. These pairs come before the pairs with one
+ * scalar.
+ */
 export function pairsApart(count: i32): i32 { return 2 + 2 * ((count + 1) >> 1) }
 
 /**
- * Writes the affine addends of all pairs in the order above. `pairs` has (g, key), followed by the pairs of
- * `count` records, all with Z = 1.
+ * Writes the affine addends of all pairs in the order that `sumOfMultiples` needs (see above). `pairs` has
+ * (g, key), followed by the pairs of `count` records, all with Z = 1.
  */
 export function arrangePairs(program: usize, addends: usize, pairs: usize, count: i32): void {
   const sentPairs = load<i32>(program, SENT_PAIRS)
@@ -315,7 +319,8 @@ function spreadRanges(program: usize, wide: usize, scalars: usize, values: usize
 }
 
 /**
- * Writes the scalars of `count` records in the order of `arrangePairs`. Records that are not selected get 0.
+ * Writes the scalars of `count` records in the order of `arrangePairs`. All scalars of an unselected record
+ * are 0.
  */
 export function selectRecords(
   program: usize, out: usize, scalars: usize, shared: usize, selected: usize, count: i32,

@@ -2,8 +2,8 @@
  * Numbers modulo the subgroup's order q = 2^252 + 27742317777372353535851937790883648493. They have
  * little-endian limbs of 32 bits, so that the product of two limbs plus two more limbs fits into 64 bits.
  *
- * Products are added up in *wide* numbers of sixteen limbs, which are reduced once. A weight is below 2^247
- * and its product with a scalar below 2^499, so there is room for 2^13 such products.
+ * Products are added up in *wide* numbers of sixteen limbs, and only the final sum is reduced. A weight is
+ * below 2^247 and its product with a scalar below 2^499, so there is room for 2^13 such products.
  */
 
 /** Size of a reduced number, and of a wide one. */
@@ -53,7 +53,7 @@ export function addWeighted(wide: usize, weight: usize, scalar: usize): void {
   return sum >> 32
 }
 
-/** Adds a times b to a wide number, which must have room for it. */
+/** Adds a times b to a wide number, which must have room for the result. */
 export function addProduct(wide: usize, a: usize, aLimbs: i32, b: usize, bLimbs: i32): void {
   for (let i = 0; i < aLimbs; i++) {
     const factor = load<u32>(a + 4 * i) as u64

@@ -2,10 +2,11 @@
  * Checks whether points are in the subgroup of prime order q, with two exponentiations for each pair instead
  * of the 252 doublings of [q]P = 0.
  *
- * Like Pornin's test ("Point-Halving and Subgroup Membership in Twisted Edwards Curves", 2022) it starts from
- * P = [8]R for some R, and like Koshelev's ("Subgroup membership testing on elliptic curves via the Tate
- * pairing", 2022) it ends with the residue symbol of a function. The symbol alone would need eighth roots of
- * unity, but p = 5 modulo 8, so there are only fourth roots. Therefore one isogeny is inverted first.
+ * Like Pornin's test ("Point-Halving and Subgroup Membership in Twisted Edwards Curves", 2022) this test
+ * starts from P = [8]R for some R, and like Koshelev's ("Subgroup membership testing on elliptic curves via
+ * the Tate pairing", 2022) it ends with the residue symbol of a function. The symbol alone would need eighth
+ * roots of unity, but p = 5 modulo 8, so there are only fourth roots. Therefore one isogeny is inverted
+ * first.
  *
  * With i^2 = -1 and A = 486662 = c^2 - 2, the curve is
  *
@@ -28,8 +29,8 @@
  *    the subgroup if this is a fourth power. Clearing its denominators by fourth powers gives n below. The
  *    test is n^((p - 1)/4) = 1.
  *
- * n is zero if x, 1 - y, U - c^2 or l is. Then P' is 0, (0, 0), T' or its double, so P is neutral or has
- * order 2 or 4.
+ * n is zero if one of x, 1 - y, U - c^2 and l is zero. Then P' is 0, (0, 0), T' or its double, so P is
+ * neutral or has order 2 or 4.
  *
  * This takes 508 squarings and some 40 multiplications; [q]P takes 2,300 squarings and multiplications in
  * total. The alternative, 128 random subset sums of a batch (wrong with probability 2^-128), would be slower
@@ -68,8 +69,8 @@ export function initialise(): void {
 }
 
 /**
- * Computes a square root of both lanes. Bits 0 and 1 of the result say for which lanes a root exists. `a` is
- * at most 3-fold and does not change.
+ * Computes a square root of both lanes. Bits 0 and 1 of the result say for which lanes a root exists. `a`
+ * must be at most 3-fold (see field.ts), and is not changed.
  */
 function rootOf(d: usize, a: usize): i32 {
   powerForRoot(E, a)
@@ -137,7 +138,7 @@ export function areInSubgroup(pair: usize): i32 {
   return good
 }
 
-/** Runs `areInSubgroup` on `count` pairs, and writes one byte for each. */
+/** Runs `areInSubgroup` on `count` pairs, and writes one result byte for each pair. */
 export function checkSubgroup(results: usize, pairs: usize, count: i32): void {
   for (let i = 0; i < count; i++) store<u8>(results + i, areInSubgroup(pairs + i * POINT))
 }

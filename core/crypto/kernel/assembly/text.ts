@@ -23,8 +23,8 @@ const MAX_GROUPS: i32 = 10
 const GROUP: u64 = 100_000_000
 /**
  * The powers 2^0, 2^32, ... 2^224 in groups of eight decimal digits: first the lowest group of every power,
- * then the next group, and so on. Multiplying each power by a number's limb and adding up gives the number's
- * groups.
+ * then the next group, and so on. To convert a number to such groups, multiply each of its 32-bit limbs by
+ * the limb's power, and add up the products.
  */
 const POWERS = memory.data(320)
 const ZEROS: u64 = 0x3030303030303030
@@ -51,7 +51,8 @@ export function writeHex(out: usize, bytes: usize): void {
     return
   }
   for (let i: usize = 0; i < 32; i += 4) {
-    // Spread the hexadecimal digits so that each has its own byte. Each of the three steps halves the parts.
+    // Spread the hexadecimal digits so that each has its own byte. The three steps split the 32 bits into
+    // parts of 16, 8 and 4 bits.
     let x = bswap<u32>(load<u32>(bytes + i)) as u64
     x = ((x << 16) | x) & 0x0000ffff0000ffff
     x = ((x << 8) | x) & 0x00ff00ff00ff00ff
@@ -149,7 +150,7 @@ export function writeDecimal(out: usize, scalar: usize): usize {
 
 /**
  * Returns the eight digits of a number below 10^8, one in each byte, with the first digit in the lowest byte.
- * Splits the number in halves three times, all parts at once.
+ * Splits the number into parts of four digits, then two, then one; each step handles all parts at once.
  */
 function digitsOf(number: u64): u64 {
   const high = number / 10000

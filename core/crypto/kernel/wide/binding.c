@@ -1,10 +1,10 @@
 /**
  * Makes the wide kernel an addon of Node.js. Each function takes the kernel's memory as a Uint8Array, and
- * then the numbers that `KernelFunctions` in `memory.ts` names. It throws if an operand is not inside that
- * memory.
+ * then the numbers that `KernelFunctions` in `memory.ts` names. A function throws if an operand is not inside
+ * that memory.
  *
  * This file is compiled without vector instructions, so it runs on every processor. If the processor lacks
- * them, the addon exports nothing.
+ * the wide kernel's vector instructions, the addon exports nothing.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -69,7 +69,7 @@ static void sum_of_multiples(Call *call, const uint32_t *n) {
   if (!call->fault) call->fault = wide_sum_of_multiples(out, addends, scalars, apart, count, width);
 }
 
-/** Works on a copy of the list, so that no result can overwrite an address after its check. */
+/** Works on a copy of the list, so that no result can overwrite an address that has already been checked. */
 static void combine(Call *call, const uint32_t *n) {
   size_t count = n[1];
   uint8_t *given = inside(call, n[0], count, sizeof(Combination));
@@ -103,7 +103,7 @@ __attribute__((constructor)) static void find_openssl(void) {
   openssl.final = dlsym(RTLD_DEFAULT, "SHA256_Final");
 }
 
-/** Calls OpenSSL directly, because the overhead of Node.js' hash function exceeds the hashing itself. */
+/** Calls OpenSSL directly, because calling Node.js' hash function costs more than the hashing itself. */
 static void sha256(Call *call, const uint32_t *n) {
   uint8_t *digest = inside(call, n[0], 1, 32);
   uint8_t *bytes = inside(call, n[1], 1, n[2]);
@@ -146,8 +146,8 @@ static napi_value run(napi_env env, napi_callback_info info) {
 }
 
 /**
- * Whether the processor has the instructions of this build. The compiler's test also asks whether the system
- * saves their registers.
+ * Whether the processor has the instructions of this build. `__builtin_cpu_supports` also checks that the
+ * operating system saves the vector registers.
  */
 static bool is_supported(void) {
 #ifdef PORTABLE

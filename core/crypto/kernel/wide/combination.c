@@ -1,16 +1,18 @@
 /**
  * Computes [a]P + [b]Q in each lane with one run of doublings (Straus 1964). All lanes take the same steps,
- * so digits have fixed places.
+ * so the digits are at the same bit positions in every scalar.
  */
 #include "digits.h"
 #include "pairs.h"
 #include "shared-multiples.h"
 
 enum { WIDTH = 4, LARGEST_DIGIT = 8 };
-/** Minimum combinations with the same P for which its shared multiples save more additions than they cost. */
+/** Minimum number of combinations with the same P for which a shared table of P's multiples pays off. */
 enum { SHARED_FROM = 16 };
 
-/** One of the two summands: the multiples of its points from 0 on, and its scalars. */
+/**
+ * The summand [a]P or [b]Q: the multiples 0 to LARGEST_DIGIT of each lane's point, and each lane's scalar.
+ */
 typedef struct {
   Addend multiples[LARGEST_DIGIT + 1];
   Biased scalars[LANES];

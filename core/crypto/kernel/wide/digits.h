@@ -7,8 +7,8 @@ typedef struct {
 } Biased;
 
 /**
- * Adds half of the base 2^width to each digit of a scalar below 2^253, with carries. Each digit of the
- * result, less that half, is a signed digit of the scalar.
+ * Adds half of the base 2^width to each digit of a scalar below 2^253, with carries. Subtracting half of the
+ * base from a digit of the result gives a signed digit of the scalar.
  */
 INLINE Biased biased(const uint8_t *scalar, int width) {
   Biased d;
@@ -22,8 +22,8 @@ INLINE Biased biased(const uint8_t *scalar, int width) {
 }
 
 /**
- * Returns the digit whose lowest bit is bit `from`. Its size is at most half of the base, whatever the scalar
- * was.
+ * Returns the digit whose lowest bit is bit `from`. The digit's absolute value is at most half of the base,
+ * for any scalar.
  */
 INLINE int digit_at(const Biased *scalar, int from, int width) {
   return (int)((scalar->word[from / 64] >> from % 64) & ((1u << width) - 1)) - (1 << (width - 1));

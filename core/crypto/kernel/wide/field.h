@@ -2,8 +2,8 @@
  * Eight elements of the field with p = 2^255 - 19, one in each lane. An element has five unsigned limbs, and
  * its value is the sum of x_i 2^(51 i).
  *
- * There is one bound: every operation accepts and returns limbs below 2^51 + 2^18. So they fit the 52 bits of
- * a factor, and are less than the limbs of 2p.
+ * Every operation accepts and returns limbs below 2^51 + 2^18. So a limb fits into the 52 bits that the
+ * multiplication instructions read, and is less than the corresponding limb of 2p.
  */
 #pragma once
 #include "lanes.h"
@@ -28,8 +28,8 @@ INLINE Field small(uint64_t number) { return constant(number, 0, 0, 0, 0); }
 INLINE uint64_t modulus_limb(int i) { return i == 0 ? LIMB_MASK - 18 : LIMB_MASK; }
 
 /**
- * Carries all limbs at once, whatever their size. A carry is below 2^13, and the highest one counts 19 times,
- * because 2^255 = 19.
+ * Carries all limbs at once, whatever their size. A carry is below 2^13, and the highest limb's carry is
+ * multiplied by 19, because 2^255 = 19 modulo p.
  */
 INLINE Field carried(Field a) {
   Field d;
@@ -51,7 +51,8 @@ FIELD_OPERATION Field difference(Field a, Field b) {
 INLINE Field negated(Field a) { return difference(small(0), a); }
 
 /**
- * Reduces the ten columns of a product. Each is below 2^56, so with 19 times another one it is below 2^61.
+ * Reduces the ten columns of a product. Each column is below 2^56, so a lower column plus 19 times an upper
+ * column is below 2^61.
  */
 INLINE Field from_columns(const Lanes columns[2 * LIMBS]) {
   Field d;
@@ -62,7 +63,10 @@ INLINE Field from_columns(const Lanes columns[2 * LIMBS]) {
   return carried(d);
 }
 
-/** The high half of a product of limbs begins at bit 52, so it counts twice in the next column. */
+/**
+ * Multiplies two elements. The high half of a product of two limbs begins at bit 52, but the next column
+ * begins at bit 51. So the high halves are doubled.
+ */
 FIELD_OPERATION Field product(Field a, Field b) {
   Lanes columns[2 * LIMBS] = {0};
   UNROLLED for (int i = 0; i < LIMBS; i++)
@@ -73,7 +77,10 @@ FIELD_OPERATION Field product(Field a, Field b) {
   return from_columns(columns);
 }
 
-/** Products of different limbs occur twice. So there are halves that count once, twice and four times. */
+/**
+ * Squares an element. Each product of two different limbs occurs twice, and high halves are doubled as in
+ * `product`. So each half of a product is added once, twice or four times.
+ */
 FIELD_OPERATION Field square(Field a) {
   Lanes once[2 * LIMBS] = {0}, twice[2 * LIMBS] = {0}, fourfold[2 * LIMBS] = {0};
   UNROLLED for (int i = 0; i < LIMBS; i++) {
@@ -97,8 +104,8 @@ FIELD_OPERATION Field choose(Mask is_first, Field first, Field second) {
 }
 
 /**
- * Returns the value in 0..p-1, with limbs below 2^51. An element is below 2p, so p is subtracted once if
- * adding 19 carries to 2^255.
+ * Returns the value in 0..p-1, with limbs below 2^51. An element is below 2p, so it is enough to subtract p
+ * once if the element plus 19 is at least 2^255.
  */
 NOT_INLINE Field canonical(Field a) {
   Lanes carry = in_all_lanes(19);
@@ -156,7 +163,7 @@ NOT_INLINE Field power_for_root(Field a) {
 /** Computes 1/a = a^(p - 2), and p - 2 = 8 (2^252 - 3) + 3. */
 NOT_INLINE Field inverse(Field a) { return squared_and_times(power_for_root(a), 3, squared_and_times(a, 1, a)); }
 
-/** Computes a square root of u/v (RFC 8032, section 5.1.3), and returns the lanes in which there is one. */
+/** Computes a square root of u/v (RFC 8032, section 5.1.3), and returns the lanes in which a root exists. */
 NOT_INLINE Mask root_of_fraction(Field *root, Field u, Field v) {
   Field v3 = times(times(v, v), v);
   Field uv3 = times(u, v3);

@@ -1,7 +1,7 @@
 /**
  * Eight numbers of 64 bits, one in each lane of a vector. The compiler's operators work on all lanes. Only
- * the two halves of a product need special instructions (AVX-512 IFMA). A build without them computes the
- * same lane by lane, so that tests run on every processor.
+ * the two halves of a product need special instructions (AVX-512 IFMA). A build without these instructions
+ * computes the same results lane by lane, so that tests run on every processor.
  */
 #pragma once
 #include <stdbool.h>
@@ -38,7 +38,8 @@ INLINE Lanes plus_high(Lanes sum, Lanes a, Lanes b) {
 #define FIELD_OPERATION NOT_INLINE
 
 /**
- * The instructions ignore higher bits of a factor. This build traps on them, so tests notice a wrong bound.
+ * Emulates the IFMA instructions, which read only the low 52 bits of a factor. This function traps if a
+ * higher bit is set, so that tests notice a wrong bound.
  */
 NOT_INLINE Lanes plus_half(Lanes sum, Lanes a, Lanes b, int from) {
   for (int lane = 0; lane < LANES; lane++) {

@@ -2,9 +2,9 @@
  * Two sums of many multiples by Pippenger's bucket method, like `assembly/batch.ts`. The eight lanes handle
  * four neighbouring digits of both sums.
  *
- * Each lane sorts the points by the size of its digit, and adds them up from the largest size down. When it
- * has added the last point of a size, its sum is that size's *level*. A point whose digit has size s is in s
- * levels, so the sum of all levels is the sum of the multiples.
+ * Each lane sorts the points by the *size* (absolute value) of their digits, and adds the points up from the
+ * largest size down. The running sum after the last point of a size is that size's *level*. A point whose
+ * digit has size s is in s levels, so the sum of all levels is the sum of the multiples.
  */
 #include <stdlib.h>
 #include "digits.h"
@@ -34,14 +34,14 @@ typedef union {
 
 typedef struct {
   PointLimbs levels[MAX_DIGIT + 1];
-  /** For each size, the lanes that have a digit of that size. */
+  /** For each absolute digit value, the lanes in which a digit has that value. */
   Mask has_level[MAX_DIGIT + 1];
   size_t count;
   int width;
-  /** These arrays have an item for each lane of each pair. */
+  /** `rows` and `scalars` have one item for each of the two points of each pair. */
   Row *rows;
   Biased *scalars;
-  /** For each lane `count` entries, and one of size 0 that ends them. */
+  /** One sorted list for each lane: `count` entries, and then an entry of size 0 that marks the end. */
   Entry *lists;
 } Work;
 
@@ -57,7 +57,7 @@ static void write_rows(Row *rows, uint8_t *addends, size_t count) {
   }
 }
 
-/** Sorts the points of one sum by their digits at bit `from`, and returns how many of these are not 0. */
+/** Sorts the points of one sum by their digits at bit `from`, and returns the number of non-zero digits. */
 static size_t sort_by_digit(const Work *work, Entry *list, int side, int from) {
   uint32_t next[MAX_DIGIT + 1] = {0}, taken = 0;
   size_t end = 2 * work->count;
@@ -77,8 +77,8 @@ static size_t sort_by_digit(const Work *work, Entry *list, int side, int from) {
 }
 
 /**
- * Adds up the first `steps` entries of all lists, and notes the levels. Entries of size 0 follow the last
- * level, so they change none.
+ * Adds up the first `steps` entries of all lists, and stores the levels (see the head of this file). Entries
+ * with the digit 0 come last, so they affect no level that is used.
  */
 static void find_levels(Work *work, size_t steps) {
   PointLimbs running = {neutral()};
@@ -107,7 +107,7 @@ static void find_levels(Work *work, size_t steps) {
   }
 }
 
-/** Adds the multiples for the four digits from bit `from` on, each to its own lanes. */
+/** Adds the multiples for the four digits from bit `from` on. Each digit uses two of the eight lanes. */
 static void add_digits(Work *work, Point *total, int from) {
   size_t steps = 0;
   int largest = 0;
@@ -118,7 +118,7 @@ static void add_digits(Work *work, Point *total, int from) {
     if (list[0].size > largest) largest = list[0].size;
   }
   find_levels(work, steps);
-  // A lane without a digit of some size has the level of the next larger size.
+  // If a lane has no digit of this size, the lane reuses its level of the next larger size.
   PointLimbs level = {neutral()};
   for (int size = largest; size >= 1; size--) {
     for (int i = 0; i < POINT_LIMBS; i++) level.limb[i] = choose_lanes(work->has_level[size], work->levels[size].limb[i], level.limb[i]);
@@ -126,10 +126,7 @@ static void add_digits(Work *work, Point *total, int from) {
   }
 }
 
-/**
- * Writes the sum of the four pairs of `parts`, each of which counts 2^width times as much as the one before
- * it.
- */
+/** Writes the sum of the four pairs in `parts`, with pair i multiplied by 2^(i width). */
 static void store_joined(uint8_t *out, const PointLimbs *parts, int width) {
   Point total = neutral();
   for (int pair = PAIRS - 1; pair >= 0; pair--) {

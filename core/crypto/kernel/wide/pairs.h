@@ -22,7 +22,7 @@ typedef struct {
  */
 INLINE size_t clamped(size_t index, size_t count) { return index < count ? index : count - 1; }
 
-/** Returns four neighbours in a list of `count` pairs of points. */
+/** Returns the addresses of four consecutive pairs, from index `from` on, in a list of `count` pairs. */
 INLINE Pairs neighbours(uint8_t *list, size_t from, size_t count) {
   Pairs pairs;
   UNROLLED for (int i = 0; i < PAIRS; i++) pairs.at[i] = list + clamped(from + i, count) * POINT_BYTES;
@@ -30,8 +30,8 @@ INLINE Pairs neighbours(uint8_t *list, size_t from, size_t count) {
 }
 
 /**
- * Reads the coordinate with this number. Its limbs are signed and at most 7-fold, so adding 8p makes them
- * positive.
+ * Reads one coordinate of four pairs (0 to 3 for X, Y, Z, T). The stored limbs are signed and at most 7-fold
+ * (see `assembly/field.ts`), so adding 8p makes them positive.
  */
 NOT_INLINE Field load_field(const Pairs *pairs, int coordinate) {
   Field d;
@@ -46,8 +46,8 @@ NOT_INLINE Field load_field(const Pairs *pairs, int coordinate) {
 }
 
 /**
- * Writes a coordinate in reduced form: a limb of 2^50 or more gives 2^51 to its neighbour, so that its size
- * is at most 2^50 + 19.
+ * Writes a coordinate in reduced form. A limb of 2^50 or more carries 2^51 to the next limb, so that no
+ * limb's absolute value exceeds 2^50 + 19.
  */
 NOT_INLINE void store_field(const Pairs *pairs, int coordinate, Field a) {
   Lanes carries[LIMBS];

@@ -26,8 +26,8 @@ typedef struct {
 INLINE Point neutral(void) { return (Point){small(0), small(1), small(1), small(0)}; }
 
 /**
- * Returns the point (x, y) in the good lanes, and the neutral element in the others. So no computation ever
- * sees a point that is not on the curve (T43).
+ * Writes the point (x, y) to the lanes of `is_good`, and the neutral element to the other lanes. So no
+ * computation ever sees a point that is not on the curve (T43).
  */
 NOT_INLINE void from_affine(Point *d, Mask is_good, Field x, Field y) {
   d->x = choose(is_good, x, small(0));
@@ -49,7 +49,7 @@ NOT_INLINE void double_repeatedly(Point *p, int count) {
   }
 }
 
-/** Adds an addend to a point. `zz2` is twice the product of both Z. */
+/** Adds an addend to a point. `zz2` is twice the product of the point's Z and the addend's Z. */
 NOT_INLINE void add_with(Point *p, const AffineAddend *q, const Field *zz2) {
   Field a = product(difference(p->y, p->x), q->minus), b = product(sum(p->y, p->x), q->plus);
   Field c = product(p->t, q->t2d);

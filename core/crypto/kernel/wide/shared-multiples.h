@@ -1,22 +1,22 @@
 /**
- * The multiples of one pair of points that many combinations share. There are so many of them that digits
- * have eight bits, which halves the additions.
+ * A table of the multiples of a pair of points P, for many combinations with the same P. The table is large
+ * enough for digits of eight bits, which need half as many additions as digits of four bits.
  */
 #pragma once
 #include "digits.h"
 #include "pairs.h"
 
 enum { SHARED_WIDTH = 8, LARGEST_SHARED_DIGIT = 128 };
-/** The vectors that hold the 20 limbs of one addend. */
+/** Number of vectors that hold the 20 limbs of one addend. */
 enum { ADDEND_VECTORS = 3 };
 
-/** Eight addends, or after `transpose_all` one addend in every eighth vector. */
+/** Eight addends, one in each lane. After `transpose_all`, addend i is in the vectors i, i + 8 and i + 16. */
 typedef union {
   Addend addend;
   Lanes vector[ADDEND_VECTORS * LANES];
 } Addends;
 
-/** By the size of a digit and the side of the pair. */
+/** The multiples as addends, indexed by a digit's absolute value and by the point of the pair (0 or 1). */
 typedef struct {
   Lanes of[LARGEST_SHARED_DIGIT + 1][2][ADDEND_VECTORS];
 } SharedMultiples;

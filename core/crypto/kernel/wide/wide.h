@@ -1,11 +1,11 @@
 /**
  * The wide kernel: the most costly functions of the kernel (`assembly/index.ts`) for processors with AVX-512
- * IFMA, with eight lanes instead of two. They work in the memory of the fused kernel and have the contracts
- * of the functions with the same names there. For PUBLIC data only.
+ * IFMA, with eight lanes instead of two. These functions work in the memory of the `fused` build, and have
+ * the same contracts as that build's functions of the same names. For PUBLIC data only.
  *
  * `binding.c` checks all addresses and counts, which only psephos chooses. Received bytes are points and
- * scalars of a fixed length. They influence no address, except that the digits of scalars choose among the
- * buckets of `multiples.c`.
+ * scalars of a fixed length. Received bytes influence no address, except that the digits of scalars choose
+ * among the buckets of `multiples.c`.
  */
 #pragma once
 #include <stdbool.h>
@@ -19,14 +19,14 @@
 enum { ENCODED_BYTES = 32, SCALAR_BYTES = 32, AFFINE_BYTES = 64, FIELD_BYTES = 80, POINT_BYTES = 320 };
 
 /**
- * Maximum count in one call. It keeps all sizes far from an overflow, and is more than fit into
- * MAX_KERNEL_BYTES.
+ * Maximum number of items in one call. The limit keeps all size calculations far from an overflow, and
+ * exceeds the number of points that fit into MAX_KERNEL_BYTES.
  */
 enum { MAX_COUNT = 1 << 21 };
 
 /**
- * The addresses in out = [a]P + [b]Q for pairs of points. Each lane has its own scalars, which are below
- * 2^253. `out` may be this P or Q.
+ * The addresses of the operands and the result of out = [a]P + [b]Q, for pairs of points. Each lane has its
+ * own scalars, which are below 2^253. `out` may be the address of this combination's P or Q.
  */
 typedef struct {
   uint32_t out, p, a[2], q, b[2];

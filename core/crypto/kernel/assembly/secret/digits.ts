@@ -4,7 +4,7 @@ import { ADDEND, NEUTRAL_ADDEND } from '../point'
 
 /** Size of a scalar, which has 32 little-endian bytes. */
 export const SCALAR: usize = 32
-/** Constants in which every digit is half of the base: 16 for 5-bit digits, and 8 for 4-bit digits. */
+/** Two scalars in which every digit is half of the base: 16 for 5-bit digits, and 8 for 4-bit digits. */
 export const HALVES_5 = memory.data<u64>([
   0x0842108421084210, 0x1084210842108421, 0x2108421084210842, 0x4210842108421084,
 ])
@@ -27,7 +27,7 @@ export function recode(scalar: usize, halves: usize): void {
 
 /**
  * Returns signed 5-bit digit i, in -16..15. May read up to three bytes past the scalar's end, but ignores
- * them.
+ * those bytes.
  */
 // @ts-ignore: decorator
 @inline export function digit5(scalar: usize, i: i32): i32 {
@@ -76,7 +76,10 @@ export function chooseEntries(out: usize, rowA: usize, a: i32, rowB: usize, b: i
   negateBy(out, sign)
 }
 
-/** Reads all entries of a row and keeps entry number `size` (1 to 16). Size 0 gives the neutral element. */
+/**
+ * Reads all entries of a row and keeps entry number `size` (1 to 16), so that the memory accesses do not
+ * depend on the secret. Size 0 gives the neutral element.
+ */
 function chooseEntry(out: usize, row: usize, size: v128): void {
   const isNone = i32x4.eq(size, i32x4.splat(0))
   let x0 = v128.and(v128.load(NEUTRAL_ENTRY), isNone), x1 = i32x4.splat(0)

@@ -9,8 +9,8 @@ import {
 } from './digits'
 
 /**
- * Number of rows in a fixed point's table: one for every second of a scalar's 51 five-bit digits. Row i holds
- * the multiples 1 to 16 of [2^(10 i)]P.
+ * Number of rows in a fixed point's table. A scalar has 51 five-bit digits, and every second digit has a row.
+ * Row i holds the multiples 1 to 16 of [2^(10 i)]P.
  */
 const ROWS: i32 = 26
 const ROW: usize = ENTRY * 16
